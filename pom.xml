@@ -5,7 +5,7 @@
 
   <groupId>dev.bourse</groupId>
   <artifactId>bourse</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Bourse</name>
   <description>An exchange and real-time market analysis platform</description>
@@ -63,6 +63,7 @@
     <sbe.version>1.38.1</sbe.version>
     <picocli.version>4.7.7</picocli.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <zxcvbn.version>1.9.0</zxcvbn.version>
     <quickfixj.version>2.3.1</quickfixj.version>
     <!-- QuickFIX/J names 2.1.4, which has known vulnerabilities. It does not work with the TLS filter of 2.2. -->
     <mina.version>2.1.13</mina.version>
@@ -116,8 +117,8 @@
     <jvm.tests>-Xmx2g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn32m -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</jvm.tests>
     <!-- JVMs for the tests of a module. Modules that others wait for have more. -->
     <forkCount>1</forkCount>
-    <!-- The tests of chaos and checks would wait for all others. So './bourse test' runs them with a second Maven. -->
-    <last-tests.skip>false</last-tests.skip>
+    <!-- The tests of gateway, fix, chaos and checks would wait for most others. So './bourse test' runs them with a second Maven. -->
+    <side-tests.skip>false</side-tests.skip>
     <other-tests.skip>false</other-tests.skip>
     <skipTests>${other-tests.skip}</skipTests>
     <jacoco.line></jacoco.line>
@@ -162,6 +163,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-webroot</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-web</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-client</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-node</artifactId><version>${project.version}</version></dependency>
@@ -184,6 +186,7 @@
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>${aeron.version}</version></dependency>
+      <dependency><groupId>com.nulab-inc</groupId><artifactId>zxcvbn</artifactId><version>${zxcvbn.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId><version>${aeron.version}</version></dependency>
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>

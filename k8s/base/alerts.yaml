@@ -131,6 +131,69 @@ spec:
           annotations:
             summary: the exchange has no leader
             description: 'Trading has stopped. A leader needs more than half of the nodes. Start the missing nodes, and check the network between them.'
+        - alert: BourseInvariantViolated
+          expr: |-
+            bourse_exchange_invariants_violated == 1
+          for: 0m
+          labels:
+            severity: critical
+          annotations:
+            summary: "money, shares or books are wrong on {{ $labels.pod }}"
+            description: Freeze all withdrawals. The log of the node names the account or asset. If it is one node, restart it. If it is all of them, halt the market.
+        - alert: BourseClockRefused
+          expr: |-
+            bourse_exchange_clock_refused == 1
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "the clock of {{ $labels.pod }} is more than five minutes from the exchange's time"
+            description: Trading goes on by the exchange's time. Set the clock of the machine. If it is right, confirm it as docs/operate/clocks.md says.
+        - alert: BourseExchangeTimeSkew
+          expr: |-
+            abs(bourse_exchange_clock_skew_seconds) > 1 and on (namespace, pod) bourse_exchange_leader == 1
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the exchange's time is {{ $value }} s from the clock of its leader"
+            description: Timestamps and trading hours are off by as much. A difference of up to five minutes shrinks by itself. Check NTP on the machine.
+        - alert: BourseNodeClocksDiffer
+          expr: |-
+            max by (namespace) (bourse_exchange_clock_skew_seconds) - min by (namespace) (bourse_exchange_clock_skew_seconds) > 1
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the clocks of the exchange's nodes differ by {{ $value }} s"
+            description: Check NTP on the machine whose bourse_exchange_clock_skew_seconds is furthest from 0.
+        - alert: BourseClockSkew
+          expr: |-
+            abs(bourse_clock_seconds - timestamp(bourse_clock_seconds)) > 10
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the clock of {{ $labels.pod }} is {{ $value }} s from that of Prometheus"
+            description: Signatures, tokens and second factors depend on the time of day. Check NTP on both machines.
+        - alert: BourseLeaderUnreachable
+          expr: |-
+            sum by (namespace) (bourse_exchange_clients_relayed) > 0
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $value }} gateways reach the exchange's leader only through another node"
+            description: Trading goes on, but more slowly. Check the network between the gateways and the leader, in both directions.
+        - alert: BourseUpgradeUnfinished
+          expr: |-
+            bourse_exchange_version_offered > bourse_exchange_version
+          for: 60m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.pod }} has waited for an hour to switch the version"
+            description: Another node is down, runs the earlier release, or has cluster.max-version. Upgrade it, or take this node back.
         - alert: BourseExchangeNodeLost
           expr: |-
             count by (namespace) (bourse_exchange_leader) < max by (namespace) (bourse_exchange_members)
@@ -167,6 +230,16 @@ spec:
           annotations:
             summary: a gateway has no connection to PostgreSQL
             description: Users can sign in and trade, but changes of users are rejected with status 503. Check PostgreSQL, and the secret bourse-database.
+        - alert: BourseWebhooksFailing
+          expr: |-
+            sum by (namespace, service) (increase(bourse_gateway_webhooks_total{outcome="failed"}[10m])) > 0
+              unless sum by (namespace, service) (increase(bourse_gateway_webhooks_total{outcome="delivered"}[10m])) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: the bank or the identity service receives no webhooks
+            description: Payments or identity checks wait, and go on when the service answers again. The gateway logs the first failure. Check the service and its address.
         - alert: BourseOrdersUnanswered
           expr: |-
             sum by (namespace) (increase(bourse_gateway_commands_unanswered_total[5m])) > 0
@@ -213,6 +286,15 @@ spec:
           annotations:
             summary: "{{ $labels.pod }} cannot archive its journal"
             description: Until this works, it deletes nothing, and it ends when its disk is full. Check the folder or command of exchange.archive. The log has the error.
+        - alert: BourseArchiveHasGap
+          expr: |-
+            bourse_exchange_archive_gap == 1
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the archive of {{ $labels.pod }} lacks a part of the journal"
+            description: No restore can reach a moment in this part, and no report can be built from it again. Make a backup now, and keep the archives of the other nodes. Nodes that share one folder fill each other's gaps.
         - alert: BourseArchiveLate
           expr: |-
             bourse_archive_lag_seconds > 300
@@ -222,6 +304,44 @@ spec:
           annotations:
             summary: "the second site {{ $labels.pod }} is {{ $value | humanizeDuration }} behind the exchange"
             description: If the exchange is lost now, so are the commands of this time. Check whether the node archives its journal (bourse_exchange_archive_waiting), and whether the second site can read the archive.
+        - alert: BourseNodeHealing
+          expr: |-
+            bourse_exchange_healing == 1
+          for: 15m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.pod }} has been out of the exchange for 15 minutes"
+            description: It waits for other nodes, or fetches from them. Its /health/ready gives the reason, and docs/operate/repair.md the cure.
+        - alert: BourseNodeDamaged
+          expr: |-
+            bourse_exchange_damaged_files > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.pod }} has a damaged file that it cannot repair"
+            description: Its log names the file. Bring all nodes up, so that it can fetch a good copy. See docs/operate/repair.md.
+        - alert: BourseNodeRepaired
+          expr: |-
+            bourse_exchange_repairs > 0
+              unless bourse_exchange_repairs == bourse_exchange_repairs offset 1h
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.pod }} has repaired a damaged file"
+            description: Nothing is lost, and its log names the file. If this happens again, replace the disk.
+        - alert: BourseScrubStopped
+          expr: |-
+            changes(bourse_exchange_scrub_bytes[1h]) == 0
+              and bourse_exchange_scrub_bytes offset 1h
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.pod }} has not checked its files for an hour"
+            description: Damage could stay unnoticed until the others have deleted the original. Check its /health/ready, and exchange.scrub-interval.
         - alert: BourseSnapshotsStopped
           expr: |-
             changes(bourse_exchange_snapshots[1h]) == 0
@@ -254,6 +374,70 @@ spec:
           annotations:
             summary: "{{ $labels.pod }} has disconnected FIX clients, because it cannot store their sessions"
             description: 'Check PostgreSQL and its disk. No report is lost, and the other gateways go on. Clients continue when they log on again.'
+        - alert: BourseNoRecentBackup
+          expr: |-
+            time() - (kube_cronjob_status_last_successful_time{cronjob="bourse-backup"}
+              or kube_cronjob_created{cronjob="bourse-backup"}) > 26 * 3600
+          for: 10m
+          labels:
+            severity: critical
+          annotations:
+            summary: "no backup was made and verified for more than a day"
+            description: 'Read the log of the last job of bourse-backup, and make a backup by hand as k8s/README.md shows.'
+        - alert: BourseStoreReplaced
+          expr: max by (namespace, store) (bourse_gateway_store_mismatch) == 1
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "the store {{ $labels.store }} is empty, foreign or an old copy, and the next start of a gateway will fail"
+            description: 'Trading goes on. The log of a gateway says what it has found. Put the right store back, or accept this one with gateway.accept.'
+        - alert: BourseChatAndNewsNotStored
+          expr: max by (namespace) (bourse_web_storing) == 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "chat and news do not reach PostgreSQL, so a backup lacks the newest"
+            description: 'Check PostgreSQL and the log of a web pod. Chat and news go on, and their copy catches up by itself.'
+        - alert: BourseRecordsIncomplete
+          expr: |-
+            max by (namespace, model) (bourse_reader_stopped{model=~"reporting|history"}) > 0
+          for: 5m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.model }} has stopped to record the exchange"
+            description: 'It waits for an output that no archive has, or its store is that of another exchange. /health/ready gives the reason and the way on. See "A reader has fallen behind" in docs/operate/backup.md.'
+        - alert: BourseOutputsMissed
+          expr: |-
+            max by (namespace) (delta(bourse_reader_outputs_missed{model=~"reporting|history"}[1h])) > 0
+              or max by (namespace) (delta(bourse_reporting_reconciliation_missing[1h])) > 0
+              or max by (namespace) (delta(bourse_feed_exchange_missed[1h])) > 0
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: "records or the analysis have a new gap"
+            description: 'No node and no archive had some outputs. Give the nodes an archive, so that it does not happen again. See "A reader has fallen behind" in docs/operate/backup.md.'
+        - alert: BourseReconciliationDiffers
+          expr: |-
+            max by (namespace) (bourse_reporting_reconciliation_differences) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "the reports disagree with the exchange"
+            description: 'The exchange is right. "bourse report reconciliation" lists the accounts. After an accepted gap, they differ for seven days. Otherwise somebody has changed the tables: drop the schema reporting, and it is built again from the archive.'
+        - alert: BourseReconciliationOverdue
+          expr: |-
+            max by (namespace) (bourse_reporting_reconciliation_overdue_seconds) > 1800
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the reports are not being reconciled"
+            description: 'The log of the process that writes the reports has the reason. Usually the reports are behind the newest snapshot of the exchange.'
         - alert: BourseReportsBehind
           expr: |-
             max by (namespace) (bourse_reporting_lag_seconds) > 60

@@ -49,7 +49,7 @@ spec:
               app.kubernetes.io/component: classification
       containers:
         - name: classification
-          image: bourse:0.1.0
+          image: bourse:0.2.0
           args: [start, classification]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent
@@ -73,7 +73,7 @@ spec:
               valueFrom:
                 secretKeyRef:
                   name: bourse-redis
-                  key: url
+                  key: classification
             - name: BOURSE_CLASSIFICATION_PAYLOAD_FOLDER
               value: /payloads/engines
             - name: BOURSE_MANAGEMENT_TOKEN

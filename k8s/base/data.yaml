@@ -49,7 +49,7 @@ spec:
               app.kubernetes.io/component: data
       containers:
         - name: data
-          image: bourse:0.1.0
+          image: bourse:0.2.0
           args: [start, data]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent
@@ -77,6 +77,8 @@ spec:
             # Address to which the nodes of the exchange send outputs.
             - name: BOURSE_EXCHANGE_CLIENT_HOST
               value: $(POD_IP)
+            - name: BOURSE_EXCHANGE_SECRETS
+              value: /etc/bourse-exchange
             - name: BOURSE_MANAGEMENT_TOKEN
               valueFrom:
                 secretKeyRef:
@@ -121,6 +123,9 @@ spec:
               drop:
                 - ALL
           volumeMounts:
+            - name: exchange-secrets
+              mountPath: /etc/bourse-exchange
+              readOnly: true
             - name: analysis
               mountPath: /data
             - name: cluster
@@ -131,6 +136,13 @@ spec:
             - name: temporary
               mountPath: /tmp
       volumes:
+        - name: exchange-secrets
+          secret:
+            secretName: bourse-exchange
+            defaultMode: 0440
+            items:
+              - key: reader
+                path: reader
         - name: cluster
           configMap:
             name: bourse-cluster

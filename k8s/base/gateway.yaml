@@ -54,7 +54,7 @@ spec:
               app.kubernetes.io/component: gateway
       containers:
         - name: gateway
-          image: bourse:0.1.0
+          image: bourse:0.2.0
           args: [start, gateway]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent
@@ -76,7 +76,7 @@ spec:
               valueFrom:
                 secretKeyRef:
                   name: bourse-redis
-                  key: url
+                  key: gateway
             - name: BOURSE_EXCHANGE_CLIENT_HOST
               value: $(POD_IP)
             - name: BOURSE_EXCHANGE_SECRETS
@@ -96,10 +96,10 @@ spec:
               value: /data/gateway
             - name: BOURSE_GATEWAY_SECRET_FILE
               value: /etc/bourse-gateway/secret
-            - name: BOURSE_DATABASE_URL
+            - name: BOURSE_GATEWAY_DATABASE_URL
               valueFrom:
                 secretKeyRef:
-                  name: bourse-database
+                  name: bourse-database-gateway
                   key: url
             # Used at the first start only. Without it, the gateway writes a random password to its folder.
             - name: BOURSE_GATEWAY_OPERATOR_PASSWORD

@@ -1,5 +1,5 @@
 # One address for the page and the API. Set your host name and certificate here, and the host name in
-# BOURSE_WEB_ALLOWED_HOSTS. Without an Ingress, web forwards the same paths.
+# BOURSE_HTTP_ALLOWED_HOSTS of settings.env and trading.env. Without an Ingress, web forwards the same paths.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:

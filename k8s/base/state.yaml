@@ -49,7 +49,7 @@ spec:
               app.kubernetes.io/component: state
       containers:
         - name: state
-          image: bourse:0.1.0
+          image: bourse:0.2.0
           args: [start, state]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent
@@ -73,7 +73,7 @@ spec:
               valueFrom:
                 secretKeyRef:
                   name: bourse-redis
-                  key: url
+                  key: state
             - name: BOURSE_MANAGEMENT_TOKEN
               valueFrom:
                 secretKeyRef:

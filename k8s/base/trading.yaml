@@ -30,9 +30,20 @@ spec:
         - protocol: UDP
           port: 32768
           endPort: 60999
+    # A node fetches what it lacks from the others.
+    - from: &nodes
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/component: exchange
+      ports: &repair
+        - protocol: TCP
+          port: 9706
+          endPort: 9726
   egress:
     - to: *members
       ports: *ports
+    - to: *nodes
+      ports: *repair
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -110,9 +121,10 @@ metadata:
   name: bourse-database
 spec:
   podSelector:
-    matchLabels:
-      app.kubernetes.io/name: bourse-trading
-      app.kubernetes.io/component: gateway
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values: ["gateway", "web"]
   policyTypes: ["Egress"]
   egress:
     - ports:

@@ -50,7 +50,7 @@ spec:
               app.kubernetes.io/component: web
       containers:
         - name: web
-          image: bourse:0.1.0
+          image: bourse:0.2.0
           args: [start, web]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent
@@ -75,6 +75,12 @@ spec:
                 secretKeyRef:
                   name: bourse-redis
                   key: reader
+            # For the copy of chat and news.
+            - name: BOURSE_WEB_DATABASE_URL
+              valueFrom:
+                secretKeyRef:
+                  name: bourse-database-web
+                  key: url
             # Pods join as lite members without data of the cluster, so they can start and stop at any time.
             - name: HZ_LITEMEMBER_ENABLED
               value: "true"

@@ -4,19 +4,22 @@ name: bourse
 
 services:
   bourse:
-    image: bourse:0.1.0
+    image: bourse:0.2.0
     # It comes from 'docker load'. An image of this name in a registry would be a stranger's.
     pull_policy: never
     command: [run]
     environment:
-      BOURSE_DATABASE_URL: postgresql://bourse:${POSTGRES_PASSWORD:?write it to .env}@postgres:5432/bourse
+      BOURSE_GATEWAY_DATABASE_URL: postgresql://bourse_gateway:${GATEWAY_PASSWORD:?write it to .env}@postgres:5432/bourse
+      BOURSE_FIX_DATABASE_URL: postgresql://bourse_fix:${FIX_PASSWORD:?write it to .env}@postgres:5432/bourse
+      BOURSE_REPORTING_DATABASE_URL: postgresql://bourse_reporting:${REPORTING_PASSWORD:?write it to .env}@postgres:5432/bourse
+      BOURSE_WEB_DATABASE_URL: postgresql://bourse_web:${WEB_PASSWORD:?write it to .env}@postgres:5432/bourse
       BOURSE_REDIS_URL: redis://:${REDIS_PASSWORD:?write it to .env}@redis:6379
       BOURSE_GATEWAY_OPERATOR_PASSWORD: ${OPERATOR_PASSWORD:?write it to .env}
-      # Demo accounts are for clients on the same machine, and no client is in this container.
-      BOURSE_GATEWAY_DEMO: "false"
       BOURSE_WEB_HOST: 0.0.0.0
       BOURSE_MANAGEMENT_HOST: 0.0.0.0
       BOURSE_MANAGEMENT_PORT: "9080"
+      # The name by which Prometheus calls.
+      BOURSE_HTTP_ALLOWED_HOSTS: bourse
       BOURSE_HEAP: 1g
     ports:
       - 127.0.0.1:8080:8080
@@ -45,7 +48,11 @@ services:
     environment:
       POSTGRES_USER: bourse
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?write it to .env}
+    # The image runs these scripts in the order of their names when it creates the database.
+    configs:
+      - {source: passwords, target: /docker-entrypoint-initdb.d/2-passwords.sql}
     volumes:
+      - ../servers/roles.sql:/docker-entrypoint-initdb.d/1-roles.sql:ro
       - postgres:/var/lib/postgresql
     healthcheck:
       test: [CMD, pg_isready, --host=127.0.0.1, --username=bourse]
@@ -87,10 +94,18 @@ services:
     restart: unless-stopped
 
 configs:
-  redis:
+  passwords:
     content: |
-      requirepass ${REDIS_PASSWORD:?write it to .env}
+      ALTER ROLE bourse_gateway PASSWORD '${GATEWAY_PASSWORD:?write it to .env}';
+      ALTER ROLE bourse_fix PASSWORD '${FIX_PASSWORD:?write it to .env}';
+      ALTER ROLE bourse_reporting PASSWORD '${REPORTING_PASSWORD:?write it to .env}';
+      ALTER ROLE bourse_web PASSWORD '${WEB_PASSWORD:?write it to .env}';
+  redis:
+    # One process has all groups, so it has one user, who cannot administer the server.
+    content: |
+      user default on >${REDIS_PASSWORD:?write it to .env} ~* &* +@all -@admin
       appendonly yes
+      appendfsync always
   prometheus:
     content: |
       scrape_configs:

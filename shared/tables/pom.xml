@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.bourse</groupId>
     <artifactId>bourse</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -14,6 +14,10 @@
   <name>Bourse tables</name>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-market</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.duckdb</groupId>
       <artifactId>duckdb_jdbc</artifactId>

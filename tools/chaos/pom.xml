@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.bourse</groupId>
     <artifactId>bourse</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -16,7 +16,7 @@
   <properties>
     <main.class>dev.bourse.chaos.ChaosCommand</main.class>
     <runs-in-place>true</runs-in-place>
-    <skipTests>${last-tests.skip}</skipTests>
+    <skipTests>${side-tests.skip}</skipTests>
   </properties>
 
   <dependencies>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.bourse</groupId>
     <artifactId>bourse</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -15,6 +15,7 @@
 
   <properties>
     <main.class>dev.bourse.gateway.GatewayApplication</main.class>
+    <skipTests>${side-tests.skip}</skipTests>
   </properties>
 
   <dependencies>
@@ -37,6 +38,10 @@
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.nulab-inc</groupId>
+      <artifactId>zxcvbn</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

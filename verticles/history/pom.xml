@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.bourse</groupId>
     <artifactId>bourse</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -48,6 +48,12 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-openapi</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-exchange-client</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

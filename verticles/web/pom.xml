@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.bourse</groupId>
     <artifactId>bourse</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -21,6 +21,15 @@
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-platform</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-database</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-servers</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

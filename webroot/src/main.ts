@@ -3,7 +3,7 @@ import './shell/shell.css';
 import './workspace/workspace.css';
 import { mountAccountBar } from './account/account-bar.ts';
 import { preference } from './account/preferences.ts';
-import { registrationWanted } from './account/sign-in-dialog.ts';
+import { registrationWanted, secondFactorWanted } from './account/sign-in-dialog.ts';
 import { watchAlerts } from './alerts/service.ts';
 import { byId } from './kit/dom.ts';
 import { PANELS } from './panels.ts';
@@ -41,6 +41,7 @@ function start(): void {
   followAddress();
   watchAlerts();
   mountSummary(byId('summary'));
+  secondFactorWanted.on(async () => (await import('./keys/second-factor.ts')).openSecondFactor());
   mountAccountBar(byId('account'));
   registrationWanted.on(async () => (await import('./registration/registration.ts')).openRegistration());
 

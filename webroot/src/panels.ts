@@ -179,6 +179,13 @@ export const PANELS: readonly PanelType[] = [
     load: () => import('./admin/approvals/approvals-panel.ts'),
   },
   {
+    id: 'proposals',
+    title: 'Proposals',
+    group: 'Operator',
+    needs: 'trading',
+    load: () => import('./admin/proposals/proposals-panel.ts'),
+  },
+  {
     id: 'audit',
     title: 'Audit log',
     group: 'Operator',

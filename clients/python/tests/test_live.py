@@ -4,6 +4,8 @@
 """
 
 import itertools
+import base64
+import hmac
 import os
 import threading
 import time
@@ -44,6 +46,22 @@ class BourseTest(unittest.TestCase):
         self.assertEqual(1, self.trader.cancel_all(SYMBOL))
         self.assertEqual(2, self.trader.cancel_all())
         self.assertEqual([], self.trader.orders())
+
+    def test_a_user_with_a_second_factor_is_asked_for_codes(self):
+        credentials = {"user": f"py{time.time_ns()}", "password": "a long enough password"}
+        Bourse(URL).call("POST", "/v1/user", credentials)
+        first = Bourse(URL, **credentials)
+        begun = first.call("POST", "/v1/user/secondFactor", {"password": credentials["password"]})
+        digest = hmac.digest(base64.b32decode(begun["secret"]), (int(time.time()) // 30).to_bytes(8, "big"), "sha1")
+        number = int.from_bytes(digest[digest[19] % 16:][:4], "big") % 2**31 % 10**6
+        confirmation = {"enrolmentToken": begun["enrolmentToken"], "code": f"{number:06}"}
+        codes = first.call("PUT", "/v1/user/secondFactor", confirmation)["recoveryCodes"]
+
+        bourse = Bourse(URL, **credentials, ask_code=codes.pop)
+        bourse.call("POST", "/v1/keys", {})
+        bourse.call("POST", "/v1/keys", {}, code=codes.pop())
+
+        self.assertEqual(bourse.call("GET", "/v1/user/secondFactor")["recoveryCodesLeft"], 7)
 
     def test_a_user_signs_in_with_a_password(self):
         credentials = {"user": f"py{time.time_ns()}", "password": "a long enough password"}

@@ -8,9 +8,11 @@ import { MarketStream, type MarketStreamListener } from './market-stream.ts';
 import { Preferences } from './preferences.ts';
 import { PAGE_HEADER, pathOf, Problem, request, type CallOptions, type Query } from './request.ts';
 import { Retry } from './retry.ts';
+import { concernsCode, withCode, type AskCode } from './second-factor.ts';
 import { Session } from './session.ts';
 import { randomId, sign, type Signature } from './signature.ts';
 import { System } from './system.ts';
+import { Transfers } from './transfers.ts';
 import type {
   AccountEvent,
   Answer,
@@ -36,6 +38,7 @@ export type { EventStream, EventStreamListener } from './event-stream.ts';
 export { LiveBook } from './live-book.ts';
 export type { MarketStream, MarketStreamListener, Wanted } from './market-stream.ts';
 export { pathOf, Problem, type CallOptions, type Query } from './request.ts';
+export type { AskCode } from './second-factor.ts';
 export { randomId } from './signature.ts';
 export type * from './types.ts';
 
@@ -47,6 +50,8 @@ type Headers = Readonly<Record<string, string>>;
 export interface Options {
   readonly user?: string;
   readonly password?: string;
+  /** Called when a sign-in or a call needs a code of the second factor. */
+  readonly askCode?: AskCode;
   /** A key and its secret, in place of user and password. */
   readonly key?: string;
   readonly secret?: string;
@@ -70,6 +75,7 @@ export class Bourse {
   readonly preferences: Preferences = new Preferences(this);
   /** Processes, latency and queues. */
   readonly system: System = new System(this);
+  readonly transfers: Transfers = new Transfers(this);
 
   private readonly url: string;
   private readonly options: Options;
@@ -90,7 +96,10 @@ export class Bourse {
     this.options = options;
     this.clock = clock;
     this.session = new Session(
-      (method, path, body, token) => request(this.urlOf(path), method, textOf(body), { ...page, ...bearer(token) }),
+      (method, path, body, token, code) =>
+        withCode(options.askCode, code, (more) =>
+          request(this.urlOf(path), method, textOf(body), { ...page, ...bearer(token), ...more }),
+        ),
       clock,
       user === undefined || password === undefined ? undefined : { user, password },
       ended ?? (() => undefined),
@@ -174,7 +183,7 @@ export class Bourse {
 
   /**
    * Places an order. It is placed once, even if the connection breaks: it has a `clientOrderId`. If the error has the
-   * code `unknown-outcome`, the same order can be sent again.
+   * code `unknown-outcome`, the client has repeated it for as long as that is safe: look for the order before you send it again.
    */
   async place(order: NewOrder): Promise<OrderAnswer> {
     return this.call('POST', '/v1/order', completed(order), { repeatable: true });
@@ -258,28 +267,42 @@ export class Bourse {
     const text = textOf(body);
     const url = this.firm.address(this.urlOf(path));
     const { epoch } = this.session;
+    const send = (code: Headers): Promise<unknown> => this.repeat(method, url, text, code, epoch, options);
+    return (await withCode(this.options.askCode, options.code, send)) as Answer<M, Path>;
+  }
+
+  /** Sends a request until its outcome is known. All attempts have the same code, so a withdrawal can be repeated. */
+  private async repeat(
+    method: string,
+    url: URL,
+    text: string | undefined,
+    code: Headers,
+    epoch: number,
+    options: CallOptions,
+  ): Promise<unknown> {
     const end = this.clock.now() + (this.options.timeout ?? 30) * 1_000;
     const retry = new Retry(method, options.repeatable ?? method === 'GET', end);
     let hasNewToken = false;
     for (;;) {
       let sent: Headers | undefined;
+      const began = this.clock.now();
       try {
         const headers = await this.headersOf(method, url, text ?? '');
         this.checkUser(epoch);
         sent = headers;
-        const answer = await request(url, method, text, headers, options.signal);
+        const answer = await request(url, method, text, { ...headers, ...code }, options.signal);
         this.checkUser(epoch);
-        return answer as Answer<M, Path>;
+        return answer;
       } catch (error) {
-        if (!(error instanceof Problem) || epoch !== this.session.epoch) {
+        if (concernsCode(error) || !(error instanceof Problem) || epoch !== this.session.epoch) {
           throw error;
         }
         const token = sent?.['authorization']?.slice(BEARER.length);
-        if (error.status === 401 && !hasNewToken && this.session.rejected(token)) {
+        if (error.status === 401 && error.code !== 'wrong-password' && !hasNewToken && this.session.rejected(token)) {
           hasNewToken = true;
           continue;
         }
-        const pause = retry.pauseAfter(error, sent !== undefined, this.clock.now());
+        const pause = retry.pauseAfter(error, sent !== undefined, began, this.clock.now());
         await new Promise<void>((resolve) => this.clock.after(pause, resolve));
       }
     }

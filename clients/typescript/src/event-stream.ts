@@ -44,6 +44,8 @@ export class EventStream {
   private readonly channel: ReconnectingChannel;
   private token: string | undefined;
   private chosen: { readonly account?: number } = {};
+  /** The timeline on which `sequence` counts. A restore of the exchange begins another one. */
+  private timeline: number | undefined;
   private isLive = false;
   /** Whether the server expects signs of life, because orders depend on this connection. */
   private mustPing = false;
@@ -156,13 +158,14 @@ export class EventStream {
     }
   }
 
-  private answered(id: string, { role, after }: Message): void {
+  private answered(id: string, { role, after, timeline }: Message): void {
     if (id === 'login') {
       if (this.listener.entered?.(role as string) ?? true) {
         void this.subscribe();
       }
     } else if (id === 'subscribe') {
       this.sequence ??= after as number;
+      this.timeline = timeline as number | undefined;
       this.channel.resetBackoff();
       this.isLive = true;
       this.listener.live?.(true);
@@ -188,6 +191,7 @@ export class EventStream {
   private async subscribe(): Promise<void> {
     const isCurrent = this.channel.current();
     try {
+      const timeline = this.sequence === undefined ? undefined : this.timeline;
       const after = this.sequence ?? (await this.listener.load());
       if (isCurrent()) {
         this.sequence = after;
@@ -197,6 +201,7 @@ export class EventStream {
           id: 'subscribe',
           ...this.chosen,
           ...(after === undefined ? {} : { after }),
+          ...(timeline === undefined ? {} : { timeline }),
         });
       }
     } catch (error) {

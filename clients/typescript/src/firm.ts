@@ -4,7 +4,7 @@ import type { Answer, FirmAccounts, Schema, Side } from './types.ts';
 
 /** The calls that take the parameter `account`. */
 const OF_AN_ACCOUNT =
-  /\/v1\/(orders?(\/.*)?|execution|events|account|positions|transfers|withdrawals|deposits\/requests|reports\/.*)$/;
+  /\/v1\/(orders?(\/.*)?|execution|events|account|positions|transfers|withdrawals|destinations(\/.*)?|deposits\/requests|reports\/.*)$/;
 
 /** The accounts of the user's firm. */
 export class Firm {

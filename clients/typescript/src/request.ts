@@ -99,6 +99,8 @@ export interface CallOptions {
   /** Whether the call can be sent again if its outcome is unknown. GET calls can. */
   readonly repeatable?: boolean;
   readonly signal?: AbortSignal;
+  /** A code of the second factor, for a call that asks for one. */
+  readonly code?: string;
 }
 
 /** Makes the calls of the API. */

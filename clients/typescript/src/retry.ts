@@ -5,11 +5,14 @@ const PAUSES = { minimum: 100, maximum: 5_000 };
 /** Statuses that say whether a command was executed, even after an attempt without an answer. */
 const DECISIVE = [400, 404, 409, 422];
 
+/** The exchange recognises a repeated order for 15 s. The rest of that time is for the way of the last attempt. */
+const REPEAT_MILLIS = 12_000;
+
 /** Decides whether a call is sent again after an error. */
 export class Retry {
   private readonly isCommand: boolean;
   private readonly isRepeatable: boolean;
-  private readonly end: number;
+  private end: number;
   private attempts = 0;
   /** Whether an attempt had no clear answer, so that the command may have been executed. */
   private isUncertain = false;
@@ -25,13 +28,17 @@ export class Retry {
    * Returns the pause before the next attempt in milliseconds, or throws the error of the call.
    *
    * @param isSent false if the attempt failed before the call was sent
+   * @param began time at which the attempt began
    */
-  pauseAfter(problem: Problem, isSent: boolean, now: number): number {
+  pauseAfter(problem: Problem, isSent: boolean, began: number, now: number): number {
     const { status, retryAfter } = problem;
     const isTransient = status === 0 || status === 429 || status >= 500;
     const nothingDone = !isSent || status === 429 || status === 503;
     const canRepeat = isTransient && (nothingDone || this.isRepeatable);
     this.isUncertain ||= this.isCommand && canRepeat && !nothingDone;
+    if (this.isUncertain) {
+      this.end = Math.min(this.end, began + REPEAT_MILLIS);
+    }
     if (DECISIVE.includes(status) || !(canRepeat || this.isUncertain)) {
       throw problem;
     }

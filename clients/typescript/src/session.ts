@@ -14,7 +14,7 @@ export interface Credentials {
 }
 
 /** Sends one request to the server, with an access token or without. */
-export type Send = (method: string, path: string, body?: unknown, token?: string) => Promise<unknown>;
+export type Send = (method: string, path: string, body?: unknown, token?: string, code?: string) => Promise<unknown>;
 
 /**
  * The tokens of a user. They are renewed when they are needed. With credentials, the session signs in
@@ -53,9 +53,30 @@ export class Session {
     return this.tokens !== undefined;
   }
 
-  /** Signs in. The password is not stored. */
-  async signIn(user: string, password: string): Promise<void> {
-    this.begin((await this.send('POST', '/v1/session', { user, password })) as Tokens);
+  /** Whether the user's role needs a second factor, so that the session can do nothing but enrol one. */
+  get mustEnrol(): boolean {
+    return this.tokens?.mustEnrol === true;
+  }
+
+  /** Signs in, with a code if the user has a second factor. The password is not stored. */
+  async signIn(user: string, password: string, code?: string): Promise<void> {
+    this.begin((await this.send('POST', '/v1/session', { user, password }, undefined, code)) as Tokens);
+  }
+
+  /** Confirms a second factor, and returns its recovery codes. The server replaces the session by a new one. */
+  async confirmSecondFactor(confirmation: Schema<'EnrolmentConfirmation'>): Promise<readonly string[]> {
+    const { epoch } = this;
+    const sent = this.send('PUT', '/v1/user/secondFactor', confirmation, await this.token());
+    const confirmed = (sent as Promise<Schema<'Enrolled'>>).then(({ recoveryCodes, ...tokens }) => {
+      if (epoch === this.epoch) {
+        this.take(tokens);
+      }
+      return recoveryCodes;
+    });
+    // A call that finds the old session ended waits for the new one.
+    const done = (): void => (this.renewing = undefined);
+    this.renewing = confirmed.then(done, done);
+    return confirmed;
   }
 
   /** Creates a demo account with play money and signs in. */

@@ -83,6 +83,7 @@ export type StreamCount = Schema<'StreamCount'>;
 export type SystemMap = Schema<'SystemMap'>;
 export type SystemProcess = Schema<'SystemProcess'>;
 export type Trade = Schema<'Trade'>;
+export type Destination = Schema<'Destination'>;
 export type Transfer = Schema<'Transfer'>;
 
 export type Aggressor = Trade['aggressor'];

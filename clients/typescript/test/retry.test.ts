@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { afterEach, beforeEach, describe, it, mock } from 'node:test';
 import { Bourse, Problem } from '../src/bourse.ts';
+import { Retry } from '../src/retry.ts';
 import { FakeClock } from './fake-clock.ts';
 
 const TAKEN = { id: '5', status: 'new' };
@@ -75,6 +76,13 @@ describe('an order that is placed', () => {
     assert.equal((await placing(silence)).outcome.code, 'unknown-outcome');
     assert.equal((await placing(silence, overloaded)).outcome.code, 'unknown-outcome');
     assert.equal((await placing(silence, disabled)).outcome.code, 'unknown-outcome');
+  });
+
+  it('is not sent again when the exchange may have forgotten its id', () => {
+    const retry = new Retry('POST', true, 60_000);
+    assert.equal(retry.pauseAfter(overloaded, true, 0, 20_000) > 0, true);
+    assert.equal(retry.pauseAfter(unknown, true, 21_000, 26_000) > 0, true);
+    assert.throws(() => retry.pauseAfter(unknown, true, 28_000, 33_000), { code: 'unknown-outcome' });
   });
 
   it('was not placed if every attempt was rejected, and waits as long as the server says', async () => {

@@ -173,3 +173,29 @@ describe('an address', () => {
     assert.throws(() => new Bourse('localhost:8080'), /url: 'localhost:8080' is not allowed/);
   });
 });
+
+describe('a second factor', () => {
+  afterEach(() => mock.restoreAll());
+  const refusal = (code: string): Problem => new Problem(403, code, code, { field: 'Bourse-Code' });
+
+  it('is asked for when the server wants it, and a lost answer is repeated with the same code', async () => {
+    const [codes, refusals, sent] = [['111111', '222222'], [] as string[], [] as unknown[]];
+    const scene = new Scene({ askCode: ({ code }) => (refusals.push(code) && codes.shift()) || undefined });
+    const answers = [refusal('code-required'), refusal('wrong-code'), new Problem(504, 'unknown-outcome', 'lost')];
+    scene.answer = ({ headers }) => sent.push(headers['bourse-code']) && answers.shift();
+    mock.method(scene.clock, 'after', (_: number, run: () => void) => run());
+
+    await scene.bourse.call('POST', '/v1/withdrawals', {}, { repeatable: true });
+
+    assert.deepEqual(refusals, ['code-required', 'wrong-code']);
+    assert.deepEqual(sent, [undefined, '111111', '222222', '222222']);
+  });
+
+  it('is asked for five times at most, also by a call that signs in', async () => {
+    const askCode = mock.fn(() => '111111');
+    const scene = new Scene({ user: 'alice', password: 'secret', askCode });
+    scene.answer = () => refusal('wrong-code');
+    await assert.rejects(scene.bourse.positions(), { code: 'wrong-code' });
+    assert.equal(askCode.mock.callCount(), 5);
+  });
+});

@@ -54,7 +54,7 @@ spec:
               app.kubernetes.io/component: fix
       containers:
         - name: fix
-          image: bourse:0.1.0
+          image: bourse:0.2.0
           args: [start, fix]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent
@@ -91,10 +91,16 @@ spec:
               value: /etc/bourse-fix/tls.key
             - name: BOURSE_GATEWAY_SECRET_FILE
               value: /etc/bourse-gateway/secret
-            - name: BOURSE_DATABASE_URL
+            - name: BOURSE_FIX_DATABASE_URL
               valueFrom:
                 secretKeyRef:
-                  name: bourse-database
+                  name: bourse-database-fix
+                  key: url
+            # The process contains a gateway, which checks the keys of logons and writes the audit log.
+            - name: BOURSE_GATEWAY_DATABASE_URL
+              valueFrom:
+                secretKeyRef:
+                  name: bourse-database-gateway
                   key: url
           ports:
             - name: management

@@ -48,7 +48,7 @@ spec:
               app.kubernetes.io/component: history
       containers:
         - name: history
-          image: bourse:0.1.0
+          image: bourse:0.2.0
           args: [start, history]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent
@@ -126,9 +126,9 @@ spec:
           resources:
             requests:
               cpu: 500m
-              memory: 2Gi
+              memory: 3Gi
             limits:
-              memory: 2Gi
+              memory: 3Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -1,4 +1,4 @@
-# Adds reports to a running exchange. They need PostgreSQL: the secret bourse-database has its address.
+# Adds reports to a running exchange. They need PostgreSQL: the secret bourse-database-reporting has its address.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

@@ -52,7 +52,7 @@ spec:
               app.kubernetes.io/component: reporting
       containers:
         - name: reporting
-          image: bourse:0.1.0
+          image: bourse:0.2.0
           args: [start, reporting]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent
@@ -85,10 +85,10 @@ spec:
               value: "8093"
             - name: BOURSE_REPORTING_SNAPSHOT_FOLDER
               value: /data/reporting
-            - name: BOURSE_DATABASE_URL
+            - name: BOURSE_REPORTING_DATABASE_URL
               valueFrom:
                 secretKeyRef:
-                  name: bourse-database
+                  name: bourse-database-reporting
                   key: url
             # The gateway gives its public key, the ended sessions and the accounts of traders.
             - name: BOURSE_SESSIONS_GATEWAY

@@ -10,6 +10,8 @@ components:
   - ../../components/marketdata
   - ../../components/reporting
   - ../../components/fix
+  - ../../components/backup
+  - ../../components/market
 replicas:
   - name: bourse-data
     count: 2
@@ -20,7 +22,7 @@ replicas:
 # Set the tag that was tested in staging. If the image is in your own registry, add newName.
 images:
   - name: bourse
-    newTag: 0.1.0
+    newTag: 0.2.0
 configMapGenerator:
   - name: bourse-settings
     behavior: merge

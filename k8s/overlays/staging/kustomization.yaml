@@ -8,6 +8,8 @@ components:
   - ../../components/marketdata
   - ../../components/reporting
   - ../../components/fix
+  - ../../components/backup
+  - ../../components/market
 replicas:
   - name: bourse-data
     count: 2

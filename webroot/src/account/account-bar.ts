@@ -6,7 +6,7 @@ import { onNextFrame } from '../kit/schedule.ts';
 import { toast } from '../kit/toast.ts';
 import { configuration } from '../shell/services.ts';
 import { profit } from './profit.ts';
-import { signInButtons } from './sign-in-dialog.ts';
+import { secondFactorWanted, signInButtons } from './sign-in-dialog.ts';
 import { trading } from './trading.ts';
 
 const { session, account } = trading;
@@ -24,6 +24,7 @@ export function mountAccountBar(slot: HTMLElement): void {
   configuration.watch(draw);
   account.watch(draw);
   session.watch(() => session.hasEnded && toast('Your session has ended. Sign in again.', 'warning'));
+  session.watch(() => session.state === 'enrolling' && secondFactorWanted.emit());
 }
 
 function content(): TemplateResult {
@@ -32,6 +33,10 @@ function content(): TemplateResult {
       return html`<span class="quiet">Signing in…</span>`;
     case 'out':
       return html`${session.hasEnded ? html`<span class="badge account-ended">Session ended</span>` : nothing}${signInButtons(true)}`;
+    case 'enrolling':
+      return html`<button type="button" class="button primary" aria-haspopup="menu" @click=${showMenu}>
+        Second factor needed${icon('down')}
+      </button>`;
     case 'in':
       return html`${totals()}${chooser()}<button
           type="button"
@@ -80,5 +85,10 @@ function showMenu(event: Event): void {
       .signOut()
       .catch(() => toast('The server did not confirm the sign-out. Close the browser to be safe.', 'warning'));
   const heading = account.details === undefined ? String(session.role) : `Account ${account.details.account}`;
-  openMenu(event, { [heading]: [{ label: 'Sign out', run: signOut }] });
+  openMenu(event, {
+    [heading]: [
+      { label: 'Second factor', run: () => secondFactorWanted.emit() },
+      { label: 'Sign out', run: signOut },
+    ],
+  });
 }

@@ -44,6 +44,7 @@ export class AccountStore extends Store {
   private readonly blotter = new Blotter();
   private portfolio: Portfolio | undefined;
   private instruments = new Map<string, Instrument>();
+  private loadedSequence = 0;
   private isRefreshPlanned = false;
   private user = '';
 
@@ -182,6 +183,8 @@ export class AccountStore extends Store {
 
   private async load(): Promise<number> {
     await this.findFirm();
+    // After a restore of the exchange, newer holdings can have a lower sequence.
+    this.loadedSequence = 0;
     await this.loadHoldings();
     const [{ executions, sequence }] = await Promise.all([this.newestExecutions(), this.loadInstruments()]);
     // The orders are loaded last. They then include at least all events up to the sequence.
@@ -199,7 +202,8 @@ export class AccountStore extends Store {
   private async loadHoldings(): Promise<void> {
     const [details, portfolio] = await Promise.all([this.bourse.call('GET', '/v1/account'), this.bourse.portfolio()]);
     // Answers can overtake each other.
-    if (portfolio.sequence >= (this.portfolio?.sequence ?? 0)) {
+    if (portfolio.sequence >= (this.portfolio === undefined ? 0 : this.loadedSequence)) {
+      this.loadedSequence = portfolio.sequence;
       this.details = details;
       this.portfolio = portfolio;
     }

@@ -15,7 +15,7 @@ export function preference<T>(name: string, initial: T): Preference<T> {
     const { session } = trading;
     const copy = stored<UserCopy<T> | null>(`user.${name}`, null);
     const value = new Preference(stored(name, initial), copy, serverOf<T>(name), systemClock);
-    const follow = (): unknown => session.state === 'restoring' || value.follow(session.user);
+    const follow = (): unknown => ['restoring', 'enrolling'].includes(session.state) || value.follow(session.user);
     session.subscribe(follow);
     follow();
     opened.set(name, value);

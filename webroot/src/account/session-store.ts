@@ -1,10 +1,11 @@
-import { Problem, type Bourse, type Clock, type Role } from '../../../clients/typescript/src/bourse.ts';
+import { Problem, type Bourse, type Clock, type Role, type Schema } from '../../../clients/typescript/src/bourse.ts';
 import type { Value } from '../kit/value.ts';
 import { Store } from './store.ts';
 
 const RESTORE_AGAIN_AFTER = 2_000;
 
-export type SessionState = 'restoring' | 'out' | 'in';
+/** A user who is `enrolling` has shown the password, and can do nothing until a second factor is set up. */
+export type SessionState = 'restoring' | 'out' | 'enrolling' | 'in';
 
 /** The user of the page. A cookie keeps the session across reloads, and all windows sign in and out together. */
 export class SessionStore extends Store {
@@ -33,6 +34,15 @@ export class SessionStore extends Store {
   async signIn(user: string, password: string): Promise<void> {
     await this.session.signIn(user, password);
     this.enter('in');
+  }
+
+  /** Returns the recovery codes. */
+  async confirmSecondFactor(confirmation: Schema<'EnrolmentConfirmation'>): Promise<readonly string[]> {
+    const recoveryCodes = await this.session.confirmSecondFactor(confirmation);
+    if (this.state === 'enrolling') {
+      this.enter('in');
+    }
+    return recoveryCodes;
   }
 
   async signInAsDemo(): Promise<void> {
@@ -85,7 +95,7 @@ export class SessionStore extends Store {
   }
 
   private enter(state: 'in' | 'out', hasEnded = false): void {
-    this.state = state;
+    this.state = this.session.mustEnrol ? 'enrolling' : state;
     this.hasEnded = hasEnded;
     this.shared.set(this.user);
     this.changed();

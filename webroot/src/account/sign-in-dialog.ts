@@ -12,6 +12,9 @@ const { session } = trading;
 /** A user asks for the registration. `main.ts` opens it, because it is built on the account and the console. */
 export const registrationWanted = new Emitter<void>();
 
+/** A user wants or needs to set up the second factor. `main.ts` opens it, for the same reason. */
+export const secondFactorWanted = new Emitter<void>();
+
 /** Asks for user and password. The page does not store the password. */
 export function openSignIn(): void {
   let error: string | undefined;

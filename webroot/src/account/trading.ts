@@ -15,7 +15,12 @@ import { poll } from '../kit/schedule.ts';
 const TIMEOUT = 4;
 const REFRESH_EVERY = 2_000;
 
-const bourse: Bourse = new Bourse(undefined, { timeout: TIMEOUT, cookie: true, ended: () => session.ended() });
+const bourse: Bourse = new Bourse(undefined, {
+  timeout: TIMEOUT,
+  cookie: true,
+  askCode: async (refusal) => (await import('./code-dialog.ts')).askCode(refusal),
+  ended: () => session.ended(),
+});
 const session = new SessionStore(bourse.session, stored('user', ''), systemClock);
 const account = new AccountStore(bourse, session, systemClock, stored('firm-account', 0));
 const orders = new OrderEntry(bourse, account, { ask, notify: toast, marketPrice });

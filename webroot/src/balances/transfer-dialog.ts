@@ -10,21 +10,33 @@ import { openDialog } from '../kit/dialog.ts';
 import { toast } from '../kit/toast.ts';
 
 const { bourse, account } = trading;
-const PATHS = { Deposit: '/v1/deposits/requests', Withdraw: '/v1/withdrawals' } as const;
 
 export function transferButtons(): unknown {
-  return Object.entries(PATHS).map(
-    ([title, path]) =>
-      html`<button type="button" class="button" @click=${() => openTransfer(title, path)}>${title}</button>`,
-  );
+  return html`<button type="button" class="button" @click=${() => openTransfer('Deposit')}>Deposit</button>
+    <button
+      type="button"
+      class="button"
+      @click=${() => openWithdrawal().catch((error) => toast(messageOf(error), 'error'))}
+    >
+      Withdraw
+    </button>`;
 }
 
-function openTransfer(title: string, path: (typeof PATHS)[keyof typeof PATHS]): void {
+async function openWithdrawal(): Promise<void> {
+  const destinations = await (await import('./destinations.ts')).destinationOptions();
+  if (destinations.length > 0) {
+    openTransfer('Withdraw', destinations);
+  }
+}
+
+function openTransfer(title: string, destinations?: readonly (readonly [id: string, text: string])[]): void {
   // All attempts of a dialog have one reference, so the exchange books the transfer once.
   const reference = randomId();
-  const send = async ({ asset, amount }: HTMLFormElement): Promise<undefined> => {
-    const body = { asset: asset.value.trim(), amount: text(readNumber(amount.value) as Decimal), reference };
-    const made = await bourse.call('POST', path, body, { repeatable: true });
+  const send = async ({ asset, amount, destination }: HTMLFormElement): Promise<undefined> => {
+    const terms = [asset.value.trim(), text(readNumber(amount.value) as Decimal)] as const;
+    const made = await (destinations
+      ? bourse.transfers.withdraw(...terms, destination.value, reference)
+      : bourse.transfers.deposit(...terms, reference));
     const state = made.status === 'requested' ? 'waits for an operator' : `is ${made.status}`;
     toast(`The ${made.type} of ${formatDecimal(made.amount)} ${made.asset} ${state}.`, 'success');
     await account.refresh();
@@ -38,6 +50,16 @@ function openTransfer(title: string, path: (typeof PATHS)[keyof typeof PATHS]): 
       return error === undefined ? close() : update();
     };
     return html`<form class="stack" autocomplete="off" @submit=${submit}>
+      ${
+        destinations &&
+        field(
+          'Destination',
+          html`<select name="destination">
+            ${destinations.map(([id, name]) => html`<option value=${id}>${name}</option>`)}
+          </select>`,
+          { hint: `Paid to ${account.details?.legalName ?? 'the owner of the account'}` },
+        )
+      }
       ${field('Asset', html`<input name="asset" value=${account.totals[0]?.asset ?? 'USD'} required />`)}
       ${field('Amount', html`<input name="amount" inputmode="decimal" autofocus />`, { error })}
       <div class="actions"><button class="button primary">${title}</button></div>

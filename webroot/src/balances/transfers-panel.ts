@@ -1,10 +1,14 @@
+import { html, nothing } from 'lit';
 import type { Transfer } from '../../../clients/typescript/src/bourse.ts';
 import { showAccount } from '../account/account-panel.ts';
 import { numberColumn, timeColumn } from '../account/columns.ts';
 import { trading } from '../account/trading.ts';
+import { formButton, type Form } from '../console/form.ts';
+import { formatDecimal } from '../format/number.ts';
 import { poll } from '../kit/schedule.ts';
 import { DataTable } from '../kit/table.ts';
 import type { Panel } from '../workspace/panel.ts';
+import { destinationsButton, destinationText } from './destinations.ts';
 import { transferButtons } from './transfer-dialog.ts';
 
 const { bourse, session, account } = trading;
@@ -19,7 +23,7 @@ export function mount(panel: Panel): void {
     empty: 'No deposits or withdrawals yet.',
     filter: true,
     csv: 'transfers',
-    tools: transferButtons,
+    tools: () => [transferButtons(), destinationsButton('Destinations'), freezeButton()],
     columns: [
       timeColumn((row) => row.creationTime),
       { title: 'Type', text: (row) => (row.corrects === undefined ? row.type : `${row.type} (correction)`) },
@@ -27,6 +31,12 @@ export function mount(panel: Panel): void {
       { title: 'Asset', text: (row) => row.asset },
       { title: 'Status', text: (row) => (row.reason === undefined ? row.status : `${row.status}: ${row.reason}`) },
       { title: 'Reference', text: (row) => row.reference },
+      { title: 'Destination', text: ({ destination }) => (destination ? destinationText(destination) : '') },
+      {
+        title: '',
+        cell: (row) =>
+          ['requested', 'approved'].includes(row.status) ? formButton(cancellation(row), 'Cancel') : nothing,
+      },
     ],
   });
   let transfers: readonly Transfer[] | undefined;
@@ -41,10 +51,37 @@ export function mount(panel: Panel): void {
   });
   const load = async (): Promise<void> => {
     if (account.state === 'live') {
-      ({ transfers } = await bourse.call('GET', '/v1/transfers?limit=1000'));
+      transfers = await bourse.transfers.list({ limit: 1_000 });
       draw();
     }
   };
   session.watch(() => (transfers = undefined), panel.closed);
   panel.whileVisible((until) => poll(LOAD_EVERY, load, until));
+}
+
+function cancellation({ id, type, amount, asset }: Transfer): Form {
+  return {
+    title: `Cancel the ${type} of ${formatDecimal(amount)} ${asset}`,
+    text: 'This works until the bank has sent the payment.',
+    action: `Cancel ${type}`,
+    done: `The ${type} is cancelled.`,
+    submit: () => bourse.transfers.cancel(id).then(() => account.refresh()),
+  };
+}
+
+function freezeButton(): unknown {
+  const { details } = account;
+  if (details === undefined || details.withdrawalsFrozen) {
+    return (
+      details && html`<span class="badge down" title="Only an operator can release them">Withdrawals frozen</span>`
+    );
+  }
+  const form: Form = {
+    title: 'Freeze withdrawals',
+    text: 'Do this if somebody may have your password or a key. No money leaves your account until an operator releases it. You can still trade.',
+    action: 'Freeze withdrawals',
+    danger: true,
+    submit: () => bourse.transfers.freeze(details.account).then(() => account.refresh()),
+  };
+  return formButton(form, 'Freeze');
 }

@@ -1,10 +1,21 @@
-import { pathOf, type Answer, type Method, type Query } from '../../../clients/typescript/src/bourse.ts';
+import { pathOf, Problem, type Answer, type Method, type Query } from '../../../clients/typescript/src/bourse.ts';
 import { trading } from '../account/trading.ts';
 import { Emitter } from '../kit/value.ts';
 import { filled } from './values.ts';
 
 /** Announces that the data of the panels may be out of date. */
 export const outdated = new Emitter<void>();
+
+/** A change was refused because one operator may not make it alone. */
+export class SecondOperatorNeeded extends Error {
+  constructor(
+    refusal: Problem,
+    readonly propose: () => Promise<unknown>,
+  ) {
+    // The last sentence is for programs.
+    super(refusal.message.replace(/ POST .*/, ''), { cause: refusal });
+  }
+}
 
 /** Reads from the API. Empty parameters are left out. */
 export function get<Path extends string>(path: Path, query: Query = {}): Promise<Answer<'GET', `${Path}?${string}`>> {
@@ -17,5 +28,15 @@ export function change<M extends Exclude<Method, 'GET'>, Path extends string>(
   path: Path,
   body?: object,
 ): Promise<Answer<M, Path>> {
-  return trading.bourse.call(method, path, body).finally(() => outdated.emit());
+  const offerProposal = (error: unknown): never => {
+    const isOwnCall =
+      error instanceof Problem && error.code === 'second-operator-needed' && !path.includes('/proposals');
+    throw isOwnCall
+      ? new SecondOperatorNeeded(error, () => change('POST', '/v1/proposals', { method, path, body }))
+      : error;
+  };
+  return trading.bourse
+    .call(method, path, body)
+    .catch(offerProposal)
+    .finally(() => outdated.emit());
 }

@@ -4,6 +4,7 @@ import { messageOf } from '../account/problem-text.ts';
 import { field } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { toast } from '../kit/toast.ts';
+import { SecondOperatorNeeded } from './calls.ts';
 import { wordText, type Values } from './values.ts';
 import './console.css';
 
@@ -54,6 +55,17 @@ export async function openForm(definition: Form): Promise<boolean> {
         }
         next?.(result);
       } catch (error) {
+        if (error instanceof SecondOperatorNeeded) {
+          close();
+          void openForm({
+            title,
+            text: error.message,
+            action: 'Propose',
+            done: 'The proposal waits for a second operator.',
+            submit: error.propose,
+          });
+          return;
+        }
         const input = inputs.find(({ name }) => error instanceof Problem && error.field === name);
         [fault, isSending] = [{ message: messageOf(error), input }, false];
         update();

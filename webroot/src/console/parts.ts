@@ -13,8 +13,8 @@ import { keepLoaded, RemoteTable, type RemoteOptions } from './loading.ts';
 import { editedLimits, wordText, type Limits, type Values } from './values.ts';
 
 const GOOD = /^(continuous|verified|paid|enabled|done)$/;
-const BAD = /^(halted|rejected|suspended|refused|disabled|engaged|failed)$/;
-const WAITING = /^(pending|requested|approved|pre-open)$|auction/;
+const BAD = /^(halted|rejected|suspended|refused|disabled|engaged|frozen|failed)$/;
+const WAITING = /^(pending|requested|approved|sent|pre-open)$|auction/;
 
 /** A state of the API, in its colour. */
 export function badge(word: string): TemplateResult {

@@ -1,12 +1,12 @@
 import { trading } from '../account/trading.ts';
 import { showTo, USERS } from '../console/access.ts';
 import { change, get, outdated } from '../console/calls.ts';
-import { formButton, showSecrets, type Form } from '../console/form.ts';
+import { formButton, showSecrets, type Form, type Input } from '../console/form.ts';
 import { RemoteTable } from '../console/loading.ts';
 import { filled, periodOf, timeText } from '../console/values.ts';
 import type { Column } from '../kit/table.ts';
 import type { Panel } from '../workspace/panel.ts';
-import { revokeButton, type Key } from './key.ts';
+import { limitsOf, limitsText, revokeButton, type Key } from './key.ts';
 
 /** The sets of scopes that each role can give to a key. */
 const SCOPES = {
@@ -19,10 +19,24 @@ const COLUMNS: readonly Column<Key>[] = [
   { title: 'Label', text: (key) => key.label },
   { title: 'Key', text: (key) => key.key },
   { title: 'Scopes', text: (key) => key.scopes.join(', ') },
+  { title: 'Limits', text: (key) => limitsText(key.limits), wrap: true },
   { title: 'Addresses', text: (key) => key.addresses.join(', ') || 'Any', wrap: true },
   { title: 'Created', text: (key) => timeText(key.creationTime) },
   { title: 'Expires', text: (key) => (key.expireTime === undefined ? 'Never' : timeText(key.expireTime)) },
   { title: '', cell: (key) => revokeButton('/v1/keys', key) },
+];
+
+const LIMITS: readonly Input[] = [
+  { name: 'symbols', label: 'Symbols', optional: true, hint: 'With commas. Empty allows all.' },
+  { name: 'maxOrderValue', label: 'Largest order', optional: true, hint: 'Its value, such as 1000.' },
+  {
+    name: 'maxDayValue',
+    label: 'Value in a day',
+    optional: true,
+    hint: 'A thief of the key can lose this much a day.',
+  },
+  { name: 'collarBps', label: 'Distance from the last price', optional: true, hint: 'In basis points: 200 is 2 %.' },
+  { name: 'asset', label: 'Currency of the values', optional: true, hint: 'Only if the market has several.' },
 ];
 
 const PASSWORD: Form = {
@@ -30,7 +44,12 @@ const PASSWORD: Form = {
   text: 'All your sessions end, and all your keys are revoked.',
   inputs: [
     { name: 'password', label: 'Current password', type: 'password', autocomplete: 'current-password' },
-    { name: 'newPassword', label: 'New password', type: 'password', hint: '12 characters or more' },
+    {
+      name: 'newPassword',
+      label: 'New password',
+      type: 'password',
+      hint: '12 characters or more, and not a common password',
+    },
   ],
   action: 'Change password',
   done: 'Your password is changed.',
@@ -69,9 +88,10 @@ function newKey(): Form {
         hint: 'Such as 192.0.2.0/24, with commas. Empty allows any.',
       },
       { name: 'expireTime', label: 'Last day', type: 'date', optional: true, hint: 'Empty never expires.' },
+      ...(trading.session.role === 'trader' ? LIMITS : []),
     ],
     action: 'Create key',
-    submit: ({ label, scopes, addresses, expireTime }) =>
+    submit: ({ label, scopes, addresses, expireTime, ...limits }) =>
       change(
         'POST',
         '/v1/keys',
@@ -80,6 +100,7 @@ function newKey(): Form {
           scopes: scopes.split(', '),
           addresses: addresses.match(/[^\s,]+/g) ?? '',
           expireTime: periodOf('', expireTime).endTime,
+          limits: limitsOf(limits),
         }),
       ),
     next: ({ label, key, secret }: Key & { secret: string }) =>

@@ -59,7 +59,10 @@ function plainNumber(text: string): string {
   return text.replace('\u2212', '-').replace(/^\+|,/g, '');
 }
 
+/** The rule of the class Csv, by which the server writes its files. */
+const FORMULA = /(^|;)(?![+-]?[\d.]+(?:[eE][+-]?\d+)?(?:;|$))(?=[\t\r]|[\s"]*[=+@-])/g;
+
 function csvText(text: string): string {
-  const inert = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
+  const inert = text.replace(FORMULA, "$1'");
   return /[",\r\n]/.test(inert) ? `"${inert.replaceAll('"', '""')}"` : inert;
 }

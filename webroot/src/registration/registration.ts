@@ -43,7 +43,7 @@ async function register(): Promise<void> {
     if (next === 'deposit') {
       await openForm(await depositForm());
     }
-    if (next !== 'documents' || !(await openForm(documentsForm()))) {
+    if (next !== 'documents' || !(await openForm(documentsForm(verification?.legalName)))) {
       return;
     }
   }
@@ -79,7 +79,12 @@ function userForm(): Form {
         autocomplete: 'username',
         hint: '3 to 32 small letters, digits, dots, dashes or underscores',
       },
-      { name: 'password', label: 'Password', type: 'password', hint: '12 characters or more' },
+      {
+        name: 'password',
+        label: 'Password',
+        type: 'password',
+        hint: '12 characters or more, and not a common password',
+      },
       { name: 'repeated', label: 'Password again', type: 'password' },
     ],
     action: 'Continue',
@@ -91,15 +96,22 @@ function userForm(): Form {
   };
 }
 
-function documentsForm(): Form {
+function documentsForm(legalName: string | undefined): Form {
   const note = configuration.value.demo
     ? 'This exchange is a simulation. Any file will do, so send no real document.'
-    : 'The files are stored encrypted. Only operators and auditors can read them.';
+    : 'The files are stored encrypted. Only operators, auditors and the identity service can read them.';
   return {
     title: 'Prove your identity',
     text: html`${steps('Documents')}
       <p>${note}</p>`,
     inputs: [
+      {
+        name: 'legalName',
+        label: 'Full name',
+        value: legalName,
+        autocomplete: 'name',
+        hint: 'As in the document. Withdrawals are paid to this name.',
+      },
       {
         name: 'type',
         label: 'Kind of document',
@@ -115,7 +127,7 @@ function documentsForm(): Form {
   };
 }
 
-async function sendDocuments({ type, country, expires }: Values, data: FormData): Promise<void> {
+async function sendDocuments({ legalName, type, country, expires }: Values, data: FormData): Promise<void> {
   check(expires === '' || expires >= formatDate(Date.now()), 'expires', 'This document has expired.');
   const described = { identity: filled({ type, country, expires }), address: { type: 'proof-of-address', country } };
   const uploads = [];
@@ -132,7 +144,10 @@ async function sendDocuments({ type, country, expires }: Values, data: FormData)
   }
   // An identity service may have verified the account after an attempt whose files did not arrive.
   if ((await ownVerification())?.verification !== 'verified') {
-    await bourse.call('POST', '/v1/account', { documents: uploads.map(({ content, ...description }) => description) });
+    await bourse.call('POST', '/v1/account', {
+      legalName,
+      documents: uploads.map(({ content, ...description }) => description),
+    });
   }
   for (const { sha256, content } of uploads) {
     await bourse.call('PUT', `/v1/account/documents/${sha256}`, { content }, { repeatable: true });
@@ -150,7 +165,7 @@ async function showStatus(first: Verification): Promise<'documents' | 'deposit' 
     return html`<div class="stack console-form">
       ${steps('Verification')}
       <p role="status">${EXPLANATIONS[verification]}</p>
-      ${facts({ Account: latest.account, Status: badge(verification), Reason: reason || undefined, Documents: documents.map(({ fileName }) => fileName).join(', ') })}
+      ${facts({ Account: latest.account, Name: latest.legalName, Status: badge(verification), Reason: reason || undefined, Documents: documents.map(({ fileName }) => fileName).join(', ') })}
       <div class="actions">
         <button type="button" class="button" @click=${() => close()}>Close</button>
         <button

@@ -5,7 +5,7 @@ import { inTurn } from '../kit/schedule.ts';
 import { mainGroup } from '../workspace/links.ts';
 import { configuration, feed } from './services.ts';
 
-const SIMULATED = 'Programs trade invented companies on a real matching engine. No real money is involved.';
+const SIMULATED = 'This exchange is a simulation on a real matching engine. No real money is involved.';
 
 /** The market at a glance, in the header. */
 export function mountSummary(root: HTMLElement): void {

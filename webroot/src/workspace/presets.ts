@@ -28,7 +28,7 @@ export const PRESETS: Readonly<Record<string, Layout>> = {
     split(
       56,
       tabs(58, 'cluster'),
-      tabs(42, 'instruments', 'day', 'users', 'kyc', 'approvals', 'audit', 'configuration', 'reports'),
+      tabs(42, 'instruments', 'day', 'users', 'kyc', 'approvals', 'proposals', 'audit', 'configuration', 'reports'),
     ),
     split(44, tabs(58, 'latency'), tabs(42, 'queues')),
   ),

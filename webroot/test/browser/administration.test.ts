@@ -51,7 +51,7 @@ describe('an operator', () => {
     const audit = page.locator('[data-panel=audit]');
     await enter(audit.getByRole('searchbox', { name: 'Call' }), 'changeUser');
     await audit.getByRole('row', { name: 'stolen laptop' }).filter({ hasText: trader.name }).press('Enter');
-    await expect(part(audit, 'After')).toContainText('enabled: false, keys: []');
+    await expect(part(audit, 'After')).toContainText(/enabled: false, .*keys: \[\]/);
     await button(audit, 'Check integrity').press('Enter');
     await page.getByRole('dialog', { name: 'The audit log is intact' }).press('Escape');
     await expectUsable(page, '[data-panel]');
@@ -59,12 +59,14 @@ describe('an operator', () => {
 
   it('approves one withdrawal and refuses another', async () => {
     const trader = await newTrader();
+    await trader.api.transfers.addDestination({ label: 'Savings', type: 'other', address: '12-345' });
     for (const reference of ['house', 'yacht']) {
       await trader.api.call('POST', '/v1/withdrawals', { asset: 'USD', amount: '30000', reference });
     }
     const { page, panel } = await openPanel('approvals');
     await enter(panel.getByLabel('Account', { exact: true }), String(trader.account));
     await expect(panel.locator('tbody tr')).toHaveCount(2);
+    await expect(panel.getByRole('row', { name: 'house' })).toContainText(/Ada Example.*12-345/s);
     await expectUsable(page, '[data-panel=approvals]');
 
     await act(panel.getByRole('row', { name: 'house' }), 'Approve');
@@ -75,6 +77,30 @@ describe('an operator', () => {
     await button(panel, 'Approval limit').press('Enter');
     await send(page);
     await expect(page.getByLabel('Amount')).toHaveValue('10000.00');
+  });
+
+  it('proposes a booking that is refused to one operator, and a second one approves it', async () => {
+    const [trader, second] = [await newTrader(), await newUser()];
+    await (await operator()).api.call('PUT', `/v1/users/${second.name}/role`, { role: 'operator' });
+    const { page, panel } = await openPanel('approvals');
+    // Only a real market refuses it.
+    const json = { code: 'second-operator-needed', detail: 'The amount needs a second operator. POST /v1/proposals' };
+    await page.route('**/v1/deposits', (route) => route.fulfill({ status: 403, json }));
+    await button(panel, 'Book deposit').press('Enter');
+    await send(page, { account: String(trader.account), amount: '250000', reference: second.name });
+    await expect(page.getByText('The amount needs a second operator.', { exact: true })).toBeVisible();
+    await button(page, 'Propose').press('Enter');
+    await expect(page.getByText('The proposal waits for a second operator.')).toBeVisible();
+
+    const other = await open({ path: '?panels=proposals' });
+    await signIn(other.page, second);
+    const row = other.page.getByRole('row', { name: second.name });
+    await expect(row).toContainText(/operator.*POST \/v1\/deposits.*250000/s);
+    await expectUsable(other.page, '[data-panel=proposals]');
+    await act(row, 'Approve');
+
+    await expect(row).toBeHidden();
+    expect((await trader.api.call('GET', '/v1/account')).balances).toMatchObject([{ available: '350000.00' }]);
   });
 
   it('changes a setting, and reverts it from the history', async () => {

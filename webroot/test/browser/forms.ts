@@ -9,7 +9,7 @@ export function button(within: Page | Locator, name: string): Locator {
 
 /** Fills in the open form by the names of its fields, and sends it with the keyboard. */
 export async function send(page: Page, entries: Entries = {}): Promise<void> {
-  const form = page.locator('dialog[open] form');
+  const form = page.locator('dialog[open] form').last();
   for (const [name, value] of Object.entries(entries)) {
     const control = form.locator(`[name=${name}]`);
     await ((await control.evaluate(({ localName }) => localName)) === 'select'

@@ -1,9 +1,21 @@
+import { createHmac } from 'node:crypto';
 import { describe, it } from 'node:test';
 import { Bourse } from '../../../clients/typescript/src/bourse.ts';
 import { act, button, expectUsable, send } from './forms.ts';
-import { expect, newUser, open, operator, SERVER, unique } from './harness/index.ts';
+import { expect, newTrader, newUser, open, operator, SERVER, unique } from './harness/index.ts';
 
 const PASSWORD = 'correct horse battery';
+
+/** What an authenticator app shows now for a key in base32. */
+function codeOf(key: string): string {
+  const digits = [...key.replaceAll(' ', '')].map((digit) => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.indexOf(digit));
+  const secret = digits.reduce((number, digit) => number * 32n + BigInt(digit), 0n);
+  const bytes = (number: bigint, length: number) => Buffer.from(number.toString(16).padStart(2 * length, '0'), 'hex');
+  const hash = createHmac('sha1', bytes(secret, 20))
+    .update(bytes(BigInt(Date.now()) / 30_000n, 8))
+    .digest();
+  return String((hash.readUInt32BE(hash.readUInt8(19) % 16) % 2 ** 31) % 1e6).padStart(6, '0');
+}
 
 describe('a newcomer', () => {
   it('registers, is rejected by an operator, sends another document, is verified and deposits money', async () => {
@@ -12,7 +24,7 @@ describe('a newcomer', () => {
     const dialog = page.getByRole('dialog');
     const upload = async (name: string, buffer: Buffer): Promise<void> => {
       await page.getByLabel('Picture or PDF').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
-      await send(page, { country: 'Switzerland' });
+      await send(page, { country: 'Switzerland', legalName: 'Nina New' });
     };
 
     await page.getByTestId('sign-in').press('Enter');
@@ -33,6 +45,7 @@ describe('a newcomer', () => {
     const queue = office.locator('[data-panel=kyc]');
     await queue.getByRole('searchbox').fill(user);
     await queue.getByRole('row', { name: user }).press('Enter');
+    await expect(queue).toContainText('Nina New');
     await act(queue, 'Reject', { reason: 'The picture is blurred' });
     await expect(dialog).toContainText('The picture is blurred');
     await button(dialog, 'Send other documents').press('Enter');
@@ -51,17 +64,79 @@ describe('a newcomer', () => {
     await expect(page.getByTestId('equity')).toContainText('2,500.00');
   });
 
+  it('sets up a second factor, and is then asked for a code for a key and at the sign-in', async () => {
+    const user = await newUser();
+    const { page } = await open({ path: '?panels=keys', user });
+    const question = page.getByRole('dialog', { name: 'Enter your code' });
+    const choose = async (name: string): Promise<void> => {
+      await page.getByTestId('trade-user').press('Enter');
+      await page.getByRole('menuitem', { name }).press('Enter');
+    };
+    const answer = async (code = ''): Promise<void> => {
+      await question.getByLabel('Code').fill(code);
+      await page.keyboard.press('Enter');
+    };
+
+    await choose('Second factor');
+    await send(page, { password: user.password });
+    const key = await page.getByTestId('factor-secret').innerText();
+    await expectUsable(page, 'dialog');
+    await send(page, { code: codeOf(key) });
+    const listed = page.getByRole('dialog', { name: 'Your recovery codes' }).getByRole('listitem');
+    await expect(listed).toHaveCount(10);
+    const [first, second] = await listed.allInnerTexts();
+    await page.reload();
+
+    await button(page, 'Create key').press('Enter');
+    await send(page, { label: 'robot' });
+    await answer(first);
+    await expect(page.getByLabel('Secret', { exact: true })).toBeVisible();
+    await page.keyboard.press('Escape');
+
+    await choose('Sign out');
+    await page.getByTestId('sign-in').press('Enter');
+    await send(page, { user: user.name, password: user.password });
+    await answer(first);
+    await expect(question.getByRole('alert')).toContainText('used before');
+    await answer(second);
+    await choose('Second factor');
+    await expect(page.getByRole('dialog')).toContainText('Recovery codes left: 8');
+  });
+
+  it('adds a destination, withdraws to it, cancels that, and freezes withdrawals', async () => {
+    const { page } = await open({ path: '?panels=transfers', user: await newTrader() });
+    const panel = page.locator('[data-panel=transfers]');
+    const dialog = page.getByRole('dialog');
+
+    await panel.getByRole('button', { name: 'Withdraw', exact: true }).press('Enter');
+    await send(page, { label: 'Savings', address: 'GB82 WEST 1234 5698 7654 23' });
+    await expect(dialog.getByRole('alert')).toContainText('check digits');
+    await send(page, { address: 'GB82 WEST 1234 5698 7654 32' });
+    await expect(dialog).toContainText('Paid to Ada Example');
+    await dialog.getByLabel('Amount').fill('30,000');
+    await page.keyboard.press('Enter');
+    const row = panel.getByRole('row', { name: 'GB82WEST12345698765432' });
+    await expect(row).toContainText('requested');
+    await expectUsable(page, '[data-panel=transfers]');
+
+    await act(row, 'Cancel');
+    await expect(row).toContainText('cancelled');
+    await act(panel, 'Freeze');
+    await expect(panel).toContainText('Withdrawals frozen');
+  });
+
   it('creates a key for a program, revokes it, and changes the password', async () => {
     const user = await newUser();
     const { page } = await open({ path: '?panels=keys', user });
     const panel = page.locator('[data-panel=keys]');
     await expect(panel).toContainText('You have no keys');
 
-    await act(panel, 'Create key', { label: 'robot', scopes: 'read, trade' });
+    await act(panel, 'Create key', { label: 'robot', scopes: 'read, trade', maxDayValue: '500', collarBps: '150' });
     const shown = (label: string): Promise<string> => page.getByLabel(label, { exact: true }).inputValue();
     const program = new Bourse(SERVER, { key: await shown('Key'), secret: await shown('Secret') });
     await page.keyboard.press('Escape');
     expect((await program.call('GET', '/v1/keys')).keys).toMatchObject([{ label: 'robot', scopes: ['read', 'trade'] }]);
+    await expect(panel).toContainText('500.00 USD a day; within 1.5 %');
     await expectUsable(page, '[data-panel=keys]');
 
     await act(panel, 'Revoke');

@@ -19,18 +19,18 @@ describe('a form of limits', () => {
 describe('the list of settings', () => {
   const documented = documentedSettings(readFileSync('../docs/reference/settings.md', 'utf8'));
 
-  it('has the documented settings, but no secrets', () => {
+  it('has the shared settings only', () => {
     const standardOf = (key: string): string | undefined => documented.find((one) => one.key === key)?.standard;
-    assert.deepEqual(['web.port', 'management.token'].map(standardOf), ['8080', undefined]);
+    assert.deepEqual(['cache.states', 'data.rejects.file'].map(standardOf), ['20', undefined]);
     assert.ok(documented.every(({ meaning }) => meaning.length > 0));
   });
 
   it('begins with those that have a value, and has each once', () => {
     const keys = withValues(documented, [
-      { key: 'web.port', value: '1' },
+      { key: 'cache.states', value: '1' },
       { key: 'own', value: '2' },
     ]).map(({ key }) => key);
-    assert.deepEqual(keys.slice(0, 2), ['web.port', 'own']);
+    assert.deepEqual(keys.slice(0, 2), ['cache.states', 'own']);
     assert.equal(new Set(keys).size, keys.length);
   });
 });

@@ -46,6 +46,11 @@ describe('the rows of a table', () => {
     );
   });
 
+  it('have no formula after blanks or a semicolon, and keep a negative number in a text', () => {
+    const texts = [' =1+1', 'a;@b', '-1+1', '-1.5'];
+    assert.equal(toCsv(texts, [{ title: 'T', text: (text) => text }]), `T\r\n' =1+1\r\na;'@b\r\n'-1+1\r\n-1.5\r\n`);
+  });
+
   it('keep their places while they are held, and take new values', () => {
     const held = holdRows(['a1', 'b1', 'c1'], ['d1', 'c2', 'a1'], (row) => row[0]);
     assert.deepEqual(held, { rows: ['a1', 'b1', 'c2'], gone: new Set(['b']), waiting: 1 });

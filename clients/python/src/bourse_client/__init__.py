@@ -47,6 +47,9 @@ _UNKNOWN_OUTCOME = 504
 _NOTHING_DONE = (429, 503)
 _DECISIVE = (400, 404, 409, 422)  # They say whether a command was executed, even after a lost connection.
 _HEARTBEAT_SECONDS = 30
+_CODE = "Bourse-Code"
+# The exchange recognises a repeated order for 15 s. The rest of that time is for the way of the last attempt.
+_REPEAT_SECONDS = 12
 _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _TIMES = re.compile(r"time|start|.*Time")
 # Fields that name something. They can consist of digits, as the symbols of Seoul and Tokyo do.
@@ -65,16 +68,18 @@ class Bourse:
     """A connection to Bourse. Safe for all threads.
 
     Sign in with `user` and `password`, or with `key` and `secret`. Without them, you can read public
-    market data. A request is repeated for up to `timeout` seconds if that is safe.
+    market data. A request is repeated for up to `timeout` seconds if that is safe. If a sign-in or a call
+    needs a code of your second factor, `ask_code` is called for it.
     """
 
     def __init__(self, url: str = "http://localhost:8080", user: str | None = None, password: str | None = None,
-                 key: str | None = None, secret: str | None = None, timeout: float = 30.0) -> None:
+                 key: str | None = None, secret: str | None = None, timeout: float = 30.0,
+                 ask_code: Callable[[], str] | None = None) -> None:
         self._url = urllib.parse.urlsplit(url)
         if self._url.scheme not in ("http", "https") or not self._url.hostname:
             raise ValueError(f"url: {url!r} is not allowed, allowed is an address such as http://localhost:8080")
         self._user, self._password, self._key, self._secret = user, password, key, secret or ""
-        self._timeout = timeout
+        self._timeout, self._ask_code = timeout, ask_code
         self._connections = threading.local()
         self._lock = threading.Lock()
         self._tokens: Json = {}
@@ -233,20 +238,28 @@ class Bourse:
         return {hop["hop"]: hop for hop in self.call("GET", "/v1/system/latency", seconds=seconds)["hops"]}
 
     def events(self, after: int | None = None) -> Iterator[Json]:
-        """Yields what happens to the account's orders, each event once: from now on, or after a sequence."""
+        """Yields what happens to the account's orders, each event once: from now on, or after a sequence.
+
+        Raises `exchange-restored` if a restore of the exchange has lost an event that was yielded.
+        """
         wait = _Backoff()
+        timeline = None
         while True:
             try:
                 with _Stream(self._url, "/v1/stream") as stream:
                     stream.send({"type": "login", "id": "login", **self._login()})
-                    stream.send({"type": "subscribe", "id": "subscribe", **({} if after is None else {"after": after})})
+                    position = {"after": after, "timeline": timeline}
+                    known = {name: value for name, value in position.items() if value is not None}
+                    stream.send({"type": "subscribe", "id": "subscribe", **known})
                     renewed = time.monotonic()
                     for message in stream:
                         if message["type"] == "problem":
                             problem = message["problem"]
                             raise _problem(problem["status"], problem)
                         wait.reset()
-                        if message["type"] == "heartbeat":
+                        if message.get("id") == "subscribe":
+                            timeline = message["body"].get("timeline")
+                        elif message["type"] == "heartbeat":
                             after = max(after or 0, message["sequence"])
                             if time.monotonic() - renewed > 60 and not self._key:
                                 stream.send({"type": "login", "id": "login", **self._login()})
@@ -256,6 +269,45 @@ class Bourse:
                             yield message
             except (OSError, http.client.HTTPException):
                 wait.sleep()
+
+    # --- transfers --------------------------------------------------------------------------------
+
+    def transfers(self, **query: Any) -> list[Json]:
+        """A page of deposits and withdrawals, the newest first. `query` are the parameters of GET /v1/transfers."""
+        return list(self.call("GET", "/v1/transfers", **query)["transfers"])
+
+    def deposit(self, asset: str, amount: Number, reference: str | None = None, account: int | None = None) -> Json:
+        """Asks the bank to collect an amount. It is requested once, even if the connection breaks."""
+        body = {"asset": asset, "amount": amount, "reference": reference or secrets.token_hex(16)}
+        return self.call("POST", "/v1/deposits/requests", body, repeatable=True, account=account)
+
+    def withdraw(self, asset: str, amount: Number, destination: str | None = None, reference: str | None = None,
+                 account: int | None = None) -> Json:
+        """Withdraws to the destination with the given id, or to the only one. It is made once."""
+        body = _given(asset=asset, amount=amount, destination=destination, reference=reference or secrets.token_hex(16))
+        return self.call("POST", "/v1/withdrawals", body, repeatable=True, account=account)
+
+    def cancel_transfer(self, transfer: str | int) -> Json:
+        """Cancels a transfer that the bank has not sent yet."""
+        return self.call("DELETE", f"/v1/transfers/{transfer}", repeatable=True)
+
+    def freeze_withdrawals(self, account: int) -> None:
+        """Stops all withdrawals of an account or a firm until an operator releases them."""
+        self.call("PUT", f"/v1/accounts/{account}/withdrawalFreeze", {"frozen": True}, repeatable=True)
+
+    def destinations(self, account: int | None = None) -> list[Json]:
+        """Where withdrawals can go."""
+        return list(self.call("GET", "/v1/destinations", account=account)["destinations"])
+
+    def add_destination(self, label: str, address: str, kind: Literal["iban", "other"] = "iban",
+                        institution: str | None = None, account: int | None = None) -> Json:
+        """Adds a bank account, depot or wallet. It needs a session, because a key cannot choose where money goes."""
+        body = _given(label=label, type=kind, address=address, institution=institution)
+        return self.call("POST", "/v1/destinations", body, repeatable=True, account=account)
+
+    def remove_destination(self, destination: str, account: int | None = None) -> None:
+        """Withdrawals that were requested before keep the destination."""
+        self.call("DELETE", f"/v1/destinations/{destination}", repeatable=True, account=account)
 
     # --- firms ------------------------------------------------------------------------------------
 
@@ -273,10 +325,11 @@ class Bourse:
     # --- any call ---------------------------------------------------------------------------------
 
     def call(self, method: str, path: str, body: Json | None = None, repeatable: bool | None = None,
-             **query: Any) -> Json:
+             code: str | None = None, **query: Any) -> Json:
         """Makes any call of the API and returns its answer. Raises Problem if it fails.
 
         `repeatable` says that the call can be sent again if its outcome is unknown. GET calls can.
+        `code` is a code of your second factor, for a call that asks for one.
         """
         query = {name: _parameter(value) for name, value in _given(**query).items()}
         target = path + ("?" + urllib.parse.urlencode(query) if query else "")
@@ -287,23 +340,29 @@ class Bourse:
         signed_in_again = False
         uncertain = False  # An earlier attempt may have executed the command.
         while True:
-            pause = None
+            pause, began = None, time.monotonic()
             try:
-                status, headers, answer = self._request(method, target, data)
+                status, headers, answer = self._request(method, target, data, code)
                 if status < 400:
                     return dict(json.loads(answer)) if answer else {}
-                if status == 401 and self._tokens and not signed_in_again:
+                problem = _problem(status, _object(answer))
+                if problem.code == "code-required" and self._ask_code and code is None:
+                    code = self._ask_code()
+                    end = time.monotonic() + self._timeout
+                    continue
+                if status == 401 and problem.code != "wrong-password" and self._tokens and not signed_in_again:
                     # The session has ended, for example because the gateway was restarted.
                     self._refresh_at, signed_in_again = 0.0, True
                     continue
-                problem = _problem(status, _object(answer))
-                if status in _NOTHING_DONE or (status == _UNKNOWN_OUTCOME and again):
+                if problem.field != _CODE and (status in _NOTHING_DONE or (status == _UNKNOWN_OUTCOME and again)):
                     pause = float(headers.get("Retry-After") or 0)
                     uncertain = uncertain or status == _UNKNOWN_OUTCOME
             except (OSError, http.client.HTTPException) as broken:
                 problem = Problem(0, "connection-lost", str(broken) or type(broken).__name__)
                 pause = 0 if again or isinstance(broken, ConnectionRefusedError) else None
                 uncertain = uncertain or (again and not isinstance(broken, ConnectionRefusedError))
+            if uncertain and method != "GET":
+                end = min(end, began + _REPEAT_SECONDS)
             if pause is None or time.monotonic() + pause > end:
                 if uncertain and method != "GET" and problem.status not in _DECISIVE:
                     raise Problem(504, "unknown-outcome", "The command may have been executed") from problem
@@ -318,9 +377,11 @@ class Bourse:
             found += page[name]
         return found
 
-    def _request(self, method: str, target: str, data: bytes,
+    def _request(self, method: str, target: str, data: bytes, code: str | None,
                  signed: bool = True) -> tuple[int, http.client.HTTPMessage, bytes]:
         headers = {"Content-Type": "application/json"} if data else {}
+        if code:
+            headers[_CODE] = code
         if signed:
             headers.update(self._authorisation(method, target, data))
         connection = getattr(self._connections, "open", None) or self._connect()
@@ -374,13 +435,16 @@ class Bourse:
                 return _object(answer)
             if self._user is None:
                 raise _problem(status, _object(answer))
-        status, _, answer = self._session("POST", {"user": self._user, "password": self._password})
+        credentials = {"user": self._user, "password": self._password}
+        status, _, answer = self._session("POST", credentials)
+        if self._ask_code and _object(answer).get("code") == "code-required":
+            status, _, answer = self._session("POST", credentials, self._ask_code())
         if status >= 400:
             raise _problem(status, _object(answer))
         return _object(answer)
 
-    def _session(self, method: str, body: Json) -> tuple[int, http.client.HTTPMessage, bytes]:
-        return self._request(method, "/v1/session", json.dumps(body).encode(), signed=False)
+    def _session(self, method: str, body: Json, code: str | None = None) -> tuple[int, http.client.HTTPMessage, bytes]:
+        return self._request(method, "/v1/session", json.dumps(body).encode(), code, signed=False)
 
 
 def frame(rows: Iterable[Json] | Json) -> pandas.DataFrame:

@@ -1,8 +1,9 @@
 import { html } from 'lit';
 import type { Transfer } from '../../../../clients/typescript/src/bourse.ts';
+import { destinationsButton, destinationText } from '../../balances/destinations.ts';
 import { ifOperator, showTo, STAFF } from '../../console/access.ts';
 import { get } from '../../console/calls.ts';
-import { formButton } from '../../console/form.ts';
+import { attempt, formButton } from '../../console/form.ts';
 import { RemoteTable, SELDOM } from '../../console/loading.ts';
 import { badgeColumn, filterInput } from '../../console/parts.ts';
 import { timeText, wordText, type Values } from '../../console/values.ts';
@@ -10,9 +11,9 @@ import { formatDecimal } from '../../format/number.ts';
 import { segments } from '../../kit/controls.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
-import { APPROVAL_LIMIT, depositForm, FEE_WITHDRAWAL, formsOf } from './transfer-forms.ts';
+import { APPROVAL_LIMIT, depositForm, formsOf, withdrawFees } from './transfer-forms.ts';
 
-const STATUSES = ['requested', 'approved', 'paid', 'refused', ''].map((value) => ({
+const STATUSES = ['requested', 'approved', 'sent', 'paid', 'refused', 'failed', ''].map((value) => ({
   value,
   label: wordText(value || 'all'),
 }));
@@ -20,9 +21,11 @@ const STATUSES = ['requested', 'approved', 'paid', 'refused', ''].map((value) =>
 const COLUMNS: readonly Column<Transfer>[] = [
   { title: 'Time', text: ({ creationTime }) => timeText(creationTime) },
   { title: 'Account', text: ({ account }) => String(account), numeric: true },
+  { title: 'Name', text: ({ legalName }) => legalName ?? '', wrap: true },
   { title: 'Type', text: ({ type }) => wordText(type) },
   { title: 'Amount', text: ({ amount }) => amount, cell: ({ amount }) => formatDecimal(amount), numeric: true },
   { title: 'Asset', text: ({ asset }) => asset },
+  { title: 'Destination', text: ({ destination }) => (destination ? destinationText(destination) : '') },
   badgeColumn('Status', ({ status }) => status),
   {
     title: 'Reference',
@@ -52,7 +55,8 @@ export function mount(panel: Panel): void {
         filterInput('Account', (account) => narrow({ account })),
         ifOperator([
           formButton(depositForm()),
-          formButton(FEE_WITHDRAWAL),
+          html`<button type="button" class="button" @click=${() => attempt(withdrawFees())}>Withdraw fees</button>`,
+          destinationsButton('Fee destinations'),
           formButton(APPROVAL_LIMIT, 'Approval limit'),
         ]),
       ],

@@ -1,4 +1,5 @@
 import type { Transfer } from '../../../../clients/typescript/src/bourse.ts';
+import { destinationOptions, destinationText } from '../../balances/destinations.ts';
 import { change, get } from '../../console/calls.ts';
 import { openForm, type Form, type Input } from '../../console/form.ts';
 import { formatDecimal } from '../../format/number.ts';
@@ -18,13 +19,31 @@ export function depositForm(account?: number): Form {
   };
 }
 
-export const FEE_WITHDRAWAL: Form = {
-  title: 'Withdraw fees of the exchange',
-  text: 'Account 0 receives all fees. The withdrawal then waits for an approval.',
-  inputs: [ASSET, AMOUNT, REFERENCE],
-  action: 'Withdraw fees',
-  submit: (values) => change('POST', '/v1/fees/withdrawals', values),
-};
+export async function withdrawFees(): Promise<void> {
+  const options = await destinationOptions();
+  if (options.length > 0) {
+    await openForm({
+      title: 'Withdraw fees of the exchange',
+      text: 'Account 0 receives all fees. The withdrawal then waits for an approval.',
+      inputs: [{ name: 'destination', label: 'Destination', options }, ASSET, AMOUNT, REFERENCE],
+      action: 'Withdraw fees',
+      submit: (values) => change('POST', '/v1/fees/withdrawals', values),
+    });
+  }
+}
+
+/** @param path of an account or of the market */
+export function freezeForm(path: string, whose: string, isFrozen = false): Form {
+  return {
+    title: `Withdrawals of ${whose}`,
+    text: isFrozen
+      ? 'The withdrawals that have waited go on.'
+      : 'New withdrawals are refused, and those that were not sent yet wait. Trading goes on.',
+    action: isFrozen ? 'Release withdrawals' : 'Freeze withdrawals',
+    danger: true,
+    submit: () => change('PUT', `${path}/withdrawalFreeze`, { frozen: !isFrozen }),
+  };
+}
 
 export const APPROVAL_LIMIT: Form = {
   title: 'Approval limit',
@@ -36,7 +55,9 @@ export const APPROVAL_LIMIT: Form = {
     const { amount } = await get(path);
     return {
       title: `Approval limit of ${asset}`,
-      inputs: [{ ...AMOUNT, value: amount, hint: 'Transfers up to this amount need no operator.' }],
+      inputs: [
+        { ...AMOUNT, value: amount, hint: 'Up to this sum a day, the transfers of an account need no operator.' },
+      ],
       action: 'Save',
       done: 'The limit is changed.',
       submit: (values) => change('PUT', path, values),
@@ -45,9 +66,24 @@ export const APPROVAL_LIMIT: Form = {
 };
 
 /** What an operator can do with a transfer in its present state. */
-export function formsOf({ id, type, status, amount, asset, account }: Transfer): readonly Form[] {
+export function formsOf({
+  id,
+  type,
+  status,
+  amount,
+  asset,
+  account,
+  legalName,
+  destination,
+}: Transfer): readonly Form[] {
   const path = `/v1/transfers/${id}`;
-  const text = `A ${type} of ${formatDecimal(amount)} ${asset}, account ${account}.`;
+  const parts = [
+    `A ${type} of ${formatDecimal(amount)} ${asset}`,
+    `account ${account}`,
+    legalName,
+    destination && `to ${destinationText(destination)}`,
+  ];
+  const text = `${parts.filter(Boolean).join(', ')}.`;
   const step = (action: string, next: string): Form => ({
     title: `${action}: transfer ${id}`,
     text,
@@ -56,15 +92,17 @@ export function formsOf({ id, type, status, amount, asset, account }: Transfer):
     submit: (values) => change('PUT', path, { status: next, ...values }),
   });
   const refusal = { ...step('Refuse', 'refused'), inputs: [{ name: 'reason', label: 'Reason' }], danger: true };
+  const byHand = (form: Form, advice: string): Form => ({ ...form, text: `${text} ${advice}`, danger: true });
   switch (status) {
     case 'requested':
       return [step('Approve', 'approved'), refusal];
     case 'approved':
-      return [step('Mark as paid', 'paid'), refusal].map((form) => ({
-        ...form,
-        text: `${text} Decide this only if no payment service is connected.`,
-        danger: true,
-      }));
+      return [
+        byHand(step('Mark as sent', 'sent'), 'Do this before you pay by hand, so that nobody can cancel it.'),
+        refusal,
+      ];
+    case 'sent':
+      return [byHand(step('Mark as paid', 'paid'), 'If a bank is connected, leave this to it.')];
     case 'paid':
       return [
         {
@@ -76,6 +114,8 @@ export function formsOf({ id, type, status, amount, asset, account }: Transfer):
         },
       ];
     case 'refused':
+    case 'cancelled':
+    case 'failed':
       return [];
   }
 }

@@ -7,7 +7,7 @@ export interface Setting {
   readonly meaning: string;
 }
 
-/** Reads the tables of docs/reference/settings.md, which are generated from the code. Secrets cannot be shared. */
+/** Reads the tables of docs/reference/settings.md, which are generated from the code. Returns the shared settings. */
 export function documentedSettings(markdown: string): readonly Setting[] {
   return markdown
     .split('\n')
@@ -18,8 +18,8 @@ export function documentedSettings(markdown: string): readonly Setting[] {
         .split('|')
         .map((cell) => cell.trim()),
     )
-    .map(([, key, standard, allowed, meaning]) => ({ key, standard, allowed, meaning }))
-    .filter(({ allowed }) => allowed !== 'a secret');
+    .filter((cells) => cells.at(-2) === 'yes')
+    .map(([, key, standard, allowed, meaning]) => ({ key, standard, allowed, meaning }));
 }
 
 /** Returns each setting once. Those with a value come first, even if they are not documented. */

@@ -6,6 +6,7 @@ import { OFTEN, RemoteTable } from '../../console/loading.ts';
 import { badge } from '../../console/parts.ts';
 import { timeText } from '../../console/values.ts';
 import type { Panel } from '../../workspace/panel.ts';
+import { freezeForm } from '../approvals/transfer-forms.ts';
 import { possibleOverrides, scheduleOf, type ScheduledDay } from './schedule.ts';
 
 const WEEKDAY = new Intl.DateTimeFormat('en', { weekday: 'long', timeZone: 'UTC' });
@@ -44,11 +45,12 @@ export function mount(panel: Panel): void {
       every: OFTEN,
       tools: () => tools,
       page: async () => {
-        const [calendar, { halted }] = await Promise.all([get('/v1/calendar'), get('/v1/market')]);
+        const [calendar, { halted, withdrawalsFrozen }] = await Promise.all([get('/v1/calendar'), get('/v1/market')]);
         const overrides = possibleOverrides(calendar).map((action) => OVERRIDES[action]);
         tools = html`<span data-testid="market-phase">${badge(halted ? 'halted' : calendar.phase)}</span>
+          ${withdrawalsFrozen ? html`<span class="badge down">Withdrawals frozen</span>` : ''}
           <span class="quiet">Calendar: ${calendar.calendar}</span>
-          ${ifOperator([haltForm(halted), ...overrides].map((form) => formButton(form)))}`;
+          ${ifOperator([haltForm(halted), freezeForm('/v1/market', 'all accounts', withdrawalsFrozen), ...overrides].map((form) => formButton(form)))}`;
         return { rows: scheduleOf(calendar) };
       },
     });

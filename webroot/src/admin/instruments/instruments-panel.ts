@@ -46,6 +46,17 @@ const RULES = {
       maxDayVolume: 'Volume per day',
     },
   },
+  bounds: {
+    title: 'Bounds',
+    text: 'The bounds limit the work that one command can cause. Only the smallest value may be empty.',
+    labels: {
+      minOrderValue: 'Smallest value of an order',
+      maxIcebergParts: 'Parts of an iceberg',
+      maxTrailingStops: 'Trailing stops of an account',
+      maxTrades: 'Trades of a command',
+      maxRoundOrders: 'Orders of a round',
+    },
+  },
   priceBand: {
     title: 'Price limits',
     text: 'The collar limits the prices of orders. A trade outside the band starts an auction. An empty field is no limit.',
@@ -138,7 +149,7 @@ async function details(selected: Listing): Promise<unknown> {
       ...tradingForms(listing, path).map((form) => formButton(form)),
     ),
     Object.entries(RULES).map(([name, rule]) =>
-      ruleSection(symbol, rules[name as 'limits' | 'fees' | 'priceBand'] ?? {}, { ...rule, path: `${path}/${name}` }),
+      ruleSection(symbol, rules[name as keyof typeof RULES] ?? {}, { ...rule, path: `${path}/${name}` }),
     ),
   ];
 }

@@ -6,16 +6,19 @@ import { timeText, wordText } from '../../console/values.ts';
 import { openDialog } from '../../kit/dialog.ts';
 import { saveFile } from '../../kit/download.ts';
 import { fromBase64, type KycDocument } from '../../registration/documents.ts';
+import { pixelsOf } from './picture-size.ts';
+
+const MAX_MEGAPIXELS = 64;
 
 /** The documents of an account, and the decisions that its state allows. */
 export async function identityDetails(account: number): Promise<unknown> {
   const path = `/v1/verifications/${account}` as const;
-  const { verification, since, reason, documents, user } = await get(path);
+  const { verification, since, reason, documents, user, legalName, check } = await get(path);
   const decide = (action: string, decision: string, form: Partial<Form>): unknown =>
     formButton({
       title: `${action} ${user}`,
       action,
-      submit: (values) => change('PUT', path, { decision, ...values }),
+      submit: (values) => change('PUT', path, { decision, check, ...values }),
       ...form,
     });
   const refusal = (hint: string): Partial<Form> => ({
@@ -24,7 +27,14 @@ export async function identityDetails(account: number): Promise<unknown> {
   });
   const decisions =
     verification === 'verified'
-      ? [decide('Suspend', 'suspended', refusal('For the audit log. Open orders stay.'))]
+      ? [
+          decide('Suspend', 'suspended', refusal('For the audit log. Open orders stay.')),
+          decide('Change name', 'verified', {
+            title: `Change the legal name of ${user}`,
+            text: 'Withdrawals are paid to this name. Ask for a document that proves it.',
+            inputs: [{ name: 'legalName', label: 'Legal name', value: legalName }],
+          }),
+        ]
       : [
           decide('Verify', 'verified', { text: 'The account can then trade and withdraw.' }),
           decide('Reject', 'rejected', refusal('The user sees it, and can send other documents.')),
@@ -50,7 +60,7 @@ export async function identityDetails(account: number): Promise<unknown> {
   );
   return section(
     'Identity',
-    [facts({ Status: badge(verification), Since: timeText(since), Reason: reason }), files],
+    [facts({ 'Legal name': legalName, Status: badge(verification), Since: timeText(since), Reason: reason }), files],
     ...decisions,
   );
 }
@@ -59,7 +69,8 @@ async function view(path: `/v1/verifications/${number}`, { fileName, sha256 }: K
   const { content } = await get(`${path}/documents/${sha256}`);
   const file = new Blob([fromBase64(content)], { type: 'application/octet-stream' });
   const shown = await pictureOf(file, fileName).catch(
-    () => 'This file is no picture. A stranger has sent it, so open it with care.',
+    () =>
+      `This file is no PNG or JPEG of up to ${MAX_MEGAPIXELS} megapixels. A stranger has sent it, so open it with care.`,
   );
   await openDialog(
     fileName,
@@ -73,6 +84,9 @@ async function view(path: `/v1/verifications/${number}`, { fileName, sha256 }: K
 
 /** Only the pixels of the file reach the page, so it cannot run a script. */
 async function pictureOf(file: Blob, ariaLabel: string): Promise<HTMLElement> {
+  if ((pixelsOf(new Uint8Array(await file.arrayBuffer())) ?? Infinity) > MAX_MEGAPIXELS * 1e6) {
+    throw new RangeError('The picture is too large, or of an unknown size');
+  }
   const bitmap = await createImageBitmap(file);
   const { width, height } = bitmap;
   const canvas = Object.assign(document.createElement('canvas'), {

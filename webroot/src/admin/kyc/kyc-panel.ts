@@ -11,6 +11,7 @@ const QUEUE: ListOptions<Verification> = {
   label: 'Accounts to verify',
   columns: [
     { title: 'User', text: ({ user }) => user },
+    { title: 'Legal name', text: ({ legalName }) => legalName ?? '', wrap: true },
     { title: 'Account', text: ({ account }) => String(account), numeric: true },
     { title: 'Waiting since', text: ({ since }) => timeText(since) },
     { title: 'Documents', text: ({ documents }) => documents.map(({ type }) => wordText(type)).join(', '), wrap: true },

@@ -2,7 +2,7 @@ import { change, get } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
 import { badge, facts, ruleSection, section } from '../../console/parts.ts';
 import { formatDecimal } from '../../format/number.ts';
-import { depositForm } from '../approvals/transfer-forms.ts';
+import { depositForm, freezeForm } from '../approvals/transfer-forms.ts';
 import { identityDetails } from '../kyc/identity-details.ts';
 
 const LIMITS = {
@@ -17,7 +17,7 @@ const LIMITS = {
 /** The state, identity, risk limits and balances of an account. */
 export async function accountDetails(account: number): Promise<unknown> {
   const path = `/v1/accounts/${account}` as const;
-  const [{ killed, closed, balances }, { limits }, identity] = await Promise.all([
+  const [{ killed, closed, withdrawalsFrozen, balances }, { operatorLimits }, identity] = await Promise.all([
     get('/v1/account', { account }),
     get(`${path}/limits`),
     identityDetails(account),
@@ -40,15 +40,22 @@ export async function accountDetails(account: number): Promise<unknown> {
     Number: account,
     Status: badge(closed ? 'closed' : 'open'),
     'Kill switch': badge(killed ? 'engaged' : 'off'),
+    Withdrawals: badge(withdrawalsFrozen ? 'frozen' : 'open'),
   });
   const amounts = balances.map(({ asset, available, held }) => [
     asset,
     `${formatDecimal(available)} + ${formatDecimal(held)} held`,
   ]);
   return [
-    section('Account', state, formButton(killSwitch), formButton(close)),
+    section(
+      'Account',
+      state,
+      formButton(killSwitch),
+      formButton(freezeForm(path, `account ${account}`, withdrawalsFrozen)),
+      formButton(close),
+    ),
     identity,
-    ruleSection(`account ${account}`, limits, { title: 'Risk limits', path: `${path}/limits`, labels: LIMITS }),
+    ruleSection(`account ${account}`, operatorLimits, { title: 'Risk limits', path: `${path}/limits`, labels: LIMITS }),
     section(
       'Balances',
       amounts.length > 0 ? facts(Object.fromEntries(amounts)) : 'None',

@@ -28,7 +28,7 @@ const NEW_USER: Form = {
   title: 'New user',
   inputs: [
     { name: 'user', label: 'Name' },
-    { name: 'password', label: 'Password', type: 'password', hint: '12 characters or more' },
+    { name: 'password', label: 'Password', type: 'password', hint: '12 characters or more, and not a common password' },
     { name: 'role', label: 'Role', options: USERS },
   ],
   action: 'Create user',
@@ -80,7 +80,12 @@ async function details({ user: name }: User): Promise<unknown> {
         >${ifOperator(revokeButton(`${path}/keys`, key))}
       </div>`,
   );
-  const access = facts({ Role: wordText(user.role), Status: badge(statusOf(user)), Sessions: user.sessions });
+  const access = facts({
+    Role: wordText(user.role),
+    Status: badge(statusOf(user)),
+    'Second factor': user.secondFactor ? 'Yes' : 'No',
+    Sessions: user.sessions,
+  });
   return [
     section('Access', access, ...accessForms(user, path).map((form) => formButton(form))),
     section('Keys', keys.length > 0 ? keys : 'None'),
@@ -88,7 +93,7 @@ async function details({ user: name }: User): Promise<unknown> {
   ];
 }
 
-function accessForms({ user, role, enabled, account }: User, path: string): readonly Form[] {
+function accessForms({ user, role, enabled, account, secondFactor }: User, path: string): readonly Form[] {
   const toggle = enabled ? 'Disable' : 'Enable';
   const newRole: Form = {
     title: `Role of ${user}`,
@@ -96,6 +101,25 @@ function accessForms({ user, role, enabled, account }: User, path: string): read
     inputs: [{ name: 'role', label: 'Role', options: USERS, value: role }],
     action: 'Change role',
     submit: (values) => change('PUT', `${path}/role`, values),
+  };
+  const resetFactor: Form = {
+    title: `Reset the second factor of ${user}`,
+    text: 'Make sure who is asking, because the password alone will sign in. All sessions end, and all keys are revoked.',
+    action: 'Reset second factor',
+    danger: true,
+    submit: () => change('DELETE', `${path}/secondFactor`),
+  };
+  const attach: Form = {
+    title: `Attach an account to ${user}`,
+    text: 'For an account whose user was lost. Make sure who is asking, because the user gets all its money and orders.',
+    inputs: [
+      { name: 'account', label: 'Account' },
+      { name: 'legalName', label: 'Legal name' },
+    ],
+    action: 'Attach account',
+    danger: true,
+    submit: (values) =>
+      change('PUT', `${path}/account`, { account: Number(values['account']), legalName: values['legalName'] }),
   };
   return [
     {
@@ -121,6 +145,8 @@ function accessForms({ user, role, enabled, account }: User, path: string): read
       submit: () => change('PUT', `${path}/password`, {}),
       next: ({ password }: { password: string }) => showSecrets(`Password of ${user}`, { Password: password }),
     },
+    ...(secondFactor ? [resetFactor] : []),
     ...(account === undefined ? [newRole] : []),
+    ...(account === undefined && role === 'trader' ? [attach] : []),
   ];
 }

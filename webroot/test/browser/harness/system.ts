@@ -45,7 +45,7 @@ export async function newUser(): Promise<User> {
 /** Registers a trader whose account waits for its verification. */
 export async function newApplicant(): Promise<Trader> {
   const user = await newUser();
-  const { account } = await user.api.call('POST', '/v1/account', { documents: [PASSPORT] });
+  const { account } = await user.api.call('POST', '/v1/account', { legalName: 'Ada Example', documents: [PASSPORT] });
   return { ...user, account };
 }
 

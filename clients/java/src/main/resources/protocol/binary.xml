@@ -83,6 +83,7 @@
     <sbe:message name="Subscribe" id="2" description="Requests the events of your account, or of all accounts of your firm. It replaces an earlier subscription">
         <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
         <field name="after" id="2" type="int64" description="Sequence of the last event that you have, or -1 for new events only"/>
+        <field name="timeline" id="3" type="int32" description="The timeline of GET /v1/market when you got that event, or 0. With it, a sequence that a restore has lost is refused"/>
     </sbe:message>
     <sbe:message name="PlaceOrder" id="3" description="Places an order. The fields are those of POST /v1/order">
         <field name="requestId" id="1" type="int64" description="Any number. The answer repeats it"/>
@@ -102,7 +103,7 @@
         <field name="trailingBps" id="15" type="int32" description="Trailing distance in basis points"/>
         <field name="account" id="16" type="int32" description="Account of a customer, 0 for your own"/>
         <field name="symbol" id="17" type="Symbol" description="The instrument"/>
-        <field name="clientOrderId" id="18" type="FreeText" description="Your id of the order. With it, you can send the order again safely"/>
+        <field name="clientOrderId" id="18" type="FreeText" description="Your id of the order. With it, you can safely send the order again within 15 seconds"/>
         <field name="side" id="19" type="Side" description="Buy or sell"/>
         <field name="orderType" id="20" type="OrderType" description="The type"/>
         <field name="timeInForce" id="21" type="TimeInForce" description="How long the order stays open"/>

@@ -24,7 +24,8 @@ channels:
     title: Orders and their events
     description: >-
       A client logs in, subscribes to the events of its account, and can make each call of the gateway. The server closes a connection with
-      1003 after a binary message, 4001 without a login in 10 s, 4002 when the session or key has ended, 4008 if the client reads too slowly,
+      1003 after a binary message, 1013 if a newer connection needs the place,
+      4001 without a login in 10 s, 4002 when the session or key has ended, 4008 if the client reads too slowly,
       and 4009 if a client that cancels on disconnect sends nothing in time.
     messages:
       login:
@@ -53,6 +54,7 @@ channels:
             type: {type: string, enum: [subscribe]}
             id: {$ref: '#/components/schemas/MessageId'}
             after: {$ref: 'openapi.yaml#/components/schemas/Whole', description: 'a whole number: the sequence of the last event that you have'}
+            timeline: {type: integer, format: int64, minimum: 1, maximum: 500, description: 'The timeline in the answer to your last subscription. With it, a sequence that a restore has lost is refused'}
             account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: Only this account of your firm}
         examples:
           - payload: {type: subscribe, id: '2', after: 1042}
@@ -87,6 +89,7 @@ channels:
             call: {type: string, minLength: 1, maxLength: 64, description: The operationId of the call}
             parameters: {type: object, description: Parameters of path and query}
             body: {type: object}
+            code: {type: string, minLength: 1, maxLength: 64, description: As the header Bourse-Code}
         examples:
           - payload: {type: call, id: '3', call: placeOrder, body: {symbol: AERO01, side: buy, orderType: limit, price: '10.05', quantity: '3'}}
           - payload: {type: call, id: '4', call: cancelOrder, parameters: {id: '17'}}
@@ -116,7 +119,8 @@ channels:
     title: Order books, trades and candles of the exchange
     description: >-
       It needs no login for up to 5 levels of a book. The server queues nothing for a slow client: it sends a whole book in place of changes,
-      and reports missed trades. It closes a connection with 1003 after a binary message, 4002 when the token for deeper books has expired,
+      and reports missed trades. It closes a connection with 1003 after a binary message, 1013 if a newer connection needs the place,
+      4002 when the token for deeper books has expired,
       and 4008 if the client reads nothing for 30 s.
     messages:
       login:

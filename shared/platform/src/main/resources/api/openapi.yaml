@@ -11,7 +11,8 @@ info:
     missing in an answer. Answers can get new fields, but a request with an unknown field is refused. Errors are problem details (RFC 9457)
     with a stable code. Answers have the header X-Request-Id, and those of limited calls RateLimit-Limit, RateLimit-Remaining and
     RateLimit-Reset. To log in, call POST /v1/session and send the access token in the header Authorization: Bearer. Programs can sign their
-    requests with an API key. Live data comes by WebSocket: /v1/marketdata/stream for the market, /v1/analysis/stream for states, signals
+    requests with an API key. A call with x-second-factor also needs a code of your second factor in the header Bourse-Code, and in a real
+    market you must have one for it. Live data comes by WebSocket: /v1/marketdata/stream for the market, /v1/analysis/stream for states, signals
     and news, and /v1/stream for your account.
   license:
     name: Apache-2.0
@@ -29,6 +30,7 @@ tags:
   - {name: Firms, description: 'Brokers with their members, customers and allocations'}
   - {name: Accounts, description: 'Accounts with their balances, positions, limits and verification'}
   - {name: Transfers, description: 'Money and shares that enter or leave the exchange'}
+  - {name: Services, description: 'The answers of the bank and the identity service to their webhooks'}
   - {name: Routing, description: 'Orders that an algorithm splits over time and venues'}
   - {name: Instruments, description: 'What is traded, and by which rules'}
   - {name: MarketData, description: 'Order books, trades and candles of the exchange'}
@@ -37,6 +39,7 @@ tags:
   - {name: Chat, description: 'Rooms and messages of the trading desk'}
   - {name: Reports, description: 'Reports of trades, tax, settlement, compliance and risk'}
   - {name: History, description: 'SQL queries of past days'}
+  - {name: Proposals, description: 'Calls that need a second operator'}
   - {name: Audit, description: 'The log of what operators and users have done'}
   - {name: Operations, description: 'Settings, processes, queues and latency of the running system'}
   - {name: Feeds, description: 'Ticks from vendors, on a port of its own'}
@@ -100,7 +103,7 @@ paths:
       tags: [Sessions]
       summary: Create a demo trader with money
       description: >-
-        No login needed. Send no access token. The call needs the setting gateway.demo=true and a client on the machine of the exchange. The
+        No login needed. Send no access token. The call needs a simulated market and a client on the machine of the exchange. The
         trader is logged in and has a verified account with 100,000 USD.
       x-roles: [public]
       security: []
@@ -120,6 +123,7 @@ paths:
         Roles: trader, operator, auditor. API keys cannot make this call. All your sessions end. Your keys are revoked unless keepKeys is
         true.
       x-roles: [trader, operator, auditor]
+      x-second-factor: true
       requestBody:
         required: true
         content:
@@ -131,6 +135,98 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Nothing'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/user/secondFactor:
+    get:
+      operationId: secondFactor
+      tags: [Users]
+      summary: Get the state of your second factor
+      description: >-
+        Roles: trader, operator, auditor. A second factor is an authenticator app (TOTP, RFC 6238) with ten recovery codes.
+      x-roles: [trader, operator, auditor]
+      responses:
+        '200':
+          description: Whether you have one
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SecondFactor'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: enrolSecondFactor
+      tags: [Users]
+      summary: Begin to enrol a second factor
+      description: >-
+        Roles: trader, operator, auditor. API keys cannot make this call. Put the secret into your app, then confirm it within 15 minutes.
+        Nothing changes until then. To replace a factor, send one of its codes in the header Bourse-Code.
+      x-roles: [trader, operator, auditor]
+      x-second-factor: true
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CurrentPassword'}
+      responses:
+        '200':
+          description: The secret for your app
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Enrolment'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      operationId: confirmSecondFactor
+      tags: [Users]
+      summary: Confirm a second factor with its first code
+      description: >-
+        Roles: trader, operator, auditor. API keys cannot make this call. All your sessions end, and the answer has a new one. Your keys are
+        revoked unless keepKeys is true. Only this answer has the recovery codes.
+      x-roles: [trader, operator, auditor]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EnrolmentConfirmation'}
+      responses:
+        '201':
+          description: The recovery codes, and the tokens of a new session
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Enrolled'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      operationId: removeSecondFactor
+      tags: [Users]
+      summary: Remove your second factor
+      description: >-
+        Roles: trader, operator, auditor. API keys cannot make this call. Operators and auditors of a real market can only replace theirs.
+      x-roles: [trader, operator, auditor]
+      x-second-factor: true
+      responses:
+        '200':
+          description: The state without it
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SecondFactor'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/user/recoveryCodes:
+    post:
+      operationId: renewRecoveryCodes
+      tags: [Users]
+      summary: Get new recovery codes
+      description: >-
+        Roles: trader, operator, auditor. API keys cannot make this call. The old codes stop working. Only this answer has the new ones.
+      x-roles: [trader, operator, auditor]
+      x-second-factor: true
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CurrentPassword'}
+      responses:
+        '201':
+          description: The new recovery codes
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecoveryCodes'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/users:
     get:
@@ -156,6 +252,7 @@ paths:
       summary: Create a user with any role
       description: 'Roles: operator. API keys cannot make this call.'
       x-roles: [operator]
+      x-second-factor: true
       requestBody:
         required: true
         content:
@@ -215,6 +312,7 @@ paths:
         Roles: operator. API keys cannot make this call. All sessions of the user end, and its keys are revoked.
         The owner of an account and the last operator keep their roles.
       x-roles: [operator]
+      x-second-factor: true
       parameters:
         - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
       requestBody:
@@ -229,6 +327,64 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/users/{user}/account:
+    put:
+      operationId: attachAccount
+      tags: [Users]
+      summary: Attach an account that has no user
+      description: >-
+        Roles: operator. API keys cannot make this call. The trader becomes the owner of the account with its money, orders and verification,
+        so check the person's identity first. The trader must have no other open account.
+      x-roles: [operator]
+      x-second-factor: true
+      parameters:
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Attachment'}
+      responses:
+        '200':
+          description: The account
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Account'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      operationId: detachAccount
+      tags: [Users]
+      summary: Undo the attachment of an account
+      description: 'Roles: operator. API keys cannot make this call. A user who has handed in identity documents keeps the account.'
+      x-roles: [operator]
+      x-second-factor: true
+      parameters:
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
+      responses:
+        '200':
+          description: The account has no user
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Nothing'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/unattachedAccounts:
+    get:
+      operationId: unattachedAccounts
+      tags: [Users]
+      summary: List the accounts that have no user
+      description: >-
+        Roles: operator, auditor. These are the open accounts whose users the database has lost. For the next page, set after to next.
+      x-roles: [operator, auditor]
+      parameters:
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only accounts with a higher number}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+      responses:
+        '200':
+          description: A page of accounts
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UnattachedAccounts'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/users/{user}/password:
     put:
       operationId: resetPassword
@@ -236,6 +392,7 @@ paths:
       summary: Reset the password of a user
       description: 'Roles: operator. API keys cannot make this call. All sessions of the user end. Its keys are revoked unless keepKeys is true.'
       x-roles: [operator]
+      x-second-factor: true
       parameters:
         - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
       requestBody:
@@ -249,6 +406,24 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/NewPassword'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/users/{user}/secondFactor:
+    delete:
+      operationId: resetSecondFactor
+      tags: [Users]
+      summary: Remove the second factor of a user who has lost it
+      description: >-
+        Roles: operator. API keys cannot make this call. All sessions of the user end, and its keys are revoked. The password stays.
+      x-roles: [operator]
+      x-second-factor: true
+      parameters:
+        - {name: user, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Name of the user}
+      responses:
+        '200':
+          description: The user after the change
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/User'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/users/{user}/sessions:
     delete:
@@ -283,6 +458,79 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Nothing'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/proposals:
+    get:
+      operationId: proposals
+      tags: [Proposals]
+      summary: List proposals, newest first
+      description: 'Roles: operator, auditor. Proposals are listed for 30 days, and the audit log keeps them for longer.'
+      x-roles: [operator, auditor]
+      parameters:
+        - $ref: '#/components/parameters/After'
+        - {name: show, in: query, schema: {type: string, enum: [open, all], default: open}, description: all also has decided and expired ones}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of proposals}
+      responses:
+        '200':
+          description: A page of proposals
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Proposals'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: propose
+      tags: [Proposals]
+      summary: Ask a second operator to approve a call
+      description: >-
+        Roles: operator. Use it for a call that was refused with the code second-operator-needed. Nothing is executed yet. The proposal expires
+        after 24 hours.
+      x-roles: [operator]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewProposal'}
+      responses:
+        '201':
+          description: The open proposal
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Proposal'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/proposals/{id}:
+    delete:
+      operationId: refuseProposal
+      tags: [Proposals]
+      summary: Refuse a proposal, or withdraw one's own
+      description: 'Roles: operator.'
+      x-roles: [operator]
+      parameters:
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the proposal}
+      responses:
+        '200':
+          description: The refused proposal
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Proposal'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/proposals/{id}/approval:
+    post:
+      operationId: approveProposal
+      tags: [Proposals]
+      summary: Approve the proposal of another operator, and so execute its call
+      description: >-
+        Roles: operator. API keys cannot make this call. If the proposed call is refused, its error is the answer, and the proposal stays open.
+        After a status of 500 or more, look whether the call has had its effect before you propose it again.
+      x-roles: [operator]
+      x-second-factor: true
+      parameters:
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the proposal}
+      responses:
+        '200':
+          description: The proposal, with the answer of its call
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Proposal'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/audit:
     get:
       operationId: audit
@@ -290,7 +538,7 @@ paths:
       summary: Read the audit log
       description: >-
         Roles: operator, auditor. The log has the calls of operators, except public ones. It also has the calls of all users about logins, passwords,
-        users and keys. For the next page, set after to next. The last page has no next, and other pages can be short or empty.
+        users and keys, the reads of reports and of the history, and the changes by bourse config and bourse engine. For the next page, set after to next. The last page has no next, and other pages can be short or empty.
       x-roles: [operator, auditor]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only entries that follow this one}
@@ -307,6 +555,27 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Audit'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/audit/reads:
+    post:
+      operationId: recordRead
+      tags: [Audit]
+      summary: Record a read of a report or of the history
+      description: >-
+        Roles: trader, operator, auditor. Reporting and the history make this call with the access token of the user who reads, and refuse the read
+        if it fails. Clients do not need it. The entries of a user have a limit of bytes a day.
+      x-roles: [trader, operator, auditor]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReportedRead'}
+      responses:
+        '200':
+          description: The audit log has the read
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecordedRead'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/audit/check:
     get:
@@ -332,9 +601,11 @@ paths:
       tags: [Sessions]
       summary: Log in
       description: >-
-        Send no access token with this call. After several wrong passwords, the response has status 429. Its header Retry-After has the
+        Send no access token with this call. If you have a second factor, send a code in the header Bourse-Code.
+        After several wrong passwords or codes, the response has status 429. Its header Retry-After has the
         seconds to wait. A user can have 20 sessions. A further login ends the oldest one.
       x-roles: [public]
+      x-second-factor: true
       security: []
       requestBody:
         required: true
@@ -486,6 +757,7 @@ paths:
         Roles: trader, operator, auditor. API keys cannot make this call. Programs sign their requests with the secret of the key. Only this
         response contains the secret. A user can have 20 keys.
       x-roles: [trader, operator, auditor]
+      x-second-factor: true
       requestBody:
         required: true
         content:
@@ -526,6 +798,7 @@ paths:
         expireTime. With ioc, the order trades at once and the rest is cancelled. With fok, it trades completely at once or is rejected.
         fok-budget is fok for limit orders with funds in place of a price: a buy costs at most the funds, and a sell yields at least the
         funds. To repeat a request safely, send a clientOrderId. The exchange then places the order only once.
+        It recognises the id while the order is open, for 15 seconds, and while it is one of the account's latest 10.
         An order needs a quantity or an amount. An oco order rests at its price, and becomes a stop order at its stopPrice. docs/concepts/orders.md
         explains oco, trailing stop and bracket orders.
       x-roles: [trader]
@@ -740,6 +1013,7 @@ paths:
         - {name: startTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: Start of the period}
         - {name: endTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'End of the period, exclusive'}
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only executions after this sequence}
+        - {$ref: '#/components/parameters/Timeline'}
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of executions}
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Account number. Traders can omit it}
       responses:
@@ -760,6 +1034,7 @@ paths:
       x-roles: [trader]
       parameters:
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: 'Only events after this sequence. Default: all'}
+        - {$ref: '#/components/parameters/Timeline'}
         - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of events}
         - {$ref: '#/components/parameters/FirmAccount'}
       responses:
@@ -790,8 +1065,8 @@ paths:
       tags: [Accounts]
       summary: Open your account
       description: >-
-        Roles: trader. Send the names and digests of your documents, then each file with PUT /v1/account/documents/DIGEST. An operator then verifies the account. While it waits, or
-        after a rejection, you can send other documents with the same call.
+        Roles: trader. Send your legal name and the names and digests of your documents, then each file with PUT /v1/account/documents/DIGEST. The identity service or an
+        operator then verifies the account. While it waits, or after a rejection, you can send another name or other documents with the same call.
       x-roles: [trader]
       requestBody:
         required: true
@@ -990,6 +1265,7 @@ paths:
       description: >-
         Roles: trader, operator. Traders need the firm role admin.
       x-roles: [trader, operator]
+      x-second-factor: true
       parameters:
         - {$ref: '#/components/parameters/Firm'}
       requestBody:
@@ -1013,6 +1289,7 @@ paths:
         Roles: trader, operator. Traders need the firm role admin. The change also applies to open connections and to API keys.
         Without accounts, a member keeps the restriction, unless the new role is admin.
       x-roles: [trader, operator]
+      x-second-factor: true
       parameters:
         - {$ref: '#/components/parameters/Firm'}
         - {$ref: '#/components/parameters/Member'}
@@ -1330,7 +1607,7 @@ paths:
       operationId: requestDeposit
       tags: [Transfers]
       summary: Request a deposit to your account
-      description: 'Roles: trader. The payment service collects the money. The amount is added to the balance when the transfer is paid.'
+      description: 'Roles: trader. The account must be verified. The amount is added when the bank has collected it. The request expires unless the bank claims it within 7 days.'
       x-roles: [trader]
       parameters:
         - {$ref: '#/components/parameters/FirmAccount'}
@@ -1338,7 +1615,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/Withdrawal'}
+            schema: {$ref: '#/components/schemas/DepositRequest'}
       responses:
         '201':
           description: The transfer and the balance of the account
@@ -1357,9 +1634,10 @@ paths:
       tags: [Transfers]
       summary: Request a withdrawal from your account
       description: >-
-        Roles: trader. The account must be verified. API keys need the scope withdraw. The amount is held until the transfer is paid or refused.
+        Roles: trader. The account must be verified. API keys need the scope withdraw. The amount is held until the transfer has a final status.
         To repeat a request safely, send the same reference. The withdrawal is then made only once.
       x-roles: [trader]
+      x-second-factor: true
       parameters:
         - {$ref: '#/components/parameters/FirmAccount'}
       requestBody:
@@ -1386,6 +1664,7 @@ paths:
       summary: Request a withdrawal of fees from the account of the exchange
       description: 'Roles: operator. The exchange receives all fees in account 0. An operator must approve the transfer, whatever its amount.'
       x-roles: [operator]
+      x-second-factor: true
       requestBody:
         required: true
         content:
@@ -1414,7 +1693,7 @@ paths:
       x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Only transfers of this account. Account 0 belongs to the exchange}
-        - {name: status, in: query, schema: {type: string, enum: [requested, approved, paid, refused]}, description: Only transfers with this status}
+        - {name: status, in: query, schema: {type: string, enum: [requested, approved, sent, paid, refused, cancelled, failed]}, description: Only transfers with this status}
         - {name: type, in: query, schema: {type: string, enum: [deposit, withdrawal]}, description: Only transfers in this direction}
         - {name: startTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'Requested at this time or later'}
         - {name: endTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'Requested before this time'}
@@ -1433,8 +1712,8 @@ paths:
       tags: [Transfers]
       summary: Approve or refuse a transfer
       description: >-
-        Roles: operator. A requested transfer can become approved or refused. An approved one can become paid or refused, which is the answer
-        of a payment service. Set it yourself only if no payment service is connected.
+        Roles: operator. A requested transfer can become approved or refused. An approved one can be refused until it is sent.
+        Without a bank, set sent before you pay by hand, and then paid. Only the bank can report that a payment has failed.
       x-roles: [operator]
       parameters:
         - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the transfer}
@@ -1449,6 +1728,194 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Transfer'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      operationId: cancelTransfer
+      tags: [Transfers]
+      summary: Cancel a deposit or a withdrawal
+      description: >-
+        Roles: trader. This works until the bank has claimed the payment. API keys need the scope withdraw.
+      x-roles: [trader]
+      parameters:
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the transfer}
+      responses:
+        '200':
+          description: The cancelled transfer
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Transfer'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/destinations:
+    get:
+      operationId: destinations
+      tags: [Transfers]
+      summary: List the destinations of withdrawals
+      description: >-
+        Roles: trader, operator, auditor. Traders see only their own accounts.
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: 'Account number. Default: your only account, or for operators that of the exchange'}
+      responses:
+        '200':
+          description: The destinations, oldest first
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Destinations'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: addDestination
+      tags: [Transfers]
+      summary: Add a destination for withdrawals
+      description: >-
+        Roles: trader, operator. The account must be verified, and the destination must belong to its owner, because the bank pays to the legal name. API keys
+        cannot make this call. Operators add destinations only for the fees in account 0.
+      x-roles: [trader, operator]
+      x-second-factor: true
+      parameters:
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: 'Account number. Default: your only account, or for operators that of the exchange'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewDestination'}
+      responses:
+        '201':
+          description: The destination
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Destination'}
+        '200':
+          description: The same destination that was added before
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Destination'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/destinations/{id}:
+    delete:
+      operationId: removeDestination
+      tags: [Transfers]
+      summary: Remove a destination
+      description: >-
+        Roles: trader, operator. Withdrawals that were requested before keep it.
+      x-roles: [trader, operator]
+      parameters:
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the destination}
+        - {name: account, in: query, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: 'Account number. Default: your only account, or for operators that of the exchange'}
+      responses:
+        '200':
+          description: The destination is removed
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RemovedDestination'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/accounts/{account}/withdrawalFreeze:
+    put:
+      operationId: freezeWithdrawals
+      tags: [Transfers]
+      summary: Freeze or release the withdrawals of an account or a firm
+      description: >-
+        Roles: trader, operator. Owners can freeze their withdrawals, and only operators release them. New withdrawals are refused, and those that were not
+        sent yet wait. Trading goes on.
+      x-roles: [trader, operator]
+      parameters:
+        - {name: account, in: path, required: true, schema: {type: integer, format: int64, minimum: 0, maximum: 4194303}, description: Number of the account or the firm}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Freeze'}
+      responses:
+        '200':
+          description: The freeze before and after the change
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FreezeChanged'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/market/withdrawalFreeze:
+    put:
+      operationId: freezeMarketWithdrawals
+      tags: [Transfers]
+      summary: Freeze or release the withdrawals of all accounts
+      description: >-
+        Roles: operator. New withdrawals are refused, and those that were not sent yet wait. Trading goes on. Accounts with a freeze of their own keep it.
+      x-roles: [operator]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Freeze'}
+      responses:
+        '200':
+          description: The freeze before and after the change
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FreezeChanged'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/payments/{id}:
+    put:
+      operationId: answerPayment
+      tags: [Services]
+      summary: Claim a payment or report its result
+      description: >-
+        Roles: bank. Set sent before you move any money, and pay only if that succeeds. Then set paid or failed. A payment that you will not make can fail
+        without a claim.
+      x-roles: [bank]
+      security: [{service: []}]
+      parameters:
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the transfer}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PaymentAnswer'}
+      responses:
+        '200':
+          description: The payment has this status
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PaymentAnswered'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/checks/{check}:
+    put:
+      operationId: answerCheck
+      tags: [Services]
+      summary: Answer an identity check
+      description: >-
+        Roles: identity. A check that was answered or replaced is refused with check-not-pending.
+      x-roles: [identity]
+      security: [{service: []}]
+      parameters:
+        - {name: check, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Id of the check}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CheckAnswer'}
+      responses:
+        '200':
+          description: The decision has taken effect
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CheckAnswered'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/checks/{check}/documents/{sha256}:
+    get:
+      operationId: checkDocument
+      tags: [Services]
+      summary: Get a file of an open identity check
+      description: >-
+        Roles: identity. The trader sends the files after the check has begun, so unknown-document can mean that a file is still on its way.
+      x-roles: [identity]
+      security: [{service: []}]
+      parameters:
+        - {name: check, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 64}, description: Id of the check}
+        - {name: sha256, in: path, required: true, schema: {type: string, pattern: '^[0-9a-f]{64}$', description: a SHA-256 digest as 64 hexadecimal digits in lower case}, description: Digest of the document}
+      responses:
+        '200':
+          description: The file and what it is
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DocumentFile'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/transfers/{id}/corrections:
     post:
@@ -1586,7 +2053,7 @@ paths:
     get:
       operationId: approvalLimit
       tags: [Instruments]
-      summary: Get the amount up to which transfers need no approval
+      summary: Get the daily sum up to which transfers need no approval
       description: >-
         Roles: operator, auditor.
       x-roles: [operator, auditor]
@@ -1602,8 +2069,8 @@ paths:
     put:
       operationId: setApprovalLimit
       tags: [Instruments]
-      summary: Set the amount up to which transfers need no approval
-      description: 'Roles: operator. Transfers of the asset up to this amount are approved at once. The limit of a new asset is 0.'
+      summary: Set the daily sum up to which transfers need no approval
+      description: 'Roles: operator. Up to this sum, the withdrawals of an account or a firm on one day in UTC are approved at once, and so are its deposits. The limit of a new asset is 0.'
       x-roles: [operator]
       parameters:
         - {name: asset, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the asset}
@@ -1938,7 +2405,7 @@ paths:
       summary: Make the core hash an order book
       description: >-
         No login needed. The hash goes to all subscribers of the book in the WebSocket of market data. Calls within one second share
-        a hash. A gateway makes at most 10 hashes a second for verified users, and one for all other callers.
+        a hash. A verified user can have 10 hashes a second made, and the other callers of an address one.
       x-roles: [public, trader, operator, auditor]
       security: []
       parameters:
@@ -1954,7 +2421,7 @@ paths:
     get:
       operationId: rules
       tags: [Instruments]
-      summary: Get the limits, fees and price band of an instrument
+      summary: Get the limits, bounds, fees and price band of an instrument
       description: No login needed.
       x-roles: [public, trader, operator, auditor]
       security: []
@@ -1989,6 +2456,29 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LimitsChanged'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/instruments/{symbol}/bounds:
+    put:
+      operationId: setBounds
+      tags: [Instruments]
+      summary: Set the bounds of an instrument
+      description: >-
+        Roles: operator. The bounds limit the work that one command can cause. They apply from the next command on, and open orders
+        stay. An absent bound stays unchanged.
+      x-roles: [operator]
+      parameters:
+        - {name: symbol, in: path, required: true, schema: {type: string, minLength: 1, maxLength: 16}, description: Symbol of the instrument}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Bounds'}
+      responses:
+        '200':
+          description: All bounds of the instrument before and after the change
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BoundsChanged'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/instruments/{symbol}/fees:
     put:
@@ -2843,7 +3333,7 @@ paths:
       summary: Compare the balances of the exchange with the reports
       description: >-
         Roles: operator, auditor. The balances are those of the exchange's newest snapshot, the sum of the ledger and the balances in the
-        reports, all after the same change. No rows mean that all are equal.
+        reports, all after the same change. No rows mean that all are equal. The reports are complete if `missing` is 0.
       parameters:
         - {name: all, in: query, schema: {type: boolean, default: false}, description: 'Whether to list equal balances, too'}
         - {$ref: '#/components/parameters/ReportFormat'}
@@ -2952,6 +3442,7 @@ paths:
 components:
   securitySchemes:
     session: {type: http, scheme: bearer, bearerFormat: JWT, description: Access token of POST /v1/session}
+    service: {type: http, scheme: bearer, description: Key of the setting payments.key or identity.key}
     vendor: {type: http, scheme: bearer, description: Token of the setting news.tokens}
     key: {type: apiKey, in: header, name: Bourse-Key, description: 'Signed request, also with Bourse-Timestamp, Bourse-Nonce and Bourse-Signature'}
   parameters:
@@ -2965,6 +3456,7 @@ components:
     ReportStart: {name: startTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: Start of the period}
     ReportEnd: {name: endTime, in: query, schema: {$ref: '#/components/schemas/Timestamp', minimum: 0}, description: 'End of the period, exclusive'}
     ReportAfter: {name: after, in: query, schema: {type: string, pattern: '^\d{1,16}\.\d{1,18}$'}, description: 'The next of the page before: the time and number of its last row, with a point between'}
+    Timeline: {name: timeline, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 500}, description: 'The timeline of GET /v1/market when you got the sequence in after. With it, a sequence that a restore has lost is refused'}
     After: {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: The next of the page before}
     ReportLimit: {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 10000, default: 100}, description: Maximum number of rows}
     ReportFormat: {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}, description: Format of the response. CSV has a header line}
@@ -3107,7 +3599,7 @@ components:
       required: [user, password]
       properties:
         user: {type: string, minLength: 1, maxLength: 64, description: '3 to 32 of a-z, 0-9, ".", "_" and "-". The first one is a letter or digit'}
-        password: {type: string, maxLength: 1000, description: A new password has 12 to 128 characters}
+        password: {type: string, maxLength: 1000, description: 'A new password has 12 to 128 characters, and is not a common one'}
       examples: [{user: ann, password: correct horse battery}]
     NewUser:
       type: object
@@ -3115,7 +3607,7 @@ components:
       required: [user, password, role]
       properties:
         user: {type: string, minLength: 1, maxLength: 32, description: '3 to 32 of a-z, 0-9, ".", "_" and "-". The first one is a letter or digit'}
-        password: {type: string, maxLength: 1000, description: A new password has 12 to 128 characters}
+        password: {type: string, maxLength: 1000, description: 'A new password has 12 to 128 characters, and is not a common one'}
         role: {type: string, enum: [trader, operator, auditor]}
       examples: [{user: ann, password: correct horse battery, role: trader}]
     PasswordChange:
@@ -3124,9 +3616,60 @@ components:
       required: [password, newPassword]
       properties:
         password: {type: string, maxLength: 1000, description: The current password}
-        newPassword: {type: string, maxLength: 1000, description: A new password has 12 to 128 characters}
+        newPassword: {type: string, maxLength: 1000, description: 'A new password has 12 to 128 characters, and is not a common one'}
         keepKeys: {type: boolean, default: false, description: Whether your API keys stay valid}
-      examples: [{password: correct horse battery, newPassword: another password}]
+      examples: [{password: correct horse battery, newPassword: another lamp and river}]
+    CurrentPassword:
+      type: object
+      additionalProperties: false
+      required: [password]
+      properties:
+        password: {type: string, maxLength: 1000, description: Your password}
+      examples: [{password: correct horse battery}]
+    SecondFactor:
+      type: object
+      required: [enrolled, required]
+      properties:
+        enrolled: {type: boolean, description: Whether you have a second factor}
+        required: {type: boolean, description: Whether your role needs one for every call}
+        recoveryCodesLeft: {type: integer, format: int64, description: Number of recovery codes that still work. Missing without a second factor}
+      examples: [{enrolled: true, required: false, recoveryCodesLeft: 9}]
+    Enrolment:
+      type: object
+      required: [secret, uri, enrolmentToken]
+      properties:
+        secret: {type: string, description: 'The secret in base32. Codes have six digits, last 30 s and use HMAC-SHA-1'}
+        uri: {type: string, description: The same as an otpauth address for a QR code}
+        enrolmentToken: {type: string, description: Send it back with the first code}
+      examples: [{secret: SECRET, uri: 'otpauth://totp/Bourse:ann?secret=SECRET&issuer=Bourse', enrolmentToken: ENROLMENT-TOKEN}]
+    EnrolmentConfirmation:
+      type: object
+      additionalProperties: false
+      required: [enrolmentToken, code]
+      properties:
+        enrolmentToken: {type: string, minLength: 1, maxLength: 256, description: From the answer that had the secret}
+        code: {type: string, minLength: 1, maxLength: 64, description: The six digits that your app shows for the new secret}
+        keepKeys: {type: boolean, default: false, description: Whether your API keys stay valid}
+      examples: [{enrolmentToken: ENROLMENT-TOKEN, code: '287082'}]
+    RecoveryCodes:
+      type: object
+      required: [recoveryCodes]
+      properties:
+        recoveryCodes: {type: array, items: {type: string}, description: 'Each works once, wherever a code is asked for. They are not shown again'}
+      examples: [{recoveryCodes: [k3vq-7mzd-a2xw-p5ne]}]
+    Enrolled:
+      description: The fields of Tokens and of RecoveryCodes
+      type: object
+      required: [user, role, accessToken, tokenType, expiresInSeconds, recoveryCodes]
+      properties:
+        user: {type: string}
+        role: {type: string, enum: [trader, operator, auditor]}
+        accessToken: {type: string}
+        refreshToken: {type: string}
+        tokenType: {type: string}
+        expiresInSeconds: {type: integer, format: int64}
+        recoveryCodes: {type: array, items: {type: string}}
+      examples: [{user: ann, role: trader, accessToken: ACCESS-TOKEN, refreshToken: REFRESH-TOKEN, tokenType: Bearer, expiresInSeconds: 300, recoveryCodes: [k3vq-7mzd-a2xw-p5ne]}]
     User:
       description: Lists of users have no sessions and no keyList. A new user has only user and role
       type: object
@@ -3136,6 +3679,7 @@ components:
         role: {type: string}
         creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of creation'}
         enabled: {type: boolean, description: Whether the user can log in and use its keys}
+        secondFactor: {type: boolean, description: Whether the user has a second factor}
         keys: {type: integer, format: int64, description: Number of API keys}
         account: {type: integer, format: int64, description: Account number. Missing if the user has no account}
         sessions: {type: integer, format: int64, description: Number of sessions}
@@ -3150,6 +3694,22 @@ components:
         users: {type: array, items: {$ref: '#/components/schemas/User'}}
         next: {type: string, description: Use it as after to get the next page. Missing on the last page}
       examples: [{total: 34, users: [{user: ann, role: trader, creationTime: 1772461800000000, enabled: true, keys: 1, account: 1}], next: '1'}]
+    Attachment:
+      type: object
+      additionalProperties: false
+      required: [account, legalName]
+      properties:
+        account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: Account number}
+        legalName: {type: string, minLength: 1, maxLength: 140, description: Full name of the owner. Withdrawals are paid to it}
+      examples: [{account: 3, legalName: Dora Example}]
+    UnattachedAccounts:
+      type: object
+      required: [accounts]
+      properties:
+        accounts: {type: array, items: {$ref: '#/components/schemas/Account'}}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{accounts: [{account: 3, verification: verified, killed: false, closed: false, balances: [{asset: USD, available: '250.000', held: '0.000'}],
+              sequence: 26}]}]
     RoleChange:
       type: object
       additionalProperties: false
@@ -3183,6 +3743,40 @@ components:
       properties:
         endedSessions: {type: integer, format: int64}
       examples: [{endedSessions: 1}]
+    NewProposal:
+      type: object
+      additionalProperties: false
+      required: [method, path]
+      properties:
+        method: {type: string, enum: [POST, PUT, DELETE], description: HTTP method of the call}
+        path: {type: string, minLength: 1, maxLength: 256, description: Path of the call}
+        body: {type: object, additionalProperties: true, description: Body of the call}
+      examples: [{method: POST, path: /v1/deposits, body: {account: 17, asset: USD, amount: '250000', reference: wire 4711}}]
+    Proposal:
+      type: object
+      required: [id, status, proposer, creationTime, expireTime, call, method, path]
+      properties:
+        id: {type: string}
+        status: {type: string, enum: [open, approved, done, refused, expired], description: 'approved means that the call is under way, or that its outcome is unknown'}
+        proposer: {type: string}
+        decider: {type: string, description: The operator who has approved or refused it}
+        creationTime: {$ref: '#/components/schemas/Timestamp'}
+        expireTime: {$ref: '#/components/schemas/Timestamp'}
+        call: {type: string, description: The operationId}
+        method: {type: string}
+        path: {type: string}
+        body: {type: object, additionalProperties: true, description: 'Body of the call, without passwords'}
+        answer: {type: object, additionalProperties: true, description: 'Answer of the call, which only the approval returns'}
+      examples: [{id: '7', status: open, proposer: anna, creationTime: 1772461800000000, expireTime: 1772548200000000, call: deposit, method: POST, path: /v1/deposits,
+          body: {account: '17', asset: USD, amount: '250000', reference: wire 4711}}]
+    Proposals:
+      type: object
+      required: [proposals]
+      properties:
+        proposals: {type: array, items: {$ref: '#/components/schemas/Proposal'}}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{proposals: [{id: '7', status: open, proposer: anna, creationTime: 1772461800000000, expireTime: 1772548200000000, call: deposit, method: POST, path: /v1/deposits,
+          body: {account: '17', asset: USD, amount: '250000', reference: wire 4711}}]}]
     Audit:
       type: object
       required: [entries]
@@ -3197,9 +3791,9 @@ components:
       properties:
         number: {type: integer, format: int64, description: Entries are numbered from 1}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the call'}
-        user: {type: string, description: 'The caller. For a login or a registration, the name in the request'}
-        role: {type: string}
-        credential: {type: string, description: 'session: or key: and its id. Empty if the caller was not logged in'}
+        user: {type: string, description: 'The caller. For a login or a registration, the name in the request. For a command, user@host'}
+        role: {type: string, description: 'The role of the caller, or shell for a command'}
+        credential: {type: string, description: 'session:, key: or redis: and an id. Empty if the caller was not logged in'}
         address: {type: string, description: IP address of the client}
         call: {type: string, description: The operationId of the call}
         parameters: {type: object, description: 'Parameters and body of the call, without secrets'}
@@ -3207,6 +3801,22 @@ components:
         code: {type: string, description: Code of the error. Missing if the call succeeded}
         oldValue: {type: object, description: 'What the call has changed, before the call'}
         newValue: {type: object, description: 'What the call has changed, after the call'}
+    ReportedRead:
+      type: object
+      additionalProperties: false
+      required: [call, parameters]
+      properties:
+        call: {type: string, minLength: 1, maxLength: 64, description: The operationId of a call below /v1/reports or /v1/history}
+        parameters: {type: object, description: Its parameters or its body}
+        status: {type: integer, format: int64, minimum: 200, maximum: 599, description: Its HTTP status. Missing if it has not run yet}
+        code: {type: string, minLength: 1, maxLength: 64, description: The code of its error}
+      examples: [{call: tradeHistory, parameters: {symbol: ACME}, status: 200}]
+    RecordedRead:
+      type: object
+      required: [time]
+      properties:
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the entry. Equal reads of a report within a minute share one'}
+      examples: [{time: 1772443800000000}]
     AuditCheck:
       type: object
       required: [intact, last, hash]
@@ -3235,6 +3845,7 @@ components:
         refreshToken: {type: string, description: 'Token that gets the next tokens, once. With the header Bourse-Page, it is in a cookie instead'}
         tokenType: {type: string, description: Always Bearer}
         expiresInSeconds: {type: integer, format: int64, description: Lifetime of the access token in seconds}
+        mustEnrol: {type: boolean, description: 'True if the session can only enrol a second factor, otherwise missing'}
       examples: [{user: ann, role: trader, accessToken: ACCESS-TOKEN, refreshToken: REFRESH-TOKEN, tokenType: Bearer, expiresInSeconds: 300}]
     EndedSessions:
       type: object
@@ -3260,7 +3871,36 @@ components:
           maxItems: 20
           items: {type: string, minLength: 1, maxLength: 64}
         expireTime: {$ref: '#/components/schemas/Timestamp', minimum: 1, description: 'Default: the key does not expire'}
+        limits: {$ref: '#/components/schemas/NewKeyLimits'}
       examples: [{label: bot, scopes: [read, trade], addresses: [192.0.2.0/24]}]
+    NewKeyLimits:
+      description: >-
+        What a key may trade, so that its thief cannot empty the account. The limits apply to all protocols and never
+        change. Such a key has no other scopes than read and trade, and cannot allocate
+      type: object
+      additionalProperties: false
+      properties:
+        symbols:
+          description: 'Instruments that the key may trade. Default: all'
+          type: array
+          minItems: 1
+          maxItems: 100
+          items: {type: string, minLength: 1, maxLength: 16}
+        asset: {type: string, minLength: 1, maxLength: 16, description: 'Asset of the two values, if there is more than one. The key only trades what is priced in it'}
+        maxOrderValue: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: value of an order. A sell is worth at least its shares at the market'}
+        maxDayValue: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: value of the trades of a day in UTC plus the open orders'}
+        collarBps: {type: integer, format: int64, minimum: 1, maximum: 10000, description: 'Distance of a buy above the last price, and of a sell below it, in basis points'}
+      examples: [{symbols: [ACME], maxOrderValue: '1000.00', maxDayValue: '5000.00', collarBps: 200}]
+    KeyLimits:
+      description: What a key may trade, as it was given at its creation
+      type: object
+      properties:
+        symbols: {type: array, items: {type: string}}
+        asset: {type: string}
+        maxOrderValue: {$ref: '#/components/schemas/DecimalText'}
+        maxDayValue: {$ref: '#/components/schemas/DecimalText'}
+        collarBps: {type: integer, format: int64}
+      examples: [{symbols: [ACME], asset: USD, maxOrderValue: '1000.00', maxDayValue: '5000.00', collarBps: 200}]
     Key:
       type: object
       required: [key, label, creationTime, scopes, addresses]
@@ -3271,6 +3911,7 @@ components:
         scopes: {type: array, items: {type: string}}
         addresses: {type: array, items: {type: string}, description: Addresses from which the key can be used. Empty for all addresses}
         expireTime: {$ref: '#/components/schemas/Timestamp', description: 'Time from which the key is rejected. Missing if it does not expire'}
+        limits: {$ref: '#/components/schemas/KeyLimits'}
     Keys:
       type: object
       required: [keys]
@@ -3288,6 +3929,7 @@ components:
         scopes: {type: array, items: {type: string}}
         addresses: {type: array, items: {type: string}, description: Addresses from which the key can be used. Empty for all addresses}
         expireTime: {$ref: '#/components/schemas/Timestamp', description: 'Time from which the key is rejected. Missing if it does not expire'}
+        limits: {$ref: '#/components/schemas/KeyLimits'}
       examples: [{key: pGfVReJPfp4FOPldDDyzbA, secret: SECRET, label: bot, creationTime: 1772461800000000, scopes: [read, trade], addresses: []}]
     NewOrder:
       type: object
@@ -3508,7 +4150,7 @@ components:
       type: object
       required: [id, orderId, symbol, side, time, sequence, match, orderType, price, quantity, remainingQuantity, value, fee, liquidity]
       properties:
-        id: {type: string, description: The sequence as text}
+        id: {type: string, description: 'The sequence as text, plus an offset after a restore. It is never given twice'}
         orderId: {type: string}
         clientOrderId: {type: string}
         symbol: {type: string}
@@ -3600,6 +4242,8 @@ components:
         account: {type: integer, format: int64, description: Account number}
         verification: {type: string, enum: [none, pending, verified, rejected, suspended], description: Only verified accounts can trade and withdraw}
         killed: {type: boolean, description: Whether the kill switch is engaged}
+        withdrawalsFrozen: {type: boolean, description: Whether the withdrawals of this account or firm are frozen}
+        legalName: {type: string, description: 'Name of the owner, which is the firm for its accounts'}
         closed: {type: boolean, description: Whether the account is closed permanently}
         balances: {type: array, items: {$ref: '#/components/schemas/Balance'}}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
@@ -3698,7 +4342,7 @@ components:
       required: [user, password, role]
       properties:
         user: {type: string, minLength: 1, maxLength: 32, description: Name of the new user}
-        password: {type: string, maxLength: 1000, description: A new password has 12 to 128 characters}
+        password: {type: string, maxLength: 1000, description: 'A new password has 12 to 128 characters, and is not a common one'}
         role: {type: string, enum: [admin, trader, risk, back-office, viewer, none], description: Role in the firm}
         accounts: {type: array, minItems: 1, maxItems: 1000, items: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: Only these accounts. Missing for the whole firm}
       examples: [{user: broker, password: correct horse battery, role: trader}]
@@ -3855,10 +4499,11 @@ components:
     NewAccount:
       type: object
       additionalProperties: false
-      required: [documents]
+      required: [legalName, documents]
       properties:
+        legalName: {type: string, minLength: 1, maxLength: 140, description: Your full name as in the documents. Withdrawals are paid to it}
         documents: {type: array, minItems: 1, maxItems: 10, items: {$ref: '#/components/schemas/IdentityDocument'}}
-      examples: [{documents: [{type: passport, country: CH, expires: '2030-01-31', fileName: passport.pdf, bytes: 4711, sha256: 0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a}]}]
+      examples: [{legalName: Dora Example, documents: [{type: passport, country: CH, expires: '2030-01-31', fileName: passport.pdf, bytes: 4711, sha256: 0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a}]}]
     Position:
       type: object
       required: [symbol, quantity, boughtQuantity, boughtValue, soldQuantity, soldValue, openBuyQuantity, openSellQuantity, fees,
@@ -3923,7 +4568,101 @@ components:
         asset: {type: string, minLength: 1, maxLength: 16, description: Symbol of the asset}
         amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: amount in units of the asset'}
         reference: {$ref: '#/components/schemas/OwnId'}
+        destination: {$ref: '#/components/schemas/Id', description: 'an id: the destination. You can omit it if the account has only one'}
       examples: [{asset: USD, amount: '25.00', reference: rent of May}]
+    NewDestination:
+      type: object
+      additionalProperties: false
+      required: [label, type, address]
+      properties:
+        label: {type: string, minLength: 1, maxLength: 100, description: Name of your choice}
+        type: {type: string, enum: [iban, other], description: The check digits of an IBAN are verified}
+        address: {type: string, minLength: 1, maxLength: 100, description: 'The IBAN, or the number of another account, depot or wallet'}
+        institution: {type: string, minLength: 1, maxLength: 100, description: Such as a BIC or a routing number}
+      examples: [{label: Savings, type: iban, address: GB82 WEST 1234 5698 7654 32}]
+    Destination:
+      type: object
+      required: [id, label, type, address, creationTime]
+      properties:
+        id: {type: string, description: Id of the destination}
+        label: {type: string}
+        type: {type: string, enum: [iban, other]}
+        address: {type: string}
+        institution: {type: string}
+        creationTime: {$ref: '#/components/schemas/Timestamp'}
+      examples: [{id: '4711', label: Savings, type: iban, address: GB82WEST12345698765432, creationTime: 1700000000000000}]
+    Destinations:
+      type: object
+      required: [destinations]
+      properties:
+        destinations: {type: array, items: {$ref: '#/components/schemas/Destination'}}
+      examples: [{destinations: [{id: '4711', label: Savings, type: iban, address: GB82WEST12345698765432, creationTime: 1700000000000000}]}]
+    RemovedDestination:
+      type: object
+      required: [id]
+      properties:
+        id: {type: string, description: Id of the destination}
+      examples: [{id: '4711'}]
+    Freeze:
+      type: object
+      additionalProperties: false
+      required: [frozen]
+      properties:
+        frozen: {type: boolean, description: 'true freezes withdrawals, false releases them'}
+      examples: [{frozen: true}]
+    FreezeSet:
+      type: object
+      required: [frozen]
+      properties:
+        frozen: {type: boolean, description: Whether withdrawals are frozen}
+    FreezeChanged:
+      type: object
+      required: [before, after, sequence]
+      properties:
+        before: {$ref: '#/components/schemas/FreezeSet'}
+        after: {$ref: '#/components/schemas/FreezeSet'}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{before: {frozen: false}, after: {frozen: true}, sequence: 19}]
+    PaymentAnswer:
+      type: object
+      additionalProperties: false
+      required: [status]
+      properties:
+        status: {type: string, enum: [sent, paid, failed]}
+        reason: {type: string, pattern: '^[ -~]{1,36}$', description: a text of 1 to 36 printable ASCII characters without personal data that the owner of the account sees}
+      examples: [{status: sent}]
+    PaymentAnswered:
+      type: object
+      required: [id, status, repeated]
+      properties:
+        id: {type: string, description: Id of the transfer}
+        status: {type: string, enum: [sent, paid, failed]}
+        repeated: {type: boolean, description: Whether the payment had this status before}
+      examples: [{id: '22', status: sent, repeated: false}]
+    CheckAnswer:
+      type: object
+      additionalProperties: false
+      required: [decision]
+      properties:
+        decision: {type: string, enum: [verified, rejected]}
+        reason: {type: string, maxLength: 500, description: Text that is stored with the decision. The trader sees the reason of a rejection}
+      examples: [{decision: verified}]
+    CheckAnswered:
+      type: object
+      required: [id, decision]
+      properties:
+        id: {type: string, description: Id of the check}
+        decision: {type: string, enum: [verified, rejected]}
+      examples: [{id: 4-17-1700000000000, decision: verified}]
+    DepositRequest:
+      type: object
+      additionalProperties: false
+      required: [asset, amount, reference]
+      properties:
+        asset: {type: string, minLength: 1, maxLength: 16, description: Symbol of the asset}
+        amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: amount in units of the asset'}
+        reference: {$ref: '#/components/schemas/OwnId'}
+      examples: [{asset: USD, amount: '25.00', reference: salary of May}]
     Transfer:
       type: object
       required: [id, account, type, status, asset, amount, reference, creationTime, updateTime]
@@ -3931,7 +4670,7 @@ components:
         id: {type: string, description: Id of the transfer}
         account: {type: integer, format: int64, description: Account number}
         type: {type: string, enum: [deposit, withdrawal]}
-        status: {type: string, enum: [requested, approved, paid, refused], description: requested waits for approval and approved for the payment service}
+        status: {type: string, enum: [requested, approved, sent, paid, refused, cancelled, failed], description: requested waits for approval and approved for the bank. From sent on it cannot be stopped}
         asset: {type: string}
         amount: {$ref: '#/components/schemas/DecimalText'}
         reference: {type: string}
@@ -3939,6 +4678,9 @@ components:
         updateTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last change'}
         reason: {type: string, description: Reason for the last change. Missing if none was given}
         corrects: {type: string, description: Id of the transfer that this one corrects. Otherwise missing}
+        destinationId: {type: string, description: Id of the destination of a withdrawal}
+        destination: {$ref: '#/components/schemas/Destination', description: 'Only in lists, and missing while the database does not answer'}
+        legalName: {type: string, description: 'Name of the owner, which is the firm for its accounts'}
       examples: [{id: '22', account: 1, type: withdrawal, status: approved, asset: USD, amount: '1000000.000', reference: USD-out, creationTime: 1700000000000000,
           updateTime: 1700000000000000}]
     Transfers:
@@ -3955,7 +4697,7 @@ components:
       additionalProperties: false
       required: [status]
       properties:
-        status: {type: string, enum: [approved, paid, refused]}
+        status: {type: string, enum: [approved, sent, paid, refused]}
         reason: {type: string, pattern: '^[ -~]{1,36}$', description: a text of 1 to 36 printable ASCII characters that the owner of the account sees}
       examples: [{status: approved}]
     Correction:
@@ -3996,7 +4738,7 @@ components:
         id: {type: string, description: Id of the transfer}
         account: {type: integer, format: int64, description: Account number}
         type: {type: string, enum: [deposit, withdrawal]}
-        status: {type: string, enum: [requested, approved, paid, refused], description: requested waits for approval and approved for the payment service}
+        status: {type: string, enum: [requested, approved, sent, paid, refused, cancelled, failed], description: requested waits for approval and approved for the bank. From sent on it cannot be stopped}
         asset: {type: string}
         amount: {$ref: '#/components/schemas/DecimalText'}
         reference: {type: string}
@@ -4008,6 +4750,7 @@ components:
         held: {$ref: '#/components/schemas/DecimalText', description: Balance that is reserved for open orders and withdrawals}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
         repeated: {type: boolean, description: True if the transfer was made before. Otherwise missing}
+        destinationId: {type: string, description: Id of the destination of a withdrawal}
       examples: [{id: '10', account: 1, type: deposit, status: paid, asset: USD, amount: '1000000.000', reference: '1', creationTime: 1700000000000000,
           updateTime: 1700000000000000, available: '1000000.000', held: '0.000', sequence: 10}]
     Verification:
@@ -4017,6 +4760,8 @@ components:
         verification: {type: string, enum: [none, pending, verified, rejected, suspended]}
         reason: {type: string, description: Why an operator has rejected the documents}
         account: {type: integer, format: int64, description: Account number}
+        legalName: {type: string, description: 'Name of the owner, which is the firm for its accounts'}
+        check: {type: string, description: Id of the pending check. It changes with the name and the documents}
         since: {$ref: '#/components/schemas/Timestamp', description: 'Time of the request or decision'}
         user: {type: string, description: Owner of the account}
         documents: {type: array, items: {$ref: '#/components/schemas/DocumentKept'}}
@@ -4038,6 +4783,8 @@ components:
       properties:
         decision: {type: string, enum: [verified, rejected, suspended]}
         reason: {type: string, maxLength: 500, description: Text that is stored with the decision. The trader sees the reason of a rejection}
+        check: {type: string, minLength: 1, maxLength: 64, description: Id of the check that you have seen. The decision is refused if it is no longer the pending one}
+        legalName: {type: string, minLength: 1, maxLength: 140, description: 'A new legal name, which the owner cannot change alone after the verification'}
       examples: [{decision: verified}]
     Asset:
       type: object
@@ -4389,15 +5136,21 @@ components:
         maxPositionLots: {$ref: '#/components/schemas/LimitText', description: Maximum of owned lots and open buy orders in an instrument}
         maxDayLots: {$ref: '#/components/schemas/LimitText', description: Maximum of traded and open lots in an instrument and day}
     AccountLimitsInForce:
+      description: The operator and the account's firm each have their own limits, and the stricter one is in force
       type: object
-      required: [account, limits, sequence]
+      required: [account, limits, operatorLimits, firmLimits, sequence]
       properties:
         account: {type: integer, format: int64, description: Account number}
         limits: {$ref: '#/components/schemas/AccountLimitsSet'}
+        operatorLimits: {$ref: '#/components/schemas/AccountLimitsSet'}
+        firmLimits: {$ref: '#/components/schemas/AccountLimitsSet'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{account: 1, limits: {maxOpenOrders: '1', maxOrdersPerSecond: null, maxOrderLots: null, maxOrderUnits: null, maxPositionLots: null, maxDayLots: null},
+          operatorLimits: {maxOpenOrders: '1', maxOrdersPerSecond: null, maxOrderLots: null, maxOrderUnits: null, maxPositionLots: null, maxDayLots: null},
+          firmLimits: {maxOpenOrders: null, maxOrdersPerSecond: null, maxOrderLots: null, maxOrderUnits: null, maxPositionLots: null, maxDayLots: null},
           sequence: 21}]
     AccountLimitsChanged:
+      description: The limits of the caller, who is an operator or a member of the account's firm
       type: object
       required: [account, before, after, sequence]
       properties:
@@ -4450,6 +5203,35 @@ components:
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
       examples: [{symbol: ACME, before: {maxOrderQuantity: null, maxOrderValue: null, maxPosition: null, maxDayVolume: null}, after: {maxOrderQuantity: '10.0',
             maxOrderValue: '500.000', maxPosition: null, maxDayVolume: null}, sequence: 16}]
+    Bounds:
+      type: object
+      additionalProperties: false
+      properties:
+        minOrderValue: {$ref: '#/components/schemas/Limit', description: 'a decimal number or null: smallest value of an order in the quote asset'}
+        maxIcebergParts: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 1000: parts of an iceberg order'}
+        maxTrailingStops: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 1000: trailing stops of an account'}
+        maxTrades: {$ref: '#/components/schemas/Whole', description: 'a whole number from 10 to 100000: trades of a command'}
+        maxRoundOrders: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 10000: orders that share an incoming order'}
+      examples: [{minOrderValue: '5', maxIcebergParts: 20}]
+    BoundsSet:
+      type: object
+      required: [minOrderValue, maxIcebergParts, maxTrailingStops, maxTrades, maxRoundOrders]
+      properties:
+        minOrderValue: {$ref: '#/components/schemas/LimitText', description: 'Smallest value of an order and of the peak of an iceberg order, in the quote asset'}
+        maxIcebergParts: {type: integer, format: int64, description: An iceberg order displays at least its quantity divided by this number}
+        maxTrailingStops: {type: integer, format: int64, description: Maximum number of trailing stops of an account}
+        maxTrades: {type: integer, format: int64, description: 'Budget of trades, triggered stops and moved stops of a command. The rest goes on in slices'}
+        maxRoundOrders: {type: integer, format: int64, description: Number of the oldest orders at a price that share an incoming order with pro rata and price-size-time}
+    BoundsChanged:
+      type: object
+      required: [symbol, before, after, sequence]
+      properties:
+        symbol: {type: string}
+        before: {$ref: '#/components/schemas/BoundsSet'}
+        after: {$ref: '#/components/schemas/BoundsSet'}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
+      examples: [{symbol: ACME, before: {minOrderValue: null, maxIcebergParts: 100, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100},
+          after: {minOrderValue: '5.000', maxIcebergParts: 20, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100}, sequence: 16}]
     Fees:
       type: object
       additionalProperties: false
@@ -4519,15 +5301,17 @@ components:
           sequence: 6}]
     Rules:
       type: object
-      required: [symbol, limits, fees, sequence]
+      required: [symbol, limits, bounds, fees, sequence]
       properties:
         symbol: {type: string}
         limits: {$ref: '#/components/schemas/LimitsSet'}
+        bounds: {$ref: '#/components/schemas/BoundsSet'}
         fees: {$ref: '#/components/schemas/FeesSet'}
         priceBand: {$ref: '#/components/schemas/PriceBandSet', description: Missing if prices are not decimal numbers}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{symbol: ACME, limits: {maxOrderQuantity: null, maxOrderValue: '500.000', maxPosition: '0.0', maxDayVolume: null}, fees: {makerFeeBps: 10,
-            takerFeeBps: 20}, priceBand: {bandBps: 2000, collarBps: 1000, referencePrice: null}, sequence: 25}]
+            takerFeeBps: 20}, priceBand: {bandBps: 2000, collarBps: 1000, referencePrice: null},
+          bounds: {minOrderValue: null, maxIcebergParts: 100, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100}, sequence: 25}]
     InstrumentCancelled:
       type: object
       required: [symbol, cancelledOrders, sequence]
@@ -4561,7 +5345,11 @@ components:
       type: object
       required: [halted, sequence]
       properties:
+        exchange: {type: string, description: Random id of the exchange. Missing if it has no journal}
+        timeline: {type: integer, format: int64, description: 'Begins at 1, and grows with each restore from a backup'}
+        fork: {type: integer, format: int64, description: The sequence after which the timeline began. What the earlier timeline had after it is lost}
         halted: {type: boolean, description: Whether the whole market is halted}
+        withdrawalsFrozen: {type: boolean, description: Whether the withdrawals of all accounts are frozen}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{halted: true, sequence: 21}]
     MarketChanged:
@@ -4581,20 +5369,25 @@ components:
         orders: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: open orders'}
         ordersPerSide: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: open orders on a side of an instrument'}
         ordersPerAccount: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: open orders of an account'}
-        accounts: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: accounts that were ever opened'}
+        accounts: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: accounts, including closed ones that ever had a balance'}
         holdings: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: further assets of all accounts'}
+        idsPerSecond: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number above 0: new client order ids in a second'}
+        idSeconds: {$ref: '#/components/schemas/PositiveWhole', description: 'a whole number from 1 to 60: seconds for which each client order id is remembered'}
       examples: [{ordersPerAccount: 5000, accounts: 200000}]
     CapacitiesSet:
       type: object
-      required: [orders, ordersPerSide, ordersPerAccount, accounts, holdings, sequence]
+      required: [orders, ordersPerSide, ordersPerAccount, accounts, holdings, idsPerSecond, idSeconds, sequence]
       properties:
         orders: {type: integer, format: int64, description: Maximum of open orders}
         ordersPerSide: {type: integer, format: int64, description: Maximum of open orders on a side of an instrument}
         ordersPerAccount: {type: integer, format: int64, description: Maximum of open orders of an account without a limit of its own}
-        accounts: {type: integer, format: int64, description: Maximum of accounts that were ever opened}
+        accounts: {type: integer, format: int64, description: 'Maximum of accounts, including closed ones that ever had a balance'}
         holdings: {type: integer, format: int64, description: 'Maximum of assets and instruments of all accounts, without the first asset of each account'}
+        idsPerSecond: {type: integer, format: int64, description: Maximum of new client order ids in a second}
+        idSeconds: {type: integer, format: int64, description: Seconds for which each client order id is remembered}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
-      examples: [{orders: 250000, ordersPerSide: 125000, ordersPerAccount: 5000, accounts: 200000, holdings: 250000, sequence: 16}]
+      examples: [{orders: 250000, ordersPerSide: 125000, ordersPerAccount: 5000, accounts: 200000, holdings: 250000, idsPerSecond: 300000,
+          idSeconds: 15, sequence: 16}]
     DecimalText:
       description: Decimal number as text, such as "10.05"
       type: string
@@ -4740,7 +5533,7 @@ components:
         symbol: {type: string, minLength: 1, maxLength: 16, description: 'Symbol of the instrument'}
         side: {type: string, enum: [buy, sell], description: 'Side of the order'}
         algorithm: {type: string, enum: [sweep, twap, vwap, pov, iceberg], description: 'Default: sweep'}
-        paper: {type: boolean, description: 'Whether all executions are simulated. Not for iceberg'}
+        paper: {type: boolean, description: 'Whether all executions are simulated. Only in a simulated market, and not for iceberg'}
         account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: 'Default: the own account'}
         clientOrderId: {$ref: '#/components/schemas/OwnId'}
         startTime: {$ref: '#/components/schemas/Timestamp', minimum: 1, description: A time within seven days}
@@ -5336,7 +6129,7 @@ components:
       additionalProperties: false
       required: [sql]
       properties:
-        sql: {type: string, minLength: 1, maxLength: 20000, description: "The query, such as SELECT * FROM trades WHERE day = '2026-12-22' LIMIT 10"}
+        sql: {type: string, minLength: 1, maxLength: 15000, description: "The query, such as SELECT * FROM trades WHERE day = '2026-12-22' LIMIT 10"}
         limit: {type: integer, format: int64, minimum: 1, maximum: 1000000, description: Maximum number of rows. The server may have a lower maximum}
       examples: [{sql: 'SELECT symbol, count(*) AS trades FROM trades WHERE day = ''2026-03-02'' GROUP BY symbol'}]
     HistoryRows:
@@ -5373,6 +6166,7 @@ components:
       required: [rows, sequence, time]
       properties:
         rows: {type: array, items: {$ref: '#/components/schemas/RealisedGain'}}
+        legalName: {type: string, description: Name of the account's owner. Missing while the gateway does not answer}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
       examples: [{rows: [{symbol: ACME, quantity: '10', acquired: 1767627000000000, sold: 1767643200001000, asset: USD, cost: '1001.00', proceeds: '1048.95',
@@ -5414,15 +6208,16 @@ components:
           time: 1767796800015000}]
     ReconciliationReport:
       type: object
-      required: [rows, compared, after, sequence, time]
+      required: [rows, compared, missing, after, sequence, time]
       properties:
         rows: {type: array, items: {$ref: '#/components/schemas/ComparedBalance'}}
         compared: {type: integer, format: int64, description: Number of balances of the exchange}
+        missing: {type: integer, format: int64, description: 'Number of changes that the reports lack, because an operator accepted a gap'}
         after: {type: integer, format: int64, description: Sequence after which the balances were compared}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
-      examples: [{rows: [{account: 0, asset: USD, exchange: '8.43', ledger: '8.43', reports: '8.43', difference: '0.00'}], compared: 14, after: 101, sequence: 101,
-          time: 1767796800015000}]
+      examples: [{rows: [{account: 0, asset: USD, exchange: '8.43', ledger: '8.43', reports: '8.43', difference: '0.00'}], compared: 14, missing: 0, after: 101,
+          sequence: 101, time: 1767796800015000}]
     TickReceipt:
       type: object
       required: [lines, accepted, repeated, rejected, lastSequence, late, faults]

@@ -23,14 +23,14 @@ class JavaTrader {
         order.orderType(NewOrder.OrderTypeEnum.LIMIT).price("10.05").quantity("10");
         var placed = orders.placeOrder(order, null);
         System.out.println("filled " + placed.getFilledQuantity());
-        var execution = orders.executions(null, placed.getId(), now, null, null, null, null).getExecutions().getFirst();
+        var execution = orders.executions(null, placed.getId(), now, null, null, null, null, null).getExecutions().getFirst();
         System.out.println("at " + execution.getPrice());
         System.out.println("open " + orders.replaceOrder(placed.getId(), new Replacement().quantity("12"), null).getRemainingQuantity());
         System.out.println("status " + orders.cancelOrder(placed.getId(), null).getStatus());
 
         String after = null;
         do {
-            var page = orders.events(after, 1L, null);
+            var page = orders.events(after, null, 1L, null);
             page.getEvents().forEach(event -> System.out.println(event.getEvent() + " " + event.getQuantity()));
             after = page.getNext();
         } while (after != null);

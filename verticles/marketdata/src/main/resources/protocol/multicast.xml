@@ -44,6 +44,7 @@
         <field name="sectors" id="4" type="int32" description="Number of sectors, with sector 0"/>
         <field name="sectorsHash" id="5" type="int32" description="Equal for senders with the same sectors"/>
         <field name="sector" id="6" type="Symbol" description="Name of this sector"/>
+        <field name="timeline" id="7" type="int32" description="Grows with each restore of the exchange. Discard all books and numbers then"/>
     </sbe:message>
     <sbe:message name="InstrumentListed" id="2" description="Event: an instrument was added in phase CLOSED">
         <field name="number" id="1" type="int64" description="Number of the exchange's output"/>

@@ -2,8 +2,8 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="dev.bourse.exchange.protocol"
                    id="20"
-                   version="0"
-                   semanticVersion="0.1"
+                   version="2"
+                   semanticVersion="0.2"
                    description="Commands to the exchange core and its numbered outputs"
                    byteOrder="littleEndian">
     <types>
@@ -76,6 +76,11 @@
             <validValue name="NO">0</validValue>
             <validValue name="YES">1</validValue>
         </enum>
+        <enum name="Store" encodingType="uint8" description="A store outside of the journal that cannot be derived from it">
+            <validValue name="USERS" description="The gateway's schema in PostgreSQL">0</validValue>
+            <validValue name="FIX" description="The schema of the FIX sessions in PostgreSQL">1</validValue>
+            <validValue name="CONFIGURATION" description="Redis">2</validValue>
+        </enum>
         <enum name="Liquidity" encodingType="uint8">
             <validValue name="MAKER">0</validValue>
             <validValue name="TAKER">1</validValue>
@@ -84,7 +89,7 @@
         <enum name="RejectReason" encodingType="uint8" description="Why a command was rejected">
             <validValue name="MALFORMED" description="The command is too short, an enumeration has an unknown value, or a text has characters that cannot be printed">1</validValue>
             <validValue name="UNKNOWN_TEMPLATE" description="The template id is not a command of this schema">2</validValue>
-            <validValue name="UNKNOWN_VERSION" description="The schema is not this one, or its version is newer than this core">3</validValue>
+            <validValue name="UNKNOWN_VERSION" description="The schema is not this one, or the command uses a field of a version that is not in force">3</validValue>
             <validValue name="UNKNOWN_ACCOUNT" description="The account does not exist">4</validValue>
             <validValue name="ACCOUNT_EXISTS" description="The account number was already used, maybe by an account that is now closed">5</validValue>
             <validValue name="ACCOUNT_ID_OUT_OF_RANGE" description="Account numbers are 1 to 4,194,303. Account 0 belongs to the exchange">6</validValue>
@@ -94,15 +99,15 @@
             <validValue name="ACCOUNT_NOT_EMPTY" description="An account with a balance cannot be closed">10</validValue>
             <validValue name="ACCOUNT_HAS_ORDERS" description="The account has open orders">11</validValue>
             <validValue name="UNKNOWN_ASSET" description="The asset does not exist">12</validValue>
-            <validValue name="ASSET_EXISTS" description="The asset number is already used">13</validValue>
+            <validValue name="ASSET_EXISTS" description="The asset number or symbol is already used">13</validValue>
             <validValue name="ASSET_ID_OUT_OF_RANGE" description="Asset numbers are 1 to 65,535">14</validValue>
             <validValue name="INVALID_DECIMALS" description="Decimals are 0 to 18">15</validValue>
-            <validValue name="INVALID_SYMBOL" description="A symbol is 1 to 16 printable ASCII characters without spaces">16</validValue>
+            <validValue name="INVALID_SYMBOL" description="A symbol is 1 to 16 printable ASCII characters without spaces, and does not begin with =, +, - or @">16</validValue>
             <validValue name="INVALID_AMOUNT" description="An amount is 1 or more">17</validValue>
             <validValue name="AMOUNT_OVERFLOW" description="The total of the asset over all accounts would exceed 2^62">18</validValue>
             <validValue name="INSUFFICIENT_FUNDS" description="The available balance does not cover the buy order with its fee, or the withdrawal">19</validValue>
             <validValue name="INSUFFICIENT_SHARES" description="The available balance does not cover the sell order">20</validValue>
-            <validValue name="DUPLICATE_REFERENCE" description="One of the account's latest transfers has the same reference, but another asset, amount or direction">21</validValue>
+            <validValue name="DUPLICATE_REFERENCE" description="One of the account's latest transfers has the same reference, but another asset, amount, direction or destination">21</validValue>
             <validValue name="UNKNOWN_INSTRUMENT" description="The instrument does not exist">22</validValue>
             <validValue name="INSTRUMENT_EXISTS" description="The instrument number or symbol is already used, maybe by a delisted instrument">23</validValue>
             <validValue name="INSTRUMENT_ID_OUT_OF_RANGE" description="Instrument numbers are 1 to 65,535">24</validValue>
@@ -141,11 +146,14 @@
             <validValue name="CAPACITY" description="The exchange or this side of the book is full, see SetCapacities">58</validValue>
             <validValue name="INVALID_REFERENCE" description="A transfer's reference is 1 to 36 printable ASCII characters">60</validValue>
             <validValue name="TRANSFER_REPEATED" description="The same transfer was already made, or is already in this state. Nothing is done again">61</validValue>
-            <validValue name="UNKNOWN_TRANSFER" description="The account has no transfer with this reference and id among the latest 100,000 of the exchange">62</validValue>
+            <validValue name="UNKNOWN_TRANSFER" description="The account has no open or remembered transfer with this reference and id">62</validValue>
             <validValue name="INVALID_TRANSFER_STATE" description="The state of the transfer does not allow the change">63</validValue>
-            <validValue name="MAX_OPEN_TRANSFERS" description="The account has 100 transfers that are not paid or refused yet">64</validValue>
-            <validValue name="ACCOUNT_HAS_TRANSFERS" description="The account has transfers that are not paid or refused yet">65</validValue>
+            <validValue name="MAX_OPEN_TRANSFERS" description="The account has 100 open deposits, withdrawals or give-ups">64</validValue>
+            <validValue name="ACCOUNT_HAS_TRANSFERS" description="The account has open transfers">65</validValue>
             <validValue name="CHECK_NOT_PENDING" description="The identity check was answered, or replaced by a later one">66</validValue>
+            <validValue name="WITHDRAWALS_FROZEN" description="The withdrawals of the account, of its firm or of the whole market are frozen">140</validValue>
+            <validValue name="WITHDRAWALS_HALTED" description="No withdrawal is sent while the whole market is halted">141</validValue>
+            <validValue name="TRANSFER_SENT" description="The payment was sent, so it can no longer be refused or cancelled">142</validValue>
             <validValue name="INVALID_ORDER_AMOUNT" description="An amount replaces the quantity and must pay for at least one lot. A market order with an amount cannot be fill-or-kill">67</validValue>
             <validValue name="INVALID_OCO" description="A one-cancels-other order must be able to rest and cannot be an iceberg. Its stop price must be below its price and the last price for a sell, and above them for a buy">68</validValue>
             <validValue name="INVALID_STOP_LIMIT_PRICE" description="The limit of a stop leg must be inside the collar. A one-cancels-other buy needs it">69</validValue>
@@ -154,6 +162,11 @@
             <validValue name="INVALID_TIMEOUT" description="A timeout is at most one day">72</validValue>
             <validValue name="MAX_CANCEL_TIMERS" description="The account has 64 connections that cancel on disconnect">73</validValue>
             <validValue name="CONNECTION_EXPIRED" description="The cancel timer of the connection has expired">74</validValue>
+            <validValue name="MIN_ORDER_VALUE" description="The open quantity is worth less than the smallest value of an order">120</validValue>
+            <validValue name="MIN_DISPLAY_QUANTITY" description="The peak of the iceberg order is too small for its quantity, or worth less than the smallest value of an order">121</validValue>
+            <validValue name="MAX_TRAILING_STOPS" description="The account has reached its maximum number of trailing stops in the instrument">122</validValue>
+            <validValue name="MAX_TRADES" description="The quantity that must trade at once may need more trades than the budget of a command">123</validValue>
+            <validValue name="INVALID_BOUND" description="A bound is outside its range">124</validValue>
             <validValue name="INVALID_MARKET" description="Market numbers are 0 to 255, and the market must exist. SetCalendar creates a market">80</validValue>
             <validValue name="CALENDAR_IN_USE" description="The market already has this calendar">81</validValue>
             <validValue name="TRANSITION_NOT_LATER" description="A transition must be later than all that were scheduled for the market before">82</validValue>
@@ -178,6 +191,17 @@
             <validValue name="ALLOCATION_REPEATED" description="The same allocation was made before, or has this result already">113</validValue>
             <validValue name="UNKNOWN_ALLOCATION" description="The allocation does not exist, or is no longer stored">114</validValue>
             <validValue name="ALLOCATION_ENDED" description="The give-up is no longer pending">115</validValue>
+            <validValue name="SHARE_USED" description="The account or its firm has used its share of the exchange's capacity">130</validValue>
+            <validValue name="CLIENT_ID_RATE" description="The exchange cannot remember more client order ids of the account or its firm in this second">131</validValue>
+            <validValue name="REFERENCE_RATE" description="The exchange cannot remember more references of the account or its firm in this minute">132</validValue>
+            <validValue name="KEY_MAX_ORDER_VALUE" description="The value of the order exceeds the limit of the API key">133</validValue>
+            <validValue name="KEY_MAX_DAY_VALUE" description="The value of the order exceeds what is left of the API key's limit for the day">134</validValue>
+            <validValue name="KEY_PRICE_COLLAR" description="The price is further from the market price than the API key allows">135</validValue>
+            <validValue name="KEY_NEEDS_PRICE" description="An API key with a collar needs a market price, and a limit for each stop">136</validValue>
+            <validValue name="OTHER_KIND_OF_MARKET" description="The market was declared as real and not as simulated, or the other way round">155</validValue>
+            <validValue name="INVALID_TIMELINE" description="The number of a timeline is not above the current one or is above 500, or its id is not above 0">163</validValue>
+            <validValue name="OTHER_STORE" description="Another store of this kind belongs to the exchange. Its id is in allowed">164</validValue>
+            <validValue name="STORE_BEHIND" description="The store has less progress than it had before, which is in allowed">165</validValue>
         </enum>
         <enum name="AllocationState" encodingType="uint8">
             <validValue name="PENDING" description="The block account holds what it has to deliver">0</validValue>
@@ -198,6 +222,7 @@
             <validValue name="KILL_SWITCH" description="The kill switch of the account was engaged">9</validValue>
             <validValue name="DEAD_MANS_SWITCH" description="The cancel timer of the account expired">10</validValue>
             <validValue name="DISCONNECTED" description="The cancel timer of the connection that placed the order expired">11</validValue>
+            <validValue name="MAX_TRADES" description="An IOC or market order has spent the budget of trades of its command">12</validValue>
             <validValue name="PRICE_COLLAR" description="An order without a limit found no further order to trade with inside the collar">90</validValue>
         </enum>
         <enum name="TransferType" encodingType="uint8">
@@ -206,9 +231,12 @@
         </enum>
         <enum name="TransferState" encodingType="uint8">
             <validValue name="REQUESTED" description="Waits for approval. The amount of a withdrawal is held">0</validValue>
-            <validValue name="APPROVED" description="Waits for the payment service">1</validValue>
+            <validValue name="APPROVED" description="Waits until the bank claims it">1</validValue>
             <validValue name="PAID" description="The money or shares were paid. This state is final">2</validValue>
-            <validValue name="REFUSED" description="Nothing was paid, and the held amount was released. This state is final">3</validValue>
+            <validValue name="REFUSED" description="An operator has refused it, and the held amount was released. This state is final">3</validValue>
+            <validValue name="SENT" description="The bank has claimed it and pays. It can no longer be refused or cancelled">4</validValue>
+            <validValue name="CANCELLED" description="Its owner has cancelled it, or an announced deposit has expired. The held amount was released. This state is final">5</validValue>
+            <validValue name="FAILED" description="The bank could not pay it, and the held amount was released. This state is final">6</validValue>
         </enum>
     </types>
     <sbe:message name="OpenAccount" id="1" description="Opens an account with KYC state NONE">
@@ -227,27 +255,28 @@
     </sbe:message>
     <sbe:message name="Deposit" id="4" description="Adds money or shares that have arrived to an account's available balance. The transfer is PAID at once">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's transfers among the latest 100,000 of the exchange may have it"/>
+        <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's remembered transfers may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="amount" id="4" type="int64" description="Amount in the asset's smallest units, 1 or more"/>
         <field name="assetId" id="5" type="int32" description="The asset"/>
     </sbe:message>
-    <sbe:message name="Withdraw" id="5" description="Requests a withdrawal. The amount is held until the transfer is PAID or REFUSED">
+    <sbe:message name="Withdraw" id="5" description="Requests a withdrawal. The amount is held until the transfer has a final state">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's transfers among the latest 100,000 of the exchange may have it"/>
+        <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's remembered transfers may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="amount" id="4" type="int64" description="Amount in the asset's smallest units, 1 or more"/>
+        <field name="destinationId" id="6" type="int64" description="Number under which the gateway stores where the amount goes, so that the journal has no personal data. 0 for none"/>
         <field name="assetId" id="5" type="int32" description="The asset"/>
     </sbe:message>
     <sbe:message name="AddAsset" id="6" description="Adds an asset">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="assetId" id="2" type="int32" description="Number of the asset, 1 to 65,535"/>
+        <field name="assetId" id="2" type="int32" description="Number of the asset, 1 to 65,535. With 0, the core takes the lowest free one"/>
         <field name="decimals" id="3" type="int32" description="Decimals of the asset. Its smallest unit is 10 to the minus decimals"/>
         <field name="symbol" id="4" type="Symbol" description="Symbol of the asset"/>
     </sbe:message>
     <sbe:message name="AddInstrument" id="7" description="Adds an instrument in phase CLOSED without risk limits. It has a collar of 1,000 and a price band of 2,000 basis points">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="instrumentId" id="2" type="int32" description="The instrument"/>
+        <field name="instrumentId" id="2" type="int32" description="Number of the instrument, 1 to 65,535. With 0, the core takes the lowest free one"/>
         <field name="baseAssetId" id="3" type="int32" description="Asset that is traded"/>
         <field name="quoteAssetId" id="4" type="int32" description="Asset that buyers pay with"/>
         <field name="makerFeeBps" id="5" type="int32" description="Maker fee in basis points of the value, 0 to 10,000"/>
@@ -256,6 +285,23 @@
         <field name="lotBaseUnits" id="8" type="int64" description="Smallest units of the base asset in one lot"/>
         <field name="tickQuoteUnits" id="9" type="int64" description="Smallest units of the quote asset that one lot costs at a price of one tick"/>
         <field name="symbol" id="10" type="Symbol" description="Symbol of the instrument"/>
+    </sbe:message>
+    <sbe:message name="DeclareMarket" id="50" description="Says whether the money is play money. The first declaration holds for good, and a different one is rejected">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="simulated" id="2" type="Flag" description="YES or NO"/>
+    </sbe:message>
+    <sbe:message name="BeginTimeline" id="57" description="Begins a timeline, before anything that is due. The nodes apply it at the start of a journal and after a restore. Later ids skip a range, and the withdrawals of a real market are frozen">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="timelineId" id="2" type="int64" description="A random number above 0. That of the first timeline is the id of the exchange"/>
+        <field name="number" id="3" type="int32" description="Number of the timeline, above the current one and at most 500"/>
+    </sbe:message>
+    <sbe:message name="DeclareStore" id="58" description="Says which store outside of the journal belongs to this exchange, and how far it has got. The first declaration names the store. Another store is rejected, and so is one that has gone back, unless a timeline began in between">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="storeId" id="2" type="int64" description="A random number above 0, which the store got when it was created. 0 if it does not exist yet"/>
+        <field name="progress" id="3" type="int64" description="A number that grows with the content of the store, 0 or more"/>
+        <field name="settled" id="6" type="int64" description="The progress that the exchange remembers, at most the present one. An earlier value lets a replica take over that is a moment behind"/>
+        <field name="kind" id="4" type="Store" description="Kind of the store"/>
+        <field name="replace" id="5" type="Flag" description="YES if an operator has accepted this store in place of the known one"/>
     </sbe:message>
     <sbe:message name="SetInstrumentLimits" id="8" description="Sets the risk limits of an instrument for every account. 0 means no limit, -1 allows nothing, and no value keeps a limit">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -266,12 +312,22 @@
         <field name="maxPosition" id="6" type="OptionalLong" description="Maximum of owned lots plus open buy orders"/>
         <field name="maxDayVolume" id="7" type="OptionalLong" description="Maximum of traded and open lots of an account in a day"/>
     </sbe:message>
+    <sbe:message name="SetBounds" id="30" description="Sets the bounds for the work of commands in an instrument. No value keeps a bound">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="minOrderValue" id="2" type="OptionalLong" description="Smallest value of an order and of the peak of an iceberg order in quote units, 0 for none"/>
+        <field name="maxIcebergParts" id="3" type="OptionalInt" description="An iceberg order displays at least its quantity divided by this number, 1 to 1,000"/>
+        <field name="maxTrailingStops" id="4" type="OptionalInt" description="Maximum number of trailing stops of an account, 0 to 1,000"/>
+        <field name="maxTrades" id="5" type="OptionalInt" description="Budget of trades, triggered stops and moved stops of a command, 10 to 100,000"/>
+        <field name="maxRoundOrders" id="6" type="OptionalInt" description="Number of the oldest orders at a price that share an incoming order with pro rata and price-size-time, 1 to 10,000"/>
+        <field name="instrumentId" id="7" type="int32" description="The instrument"/>
+        <field name="padding" id="8" type="Padding4" description="Zero"/>
+    </sbe:message>
     <sbe:message name="SetAccountLimits" id="9" description="Sets the risk limits of an account over all instruments. 0 means no limit, -1 allows nothing, and no value keeps a limit">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="accountId" id="2" type="int32" description="The account"/>
         <field name="maxOpenOrders" id="3" type="OptionalInt" description="Maximum number of open orders. 0 means the general maximum of SetCapacities"/>
         <field name="maxOrdersPerSecond" id="4" type="OptionalInt" description="Maximum number of place and replace commands in a second of the log's time"/>
-        <field name="padding" id="5" type="Padding4" description="Zero"/>
+        <field name="firmId" id="5" type="int32" description="The account's firm to set its limits, or 0 for those of the operator. The stricter of the two counts"/>
         <field name="maxOrderQuantity" id="6" type="OptionalLong" description="Maximum quantity of an order in lots"/>
         <field name="maxOrderValue" id="7" type="OptionalLong" description="Maximum value of an order in quote units, without fee"/>
         <field name="maxPosition" id="8" type="OptionalLong" description="Maximum of owned lots plus open buy orders"/>
@@ -303,7 +359,7 @@
     </sbe:message>
     <sbe:message name="PlaceOrder" id="13" description="Places an order">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="clientOrderId" id="2" type="FreeText" description="Id that the account chooses for the order, or no value. None of its open orders, and of its orders among the latest 100,000 of the exchange, may have it"/>
+        <field name="clientOrderId" id="2" type="FreeText" description="Id that the account chooses for the order, or no value. None of its open or remembered orders may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="price" id="4" type="OptionalLong" description="Limit in ticks, or the maximum price for a STOP buy. No value for MARKET, FOK_BUDGET and a STOP sell"/>
         <field name="quantity" id="5" type="int64" description="Quantity in lots"/>
@@ -328,6 +384,19 @@
         <field name="price" id="5" type="OptionalLong" description="New limit in ticks. No value keeps it"/>
         <field name="quantity" id="6" type="OptionalLong" description="New total quantity in lots, including the filled quantity. No value keeps it. If it is not above the filled quantity, the order is cancelled"/>
         <field name="stopPrice" id="7" type="OptionalLong" description="New stop price of a waiting stop order or a one-cancels-other order in ticks. No value keeps it"/>
+    </sbe:message>
+    <sbe:message name="ReplaceOrderWithKey" id="35" description="Changes an open order within the limits of an API key. It starts with the fields of ReplaceOrder">
+        <field name="correlationId" id="1" type="int64" description="As in ReplaceOrder"/>
+        <field name="clientOrderId" id="2" type="FreeText" description="As in ReplaceOrder"/>
+        <field name="accountId" id="3" type="int32" description="As in ReplaceOrder"/>
+        <field name="orderId" id="4" type="OptionalLong" description="As in ReplaceOrder"/>
+        <field name="price" id="5" type="OptionalLong" description="As in ReplaceOrder"/>
+        <field name="quantity" id="6" type="OptionalLong" description="As in ReplaceOrder"/>
+        <field name="stopPrice" id="7" type="OptionalLong" description="As in ReplaceOrder"/>
+        <field name="keyId" id="8" type="int64" description="API key whose limits apply, or 0 for none"/>
+        <field name="keyMaxOrderValue" id="9" type="int64" description="The key's maximum value of an order in quote units, or 0"/>
+        <field name="keyMaxDayValue" id="10" type="int64" description="The key's maximum value of its trades in a day of UTC and its open orders, in quote units, or 0"/>
+        <field name="keyCollarBps" id="11" type="int64" description="The key's maximum distance from the market price in basis points, or 0"/>
     </sbe:message>
     <sbe:message name="CancelOrder" id="15" description="Cancels one order">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -359,14 +428,20 @@
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="snapshotId" id="2" type="int64" description="Id that the sender chooses for the snapshot"/>
     </sbe:message>
-    <sbe:message name="AnnounceDeposit" id="22" description="Requests a deposit. The amount is added when the transfer is PAID">
+    <sbe:message name="OfferVersion" id="55" description="A node says which version of the rules and formats it can apply. When all nodes have offered a newer one within 15 s, the exchange switches to the lowest of them">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's transfers among the latest 100,000 of the exchange may have it"/>
+        <field name="node" id="2" type="int32" description="Number of the node, from 0"/>
+        <field name="nodes" id="3" type="int32" description="Number of nodes of the exchange, 1 to 9"/>
+        <field name="offered" id="4" type="int32" description="The version, which the header of this command has too"/>
+    </sbe:message>
+    <sbe:message name="AnnounceDeposit" id="22" description="Requests a deposit to a verified account. The amount is added when the transfer is PAID. It expires unless it is SENT within 7 days">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's remembered transfers may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="amount" id="4" type="int64" description="Amount in the asset's smallest units, 1 or more"/>
         <field name="assetId" id="5" type="int32" description="The asset"/>
     </sbe:message>
-    <sbe:message name="ChangeTransfer" id="23" description="Approves a transfer, or sets the result of its payment. A REQUESTED transfer can become APPROVED or REFUSED, and an APPROVED one PAID or REFUSED">
+    <sbe:message name="ChangeTransfer" id="23" description="Moves a transfer from REQUESTED by APPROVED and SENT to PAID. Before it is SENT it can become REFUSED or CANCELLED, and once it is APPROVED it can become FAILED">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="reference" id="2" type="FreeText" description="Reference of the transfer"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
@@ -377,7 +452,7 @@
     </sbe:message>
     <sbe:message name="CorrectTransfer" id="24" description="Corrects a transfer that was PAID, with a further transfer that refers to it and is PAID at once">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
-        <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's transfers among the latest 100,000 of the exchange may have it"/>
+        <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's remembered transfers may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="correctedReference" id="4" type="FreeText" description="Reference of the transfer that is corrected"/>
         <field name="padding" id="5" type="Padding4" description="Zero"/>
@@ -385,7 +460,7 @@
         <field name="amount" id="7" type="int64" description="Amount of the correction in the asset's smallest units, 1 or more"/>
         <field name="transferType" id="8" type="TransferType" description="Whether the correction adds to the account or takes from it"/>
     </sbe:message>
-    <sbe:message name="SetApprovalLimit" id="25" description="Sets the amount up to which transfers of an asset are approved at once. Transfers of account 0 always wait for an operator">
+    <sbe:message name="SetApprovalLimit" id="25" description="Sets the sum of an asset that is approved at once for each account or firm, in each direction and on each day in UTC. Transfers of account 0 always wait for an operator">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="amount" id="2" type="int64" description="Maximum amount in the asset's smallest units. 0 approves nothing"/>
         <field name="assetId" id="3" type="int32" description="The asset"/>
@@ -419,6 +494,10 @@
         <field name="connectionId" id="26" type="int64" description="Connection whose cancel timer cancels the order"/>
         <field name="dryRun" id="27" type="Flag" description="YES: nothing changes, and the result is Rejected or OrderPreviewed"/>
         <field name="endPadding" id="28" type="Padding7" description="Zero"/>
+        <field name="keyId" id="29" type="int64" description="API key whose limits apply, or 0 for none"/>
+        <field name="keyMaxOrderValue" id="30" type="int64" description="The key's maximum value of an order in quote units, or 0"/>
+        <field name="keyMaxDayValue" id="31" type="int64" description="The key's maximum value of its trades in a day of UTC and its open orders, in quote units, or 0"/>
+        <field name="keyCollarBps" id="32" type="int64" description="The key's maximum distance from the market price in basis points, or 0"/>
     </sbe:message>
     <sbe:message name="SetCancelTimer" id="27" description="Starts, restarts or removes a timer that cancels the orders of an account, or of one of its connections">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -455,6 +534,11 @@
         <field name="receiverId" id="5" type="int32" description="For BOOKED, an account of the receiving firm"/>
         <field name="state" id="6" type="AllocationState" description="New state"/>
     </sbe:message>
+    <sbe:message name="SetWithdrawalFreeze" id="40" description="Freezes or releases withdrawals. While they are frozen, new ones are rejected, and open ones are neither approved nor sent">
+        <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
+        <field name="accountId" id="2" type="OptionalInt" description="The account or firm. No value means the whole market"/>
+        <field name="frozen" id="3" type="Flag" description="YES or NO"/>
+    </sbe:message>
     <sbe:message name="SetMarketHalt" id="90" description="Halts all instruments, or resumes each in the phase that it had or that is now due">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="halted" id="2" type="Flag" description="YES or NO"/>
@@ -473,9 +557,11 @@
         <field name="orders" id="2" type="int32" description="Open orders of the exchange, up to 16,777,214"/>
         <field name="ordersPerSide" id="3" type="int32" description="Open orders on a side of an instrument, up to 4,194,304"/>
         <field name="ordersPerAccount" id="4" type="int32" description="Open orders of an account that has no limit of its own"/>
-        <field name="accounts" id="5" type="int32" description="Accounts that were ever opened, up to 4,194,303"/>
+        <field name="accounts" id="5" type="int32" description="Accounts, including closed ones that ever had a balance, up to 4,194,303"/>
         <field name="holdings" id="6" type="int32" description="Assets and instruments that accounts ever had, without the first asset of each account, up to 67,108,864"/>
-        <field name="padding" id="7" type="Padding4" description="Zero"/>
+        <field name="idsPerSecond" id="7" type="int32" description="New client order ids in a second"/>
+        <field name="idSeconds" id="8" type="int32" description="Seconds for which each client order id is remembered, up to 60"/>
+        <field name="padding" id="9" type="Padding4" description="Zero"/>
     </sbe:message>
     <sbe:message name="SetCalendar" id="80" description="Sets the calendar of a market. Scheduled transitions that have not taken place yet are deleted">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -508,7 +594,7 @@
         <field name="accountId" id="6" type="int32" description="As in the command, or 0"/>
         <field name="orderId" id="7" type="int64" description="As in the command, or 0"/>
         <field name="instrumentId" id="8" type="int32" description="As in the command, or 0"/>
-        <field name="allowed" id="9" type="int64" description="Allowed value in the units of the command for PRICE_COLLAR, ORDER_RATE and the reasons MAX_..., otherwise 0"/>
+        <field name="allowed" id="9" type="int64" description="Allowed value in the units of the command for PRICE_COLLAR, ORDER_RATE and the reasons MAX_... and MIN_..., otherwise 0"/>
         <field name="commandTemplateId" id="10" type="uint16" description="Template id of the command, or 0 without a complete header"/>
         <field name="reason" id="11" type="RejectReason" description="Reason for the rejection"/>
     </sbe:message>
@@ -534,19 +620,20 @@
         <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
         <field name="accountId" id="5" type="int32" description="The account"/>
     </sbe:message>
-    <sbe:message name="TransferChanged" id="105" description="A deposit or a withdrawal was made, or its state changed. A payment service pays transfers that become APPROVED, and answers with ChangeTransfer">
+    <sbe:message name="TransferChanged" id="105" description="A deposit or a withdrawal was made, or its state changed. The bank claims transfers that become APPROVED, and pays them">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
         <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
         <field name="reference" id="5" type="FreeText" description="Reference of the transfer"/>
         <field name="accountId" id="6" type="int32" description="The account"/>
-        <field name="transferId" id="7" type="int64" description="Id of the transfer, which is the number of its first output"/>
+        <field name="transferId" id="7" type="int64" description="Id of the transfer: the number of its first output, plus the offset of the timeline"/>
         <field name="amount" id="8" type="int64" description="Amount of the transfer in the asset's smallest units"/>
         <field name="available" id="9" type="int64" description="Available balance after the change"/>
         <field name="held" id="10" type="int64" description="Held balance after the change"/>
         <field name="requestTime" id="11" type="int64" description="Time of the transfer's first output in microseconds"/>
         <field name="correctedId" id="12" type="int64" description="Id of the transfer that this one corrects, or 0"/>
+        <field name="destinationId" id="17" type="int64" description="Number of the destination of a withdrawal, or 0"/>
         <field name="reason" id="13" type="FreeText" description="Reason for the change, or no value"/>
         <field name="assetId" id="14" type="int32" description="The asset"/>
         <field name="transferType" id="15" type="TransferType" description="Direction of the transfer"/>
@@ -592,6 +679,24 @@
         <field name="oldMaxPosition" id="13" type="int64" description="Value before the command"/>
         <field name="oldMaxDayVolume" id="14" type="int64" description="Value before the command"/>
     </sbe:message>
+    <sbe:message name="BoundsSet" id="130" description="The bounds of an instrument were set. Until then, it has the defaults">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="minOrderValue" id="5" type="int64" description="Smallest value of an order and of the peak of an iceberg order in quote units, 0 for none"/>
+        <field name="maxIcebergParts" id="6" type="int32" description="An iceberg order displays at least its quantity divided by this number, 1 to 1,000"/>
+        <field name="maxTrailingStops" id="7" type="int32" description="Maximum number of trailing stops of an account, 0 to 1,000"/>
+        <field name="maxTrades" id="8" type="int32" description="Budget of trades, triggered stops and moved stops of a command, 10 to 100,000"/>
+        <field name="maxRoundOrders" id="9" type="int32" description="Number of the oldest orders at a price that share an incoming order with pro rata and price-size-time, 1 to 10,000"/>
+        <field name="oldMinOrderValue" id="10" type="int64" description="Value before the command"/>
+        <field name="oldMaxIcebergParts" id="11" type="int32" description="Value before the command"/>
+        <field name="oldMaxTrailingStops" id="12" type="int32" description="Value before the command"/>
+        <field name="oldMaxTrades" id="13" type="int32" description="Value before the command"/>
+        <field name="oldMaxRoundOrders" id="14" type="int32" description="Value before the command"/>
+        <field name="instrumentId" id="15" type="int32" description="The instrument"/>
+        <field name="padding" id="16" type="Padding4" description="Zero"/>
+    </sbe:message>
     <sbe:message name="AccountLimitsSet" id="109" description="The risk limits of an account were set. 0 means no limit, and -1 allows nothing">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
@@ -602,7 +707,7 @@
         <field name="maxOrdersPerSecond" id="7" type="int32" description="Maximum number of place and replace commands in a second of the log's time"/>
         <field name="oldMaxOpenOrders" id="8" type="int32" description="Value before the command"/>
         <field name="oldMaxOrdersPerSecond" id="9" type="int32" description="Value before the command"/>
-        <field name="padding" id="10" type="Padding4" description="Zero"/>
+        <field name="firmId" id="10" type="int32" description="The account's firm if these are its limits, or 0 for those of the operator"/>
         <field name="maxOrderQuantity" id="11" type="int64" description="Maximum quantity of an order in lots"/>
         <field name="maxOrderValue" id="12" type="int64" description="Maximum value of an order in quote units, without fee"/>
         <field name="maxPosition" id="13" type="int64" description="Maximum of owned lots plus open buy orders"/>
@@ -685,7 +790,7 @@
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
         <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
-        <field name="matchId" id="5" type="int64" description="Number of the match, from 1. Both sides have the same number"/>
+        <field name="matchId" id="5" type="int64" description="Number of the match, from 1, plus the offset of the timeline. Both sides have the same number"/>
         <field name="orderId" id="6" type="int64" description="The order"/>
         <field name="accountId" id="7" type="int32" description="The account"/>
         <field name="instrumentId" id="8" type="int32" description="The instrument"/>
@@ -809,6 +914,22 @@
         <field name="snapshotId" id="5" type="int64" description="Id of the snapshot in the command"/>
         <field name="stateHash" id="6" type="int64" description="Hash of the complete state of the core after this output"/>
     </sbe:message>
+    <sbe:message name="VersionOffered" id="170" description="A node can apply a version">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="node" id="5" type="int32" description="Number of the node"/>
+        <field name="offered" id="6" type="int32" description="The version"/>
+    </sbe:message>
+    <sbe:message name="VersionSwitched" id="171" description="All nodes can apply a newer version, and it is in force from this output on">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="previous" id="5" type="int32" description="The version until now"/>
+        <field name="inForce" id="6" type="int32" description="The version from now on"/>
+    </sbe:message>
     <sbe:message name="ApprovalLimitSet" id="124" description="The amount up to which transfers of an asset are approved at once was set">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
@@ -872,9 +993,11 @@
         <field name="orders" id="5" type="int32" description="Open orders of the exchange"/>
         <field name="ordersPerSide" id="6" type="int32" description="Open orders on a side of an instrument"/>
         <field name="ordersPerAccount" id="7" type="int32" description="Open orders of an account that has no limit of its own"/>
-        <field name="accounts" id="8" type="int32" description="Accounts that were ever opened"/>
+        <field name="accounts" id="8" type="int32" description="Accounts, including closed ones that ever had a balance"/>
         <field name="holdings" id="9" type="int32" description="Assets and instruments that accounts ever had, without the first asset of each account"/>
-        <field name="padding" id="10" type="Padding4" description="Zero"/>
+        <field name="idsPerSecond" id="10" type="int32" description="New client order ids in a second"/>
+        <field name="idSeconds" id="11" type="int32" description="Seconds for which each client order id is remembered"/>
+        <field name="padding" id="12" type="Padding4" description="Zero"/>
     </sbe:message>
     <sbe:message name="CalendarSet" id="85" description="The calendar of a market was set. Its scheduled transitions were deleted">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
@@ -916,6 +1039,25 @@
         <field name="date" id="7" type="int32" description="Trading date in days since 1970"/>
         <field name="phase" id="8" type="Phase" description="Phase that the market enters"/>
         <field name="endsDay" id="9" type="Flag" description="Whether the trading day ends"/>
+    </sbe:message>
+    <sbe:message name="TimelineBegan" id="173" description="A timeline began. It is the first output of a journal, and the first after a restore">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="exchangeId" id="5" type="int64" description="Id of the exchange, which is that of its first timeline"/>
+        <field name="timelineId" id="6" type="int64" description="Random id of the timeline"/>
+        <field name="fork" id="7" type="int64" description="Last output of the timeline before, or 0. Outputs of that timeline with higher numbers are lost"/>
+        <field name="number" id="8" type="int32" description="Number of the timeline"/>
+    </sbe:message>
+    <sbe:message name="WithdrawalFreezeSet" id="140" description="Withdrawals were frozen or released">
+        <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
+        <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
+        <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
+        <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
+        <field name="accountId" id="5" type="OptionalInt" description="The account or firm. No value means the whole market"/>
+        <field name="frozen" id="6" type="Flag" description="YES or NO"/>
+        <field name="wasFrozen" id="7" type="Flag" description="Value before the command"/>
     </sbe:message>
     <sbe:message name="MarketHaltSet" id="190" description="The whole market was halted or resumed. The phase changes of its instruments came before">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
@@ -961,7 +1103,7 @@
         <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
         <field name="reference" id="5" type="FreeText" description="Reference of the allocation, unique in the block account"/>
         <field name="accountId" id="6" type="int32" description="The block account"/>
-        <field name="allocationId" id="7" type="int64" description="Id of the allocation, which is the number of its first output"/>
+        <field name="allocationId" id="7" type="int64" description="Id of the allocation: the number of its first output, plus the offset of the timeline"/>
         <field name="quantity" id="8" type="int64" description="Quantity in lots"/>
         <field name="value" id="9" type="int64" description="Value in quote units without fee"/>
         <field name="fee" id="10" type="int64" description="Fee of the trades in quote units"/>

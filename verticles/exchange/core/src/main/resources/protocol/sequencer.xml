@@ -20,6 +20,7 @@
             <validValue name="WINDOW_EXCEEDED" description="More than 8,192 commands, counted from the first one whose answer the client has not acknowledged">4</validValue>
             <validValue name="STALE_SESSION" description="The client has already sent from a later session">5</validValue>
             <validValue name="TOO_MANY_CLIENTS" description="1,024 clients have sent commands within the last ten minutes">6</validValue>
+            <validValue name="OTHER_TIMELINE" description="The client knows another timeline than the current one, so it acts on a state that a restore has replaced">7</validValue>
         </enum>
         <enum name="Repeat" encodingType="int32">
             <validValue name="FIRST" description="The command was applied now">0</validValue>
@@ -31,6 +32,11 @@
         <field name="clientId" id="1" type="int64" description="Random number that the client chooses when it starts, never 0. It stays the same in new sessions"/>
         <field name="firstSequence" id="2" type="int64" description="Sequence number of the first command in the batch. Each client numbers its commands from 1"/>
         <field name="answeredBelow" id="3" type="int64" description="The client has the answers to all commands before this sequence number, so they can be deleted"/>
+        <field name="timeline" id="4" type="int64" description="Id of the timeline for which the commands are meant, or 0 for any"/>
+    </sbe:message>
+    <sbe:message name="Checksums" id="2" description="Leader to journal: the checksums of consecutive outputs. After the block follows the CRC32C of each output with its header, as a uint32. It is sent for each 256 outputs, each second for the rest, and at the start of a term">
+        <field name="firstNumber" id="1" type="int64" description="Number of the first output"/>
+        <field name="build" id="2" type="int64" description="Checksum of the leader's code"/>
     </sbe:message>
     <sbe:message name="Answer" id="11" description="Sequencer to client: the result of a committed command. Its outputs follow after the block. An egress message has one or more answers">
         <field name="clientId" id="1" type="int64" description="Client that sent the command"/>

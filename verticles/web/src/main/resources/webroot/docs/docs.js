@@ -49,7 +49,7 @@ function shape(schema, indent = '') {
 const schemaOf = (part) => resolve(part)?.content && Object.values(resolve(part).content)[0].schema;
 
 /** A form that sends the call and shows the response. */
-function attempt(path, method, parameters, body) {
+function attempt(path, method, parameters, body, asksForCode) {
   const output = element('pre', { hidden: '', tabindex: '0' });
   const inputs = parameters.map((parameter) => {
     const input = element('input', { name: parameter.name, size: '12' });
@@ -57,7 +57,9 @@ function attempt(path, method, parameters, body) {
     return [parameter, input];
   });
   const text = element('textarea', { rows: '4', cols: '50', spellcheck: 'false', placeholder: '{}' });
+  const code = element('input', { size: '20', autocomplete: 'one-time-code' });
   const form = element('form', {}, ...inputs.map(([parameter, input]) => element('label', {}, parameter.name, input)),
+    ...(asksForCode ? [element('label', {}, 'Bourse-Code', code)] : []),
     ...(body ? [element('label', {}, 'body', text)] : []), element('button', {}, `Send ${method.toUpperCase()}`));
   form.addEventListener('submit', async (event) => {
     event.preventDefault();
@@ -70,7 +72,11 @@ function attempt(path, method, parameters, body) {
     const token = document.getElementById('token').value;
     const answer = await fetch(`..${target}${query.size > 0 ? `?${query}` : ''}`, {
       method: method.toUpperCase(),
-      headers: { ...(token && { authorization: `Bearer ${token}` }), ...(text.value && { 'content-type': 'application/json' }) },
+      headers: {
+        ...(token && { authorization: `Bearer ${token}` }),
+        ...(code.value && { 'bourse-code': code.value }),
+        ...(text.value && { 'content-type': 'application/json' }),
+      },
       ...(text.value && { body: text.value }),
     });
     const content = await answer.text();
@@ -98,7 +104,7 @@ function details(path, method, described, isHere) {
     ...(described.description ? [element('p', {}, described.description)] : []),
     ...(rows.length > 0 ? [element('h4', {}, 'Parameters'), element('div', { class: 'scroll' }, element('table', {}, ...rows))] : []),
     ...(body ? [element('h4', {}, 'Body'), element('pre', { tabindex: '0' }, shape(body))] : []),
-    element('h4', {}, 'Responses'), ...answers, ...(isHere ? attempt(path, method, parameters, body) : []),
+    element('h4', {}, 'Responses'), ...answers, ...(isHere ? attempt(path, method, parameters, body, described['x-second-factor']) : []),
   ];
 }
 

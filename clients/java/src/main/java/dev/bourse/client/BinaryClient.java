@@ -75,13 +75,23 @@ public final class BinaryClient implements AutoCloseable {
     }
 
     /** Requests the events after the {@link #sequence} of an earlier connection, or {@link #NEW_EVENTS}. */
-    public synchronized long subscribe(long after) throws IOException {
+    public long subscribe(long after) throws IOException {
+        return subscribe(after, 0);
+    }
+
+    /**
+     * As {@link #subscribe(long)}, and is refused with {@code exchange-restored} if a restore has lost that event.
+     *
+     * @param timeline that of {@code GET /v1/market} during the earlier connection
+     */
+    public synchronized long subscribe(long after, int timeline) throws IOException {
         subscription = ++requestId;
         sequence = after;
         new SubscribeEncoder()
                 .wrapAndApplyHeader(cleared(), 0, sentHeader)
                 .requestId(requestId)
-                .after(after);
+                .after(after)
+                .timeline(timeline);
         return send(SubscribeEncoder.BLOCK_LENGTH);
     }
 

@@ -10,7 +10,8 @@ import io.vertx.sqlclient.DatabaseException;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.PoolOptions;
 import java.sql.Connection;
-import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +19,6 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationState;
-import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +31,12 @@ import org.slf4j.LoggerFactory;
  */
 public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
-    private static final int CONNECT_SECONDS = 10;
+    private static final String FURTHER_RIGHTS = """
+        SELECT FROM pg_roles WHERE rolname = current_user AND (rolsuper OR rolcreaterole)
+        UNION ALL
+        SELECT FROM pg_namespace
+        WHERE nspname IN ('gateway', 'fix', 'reporting', 'web') AND nspname <> ? AND has_schema_privilege(oid, 'USAGE')
+        """;
     private static final Retry UNTIL_AVAILABLE =
             new Retry(Duration.ofMillis(50), Duration.ofSeconds(2), Integer.MAX_VALUE);
 
@@ -40,7 +45,7 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
         PgConnectOptions server = PgConnectOptions.fromUri(options.url()).setCachePreparedStatements(true);
         PoolOptions pool = new PoolOptions()
                 .setMaxSize(options.connections())
-                .setConnectionTimeout(CONNECT_SECONDS)
+                .setConnectionTimeout(DatabaseOptions.CONNECT_SECONDS)
                 .setConnectionTimeoutUnit(TimeUnit.SECONDS);
         return new Database(
                 vertx,
@@ -69,7 +74,7 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
 
     /** Opens a JDBC connection outside of the pool. The caller closes it. Blocks. */
     public Connection connectBlocking() throws SQLException {
-        return DriverManager.getConnection(jdbcUrl(), user(), password());
+        return options.connect();
     }
 
     /** Closes all connections. */
@@ -89,6 +94,11 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
         return false;
     }
 
+    /** Whether a call failed because its table does not exist. */
+    public static boolean lacksTable(Throwable failure) {
+        return state(failure).equals("42P01");
+    }
+
     private static String state(Throwable failure) {
         String state = switch (failure) {
             case SQLException driver -> driver.getSQLState();
@@ -98,24 +108,34 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
         return state == null ? "" : state;
     }
 
-    private void migrateNow(String schema) {
-        FluentConfiguration configuration = Flyway.configure(Database.class.getClassLoader())
-                .dataSource(jdbcUrl(), user(), password())
-                .schemas(schema)
-                .defaultSchema(schema)
-                .locations("classpath:database/" + schema)
-                // By default, Flyway ignores the changes of newer programs.
-                .ignoreMigrationPatterns(new String[0])
-                .connectRetries(0);
-        Flyway flyway = configuration.load();
+    private void migrateNow(String schema) throws SQLException {
+        Flyway flyway = options.migrations(schema).load();
         try {
             int changes = flyway.migrate().migrationsExecuted;
             if (changes > 0) {
                 LOG.info("applied {} changes to the schema {} of {}", changes, schema, options.address());
             }
+            warnOfFurtherRights(schema);
         } catch (FlywayValidateException different) {
             refuseNewer(flyway);
             throw different;
+        }
+    }
+
+    /** One login for all groups works, but whoever breaks into one group then has the tables of all. */
+    private void warnOfFurtherRights(String schema) throws SQLException {
+        try (Connection connection = connectBlocking();
+                PreparedStatement query = connection.prepareStatement(FURTHER_RIGHTS)) {
+            query.setString(1, schema);
+            try (ResultSet rights = query.executeQuery()) {
+                if (rights.next()) {
+                    LOG.warn(
+                            "the login {} of PostgreSQL can do more than use the schema {}, give each group its own"
+                                    + " role as docs/operate/install.md shows",
+                            options.user(),
+                            schema);
+                }
+            }
         }
     }
 
@@ -129,20 +149,7 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
         }
     }
 
-    private String jdbcUrl() {
-        return "jdbc:postgresql://" + options.address() + (options.address().contains("?") ? "&" : "?")
-                + "connectTimeout=" + CONNECT_SECONDS;
-    }
-
-    private String user() {
-        return PgConnectOptions.fromUri(options.url()).getUser();
-    }
-
-    private String password() {
-        return PgConnectOptions.fromUri(options.url()).getPassword();
-    }
-
-    private static String reason(Throwable failure) {
+    static String reason(Throwable failure) {
         @Nullable Throwable cause = failure;
         while (cause instanceof FlywayException && cause.getCause() != null) {
             cause = cause.getCause();

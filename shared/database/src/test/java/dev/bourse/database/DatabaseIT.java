@@ -102,9 +102,38 @@ class DatabaseIT {
                 .hasMessageContaining("a newer program has changed them to version 7");
     }
 
+    @Test
+    void aDumpBringsBackEachValueAndTheTablesThatNoMigrationHas(@TempDir Path folder) throws Exception {
+        Database database = open(server.url());
+        database.migrate("example").await();
+        database.pool().query("""
+            INSERT INTO example.thing VALUES (1, E'tab\\t line\\n \\\\N ä'), (2, '');
+            CREATE TABLE example."Own" AS SELECT '\\x00ff'::bytea AS bytes, NULL::numeric AS missing\
+            """).execute().await();
+        String all = "SELECT json_agg(t ORDER BY id)::text FROM (SELECT * FROM example.thing, example.\"Own\") t";
+        String before =
+                database.pool().query(all).execute().await().iterator().next().getString(0);
+
+        SchemaDump dump = SchemaDump.write(database.options(), "example", folder);
+        database.pool().query("DROP SCHEMA example CASCADE").execute().await();
+        dump.check();
+        dump.load(database.options());
+
+        assertThat(database.pool()
+                        .query(all)
+                        .execute()
+                        .await()
+                        .iterator()
+                        .next()
+                        .getString(0))
+                .isEqualTo(before);
+        assertThat(dump.rows()).isEqualTo(3);
+        database.migrate("example").await();
+    }
+
     private Database open(String url) {
         Settings settings = Settings.of(Map.of("database.url", url));
-        DatabaseOptions options = DatabaseOptions.from(settings);
+        DatabaseOptions options = DatabaseOptions.from(settings, "example");
         assertThat(settings.faults()).isEmpty();
         return Database.of(vertx, options);
     }

@@ -3,32 +3,39 @@ package dev.bourse.servers;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.process.Program;
-import dev.bourse.programs.Installer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PostgreSQL server on loopback, with its data in a folder. Its user and its database are {@code bourse}. PostgreSQL
- * refuses to run as root. It then runs as the user nobody, which may read the folders of this user. Blocks. Safe for
- * all threads.
+ * A PostgreSQL server on loopback, with its data in a folder. Its database and its administrator are {@code bourse},
+ * and gateway, fix, reporting and web each have a role that can use its own schema only. If root starts the server, it
+ * runs as the user nobody. Blocks. Safe for all threads.
  */
 public final class EmbeddedPostgres implements AutoCloseable {
+    /** The settings that can name a server: one for all groups, and one for each group that has a role. */
+    public static final List<String> KEYS = List.of(
+            "database.url", "gateway.database-url", "fix.database-url", "reporting.database-url", "web.database-url");
+
+    /** The groups that have a role, and a schema of their name. */
+    public static final List<String> GROUPS = List.of("gateway", "fix", "reporting", "web");
+
     private static final String NAME = "bourse";
-    private static final int NOBODY = 65_534;
-    /** Root's folders are closed to others, so the server keeps the right to pass through them. */
-    private static final List<String> AS_NOBODY = List.of(
-            "--reuid=" + NOBODY,
-            "--regid=" + NOBODY,
-            "--clear-groups",
-            "--inh-caps=+dac_override",
-            "--ambient-caps=+dac_override");
+    private static final String ROLES = "roles.sql";
+    private static final ServerUser USER = ServerUser.POSTGRES;
 
     private final Path folder;
+    private final Path data;
     private final int port;
     private final String password;
     private final Path postgres;
@@ -36,9 +43,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
 
     private EmbeddedPostgres(Path folder, int port) {
         this.folder = folder.toAbsolutePath();
+        this.data = this.folder.resolve("data");
         this.port = port;
         this.password = ServerPassword.of(this.folder);
-        this.postgres = ServerPrograms.postgres(this.folder.resolve("data"));
+        this.postgres = ServerPrograms.postgres(data);
     }
 
     /**
@@ -53,9 +61,27 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return new EmbeddedPostgres(folder, port);
     }
 
+    /** Whether a folder has the data of a server. */
+    public static boolean exists(Path folder) {
+        return Files.exists(folder.resolve("data").resolve("PG_VERSION"));
+    }
+
+    /** The server that another process runs in a folder. Only its addresses are of use. */
+    public static Optional<EmbeddedPostgres> running(Path folder) {
+        try (Socket socket = new Socket()) {
+            // PostgreSQL notes its process in the first line, and its port in the fourth.
+            List<String> lines = Files.readAllLines(folder.resolve("data").resolve("postmaster.pid"));
+            int port = Integer.parseInt(lines.get(3).strip());
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            return ProcessHandle.of(Long.parseLong(lines.getFirst().strip())).map(alive -> at(folder, port));
+        } catch (IOException | IndexOutOfBoundsException | NumberFormatException none) {
+            return Optional.empty();
+        }
+    }
+
     /**
-     * Starts the server, also after {@link #kill} or {@link #close}. It accepts connections some moments later. The
-     * first start in a folder creates the database.
+     * Starts the server, also after {@link #kill} or {@link #close}. Returns when it accepts connections, or has
+     * ended. The first start in a folder creates the database.
      *
      * @throws StartFailure with the server's message
      */
@@ -63,14 +89,28 @@ public final class EmbeddedPostgres implements AutoCloseable {
         close();
         try {
             ServerPassword.write(PrivateFiles.folder(folder), password);
-            if (!Files.exists(folder.resolve("data/PG_VERSION"))) {
+            if (!Files.exists(data.resolve("PG_VERSION"))) {
                 create();
             }
+            createRoles();
         } catch (IOException failed) {
             throw new StartFailure("cannot create a database in " + folder + ": " + failed.getMessage(), failed);
         }
-        launch();
+        ServerProcess launched = launch();
+        launched.awaitUnlessEnded(() -> isReady(launched.pid()));
         return this;
+    }
+
+    /** As {@code pg_ctl} does, this reads the process from the first line and its status from the eighth. */
+    private boolean isReady(long pid) {
+        try {
+            List<String> lines = Files.readAllLines(data.resolve("postmaster.pid"));
+            return lines.size() > 7
+                    && lines.getFirst().equals(Long.toString(pid))
+                    && !lines.get(7).startsWith("starting");
+        } catch (IOException notYet) {
+            return false;
+        }
     }
 
     /** Starts the running server again whenever it dies, until {@link #kill} or {@link #close}. */
@@ -79,9 +119,27 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return this;
     }
 
-    /** The address with user and password, for the setting {@code database.url}. */
+    /** The address with the login of the administrator, who is a superuser. No group needs it. */
     public String url() {
-        return "postgresql://" + NAME + ":" + password + "@127.0.0.1:" + port + "/" + NAME;
+        return url(NAME, password);
+    }
+
+    /** The address with the login of gateway, fix, reporting or web, for its setting {@code GROUP.database-url}. */
+    public String url(String group) {
+        return url(role(group), ServerPassword.ofUser(password, group));
+    }
+
+    /** The settings that give each group its own login. */
+    public Map<String, String> settings() {
+        return GROUPS.stream().collect(Collectors.toMap(group -> group + ".database-url", this::url));
+    }
+
+    private String url(String user, String secret) {
+        return "postgresql://" + user + ":" + secret + "@127.0.0.1:" + port + "/" + NAME;
+    }
+
+    private static String role(String group) {
+        return NAME + "_" + group;
     }
 
     /** Kills the server, as a crash does. */
@@ -104,7 +162,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     private ServerProcess launch() {
-        List<String> command = new ArrayList<>(List.of(program("postgres"), "-D", data(folder)));
+        List<String> command = new ArrayList<>(List.of(program("postgres"), "-D", ServerUser.pathOf(data)));
         List.of(
                         "port=" + port,
                         "listen_addresses=127.0.0.1",
@@ -117,55 +175,66 @@ public final class EmbeddedPostgres implements AutoCloseable {
                         "fsync=on",
                         "synchronous_commit=on")
                 .forEach(option -> command.addAll(List.of("-c", option)));
-        server = ServerProcess.start(user(), command, "", folder.resolve("postgres.log"));
+        server = ServerProcess.start("PostgreSQL", USER.command(data, command), "", folder.resolve("postgres.log"));
         return server;
     }
 
     private void create() throws IOException {
-        Path data = folder.resolve("data");
-        PrivateFiles.folder(data);
-        if (Installer.isRoot()) {
-            Files.setAttribute(data, "unix:uid", NOBODY);
-            Files.setAttribute(data, "unix:gid", NOBODY);
-        }
-        run(List.of(
+        Files.deleteIfExists(folder.resolve(ROLES));
+        USER.folder(data);
+        run(
+                "",
                 program("initdb"),
-                "--pgdata=" + data(folder),
+                "--pgdata=" + ServerUser.pathOf(data),
                 "--username=" + NAME,
-                "--auth=scram-sha-256",
-                "--pwfile=" + folder.resolve("password"),
+                "--auth-local=reject",
+                "--auth-host=scram-sha-256",
                 "--encoding=UTF8",
                 "--locale=C",
-                "--no-instructions"));
-        run(List.of(
-                "sh",
-                "-c",
-                "echo 'CREATE DATABASE " + NAME + "' | \"$0\" --single -D \"$1\" postgres",
-                program("postgres"),
-                data(folder)));
+                "--no-instructions");
     }
 
-    private void run(List<String> command) throws IOException {
-        Program.Result result = Program.run(ServerProcess.tiedToThisProcess(user(), command));
+    /** A copy of the script shows that it has run, so a start that was cut short or a new script repeats it. */
+    private void createRoles() throws IOException {
+        String script = ServerPassword.users(ROLES);
+        Path done = folder.resolve(ROLES);
+        if (Files.exists(done) && Files.readString(done).equals(script)) {
+            return;
+        }
+        // This fails if the database is there. If it fails for another reason, so does the next step.
+        runAlone("postgres", "CREATE DATABASE " + NAME + ";\n", false);
+        StringBuilder statements = new StringBuilder(script).append(passwordOf(NAME, password));
+        GROUPS.forEach(group -> statements.append(passwordOf(role(group), ServerPassword.ofUser(password, group))));
+        runAlone(NAME, statements.toString(), true);
+        PrivateFiles.replace(done, script);
+    }
+
+    private static String passwordOf(String role, String secret) {
+        return "ALTER ROLE " + role + " PASSWORD '" + secret.replace("'", "''") + "';\n";
+    }
+
+    /** Runs statements without a server. A message of PostgreSQL does not repeat them, since they have passwords. */
+    private void runAlone(String database, String statements, boolean strict) throws IOException {
+        run(
+                statements,
+                program("postgres"),
+                "--single",
+                "-j",
+                "-D",
+                ServerUser.pathOf(data),
+                "--exit_on_error=" + strict,
+                "--log_min_error_statement=panic",
+                database);
+    }
+
+    private void run(String input, String... command) throws IOException {
+        Program.Result result = Program.run(USER.command(data, List.of(command)), input);
         if (result.code() != 0) {
             throw new IOException(result.text());
         }
     }
 
-    private List<String> user() {
-        List<String> options = new ArrayList<>(Installer.isRoot() ? AS_NOBODY : List.of());
-        if (Installer.isRoot() && postgres.startsWith(System.getProperty("user.home"))) {
-            // PostgreSQL checks its own files with access(2), which otherwise ignores that right.
-            options.add("--securebits=+no_setuid_fixup");
-        }
-        return options;
-    }
-
     private String program(String name) {
         return postgres.resolveSibling(name).toString();
-    }
-
-    private static String data(Path folder) {
-        return folder.resolve("data").toString();
     }
 }

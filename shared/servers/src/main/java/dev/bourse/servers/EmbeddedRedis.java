@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,14 @@ import org.jspecify.annotations.Nullable;
  * to the disk once a second. Blocks. Safe for all threads.
  */
 public final class EmbeddedRedis implements AutoCloseable {
+    /** The user of the groups that only read the configuration. */
+    static final String READER = "reader";
+
+    /** Those that have a user of their own, because they write more than answers or read everything. */
+    private static final List<String> OWN_USERS = List.of("state", "classification", "gateway", "backup");
+
+    private static final Pattern USER = Pattern.compile("(?m)^(user (\\w+) on >)PASSWORD");
+
     private final Path folder;
     private final int port;
     private final String password;
@@ -69,6 +78,16 @@ public final class EmbeddedRedis implements AutoCloseable {
         return "redis://:" + password + "@127.0.0.1:" + port;
     }
 
+    /** The address with the user that may do what a process of this group needs, and no more. */
+    public String url(String group) {
+        return "redis://" + login(OWN_USERS.contains(group) ? group : READER) + "@127.0.0.1:" + port;
+    }
+
+    /** A user and its password, with a colon between them. */
+    String login(String user) {
+        return user + ":" + ServerPassword.ofUser(password, user);
+    }
+
     /** The password, for replicas and Sentinels in tests. */
     public String password() {
         return password;
@@ -115,16 +134,19 @@ public final class EmbeddedRedis implements AutoCloseable {
         }
     }
 
-    private ServerProcess startProcess() {
+    private ServerProcess startProcess() throws IOException {
+        Path data = ServerUser.REDIS.folder(folder.resolve("data"));
         String lines = String.join(
                 "\n",
                 "port " + port,
                 "bind 127.0.0.1",
                 "requirepass " + password,
                 "masterauth " + password,
-                "dir \"" + folder + "\"",
+                USER.matcher(ServerPassword.users("users.conf"))
+                        .replaceAll(user -> "$1" + ServerPassword.ofUser(password, user.group(2))),
+                "dir \"" + ServerUser.pathOf(data) + "\"",
                 "appendonly yes",
-                "appendfsync everysec",
+                "appendfsync always",
                 // The next start reads the whole file.
                 "auto-aof-rewrite-min-size 4mb",
                 "save \"\"",
@@ -133,7 +155,8 @@ public final class EmbeddedRedis implements AutoCloseable {
                 String.join("\n", options),
                 "");
         // The configuration has the password, so it goes through the standard input.
-        return ServerProcess.start(
-                List.of(), List.of(ServerPrograms.redis().toString(), "-"), lines, folder.resolve("redis.log"));
+        ProcessBuilder command =
+                ServerUser.REDIS.command(data, List.of(ServerPrograms.redis().toString(), "-"));
+        return ServerProcess.start("Redis", command, lines, folder.resolve("redis.log"));
     }
 }

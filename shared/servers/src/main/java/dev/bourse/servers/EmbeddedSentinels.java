@@ -4,7 +4,6 @@ import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.process.FreePorts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +19,7 @@ public final class EmbeddedSentinels implements AutoCloseable {
     public static final int SENTINELS = 3;
 
     private static final String NAME = "bourse";
+    private static final String CONFIGURATION = "sentinel.conf";
 
     private final Path folder;
     private final EmbeddedRedis master;
@@ -49,6 +49,11 @@ public final class EmbeddedSentinels implements AutoCloseable {
     public String url() {
         return "sentinel://:" + master.password() + "@"
                 + ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")) + "/" + NAME;
+    }
+
+    /** As {@link #url}, with the user that only reads the configuration. */
+    public String readerUrl() {
+        return url().replace(":" + master.password(), master.login(EmbeddedRedis.READER));
     }
 
     /** The address of one Sentinel, from 0. */
@@ -91,12 +96,14 @@ public final class EmbeddedSentinels implements AutoCloseable {
     private void startSentinel(int port) {
         try {
             // A Sentinel stores the current master in its configuration, so it needs a file.
-            Path configuration = PrivateFiles.folder(folder).resolve("sentinel-" + port + ".conf");
-            Files.deleteIfExists(configuration);
-            PrivateFiles.create(configuration, configuration(port));
+            Path data = ServerUser.REDIS.folder(folder.resolve("sentinel-" + port));
+            PrivateFiles.replace(data.resolve(CONFIGURATION), configuration(port, data));
+            ServerUser.REDIS.own(data.resolve(CONFIGURATION));
+            List<String> command = List.of(
+                    ServerPrograms.redis().toString(), ServerUser.pathOf(data) + "/" + CONFIGURATION, "--sentinel");
             sentinels.add(ServerProcess.start(
-                    List.of(),
-                    List.of(ServerPrograms.redis().toString(), configuration.toString(), "--sentinel"),
+                    "a Sentinel",
+                    ServerUser.REDIS.command(data, command),
                     "",
                     folder.resolve("sentinel-" + port + ".log")));
         } catch (IOException failed) {
@@ -104,13 +111,16 @@ public final class EmbeddedSentinels implements AutoCloseable {
         }
     }
 
-    private String configuration(int port) {
+    private String configuration(int port, Path data) {
         return String.join(
                 "\n",
                 "port " + port,
                 "bind 127.0.0.1",
                 "requirepass " + master.password(),
-                "dir \"" + folder + "\"",
+                "dir \"" + ServerUser.pathOf(data) + "\"",
+                "user " + master.login(EmbeddedRedis.READER).replace(":", " on >")
+                        + " &* +hello +ping +subscribe +sentinel|get-master-addr-by-name"
+                        + " +sentinel|sentinels +sentinel|slaves",
                 "sentinel monitor " + NAME + " 127.0.0.1 " + master.port() + " 2",
                 "sentinel auth-pass " + NAME + " " + master.password(),
                 "sentinel down-after-milliseconds " + NAME + " 1000",

@@ -3,10 +3,15 @@ package dev.bourse.servers;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Objects;
 
 /** The password of a server, in a file of its folder that only this user can read. */
 final class ServerPassword {
@@ -34,6 +39,23 @@ final class ServerPassword {
     static void write(Path folder, String password) throws IOException {
         if (!Files.exists(folder.resolve(FILE))) {
             PrivateFiles.create(folder.resolve(FILE), password);
+        }
+    }
+
+    /** The password of a user of the server. It does not reveal the server's password, or that of another user. */
+    static String ofUser(String password, String user) {
+        try {
+            byte[] text = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, BYTES);
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("every Java has SHA-256", missing);
+        }
+    }
+
+    /** The text of a resource that defines the users of a server. */
+    static String users(String resource) throws IOException {
+        try (InputStream text = Objects.requireNonNull(ServerPassword.class.getResourceAsStream(resource))) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 }

@@ -4,7 +4,6 @@ import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.Program;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -12,6 +11,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * A server as a child process. It ends with this JVM, even after SIGKILL. On the command line is no secret, because
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeoutException;
 final class ServerProcess implements AutoCloseable {
     private static final long END_SECONDS = 10;
     private static final long LATE_SECONDS = 3;
+    private static final long POLL_MILLIS = 10;
     /** The system sends the signal when the thread that started the process ends, so this thread never ends. */
     private static final ExecutorService STARTER = Executors.newSingleThreadExecutor(
             task -> Thread.ofPlatform().daemon().name("start-servers").unstarted(task));
@@ -34,8 +36,10 @@ final class ServerProcess implements AutoCloseable {
         exec "$@"
         """, "sh");
 
-    private static final boolean HAS_LINUX_TOOLS =
-            Program.run(builder(ON_LINUX, List.of("true"))).code() == 0;
+    static final boolean HAS_LINUX_TOOLS =
+            Program.run(Stream.concat(ON_LINUX.stream(), Stream.of("true")).toArray(String[]::new))
+                            .code()
+                    == 0;
 
     private final Process process;
     private volatile boolean endedOnPurpose;
@@ -47,12 +51,11 @@ final class ServerProcess implements AutoCloseable {
     /**
      * Starts a server.
      *
-     * @param user options of setpriv that set the user of the process, empty for the user of this JVM
+     * @param builder a {@link ServerUser#command}
      * @param input the standard input of the process
      * @param log receives the output
      */
-    static ServerProcess start(List<String> user, List<String> command, String input, Path log) {
-        ProcessBuilder builder = tiedToThisProcess(user, command);
+    static ServerProcess start(String name, ProcessBuilder builder, String input, Path log) {
         try {
             return STARTER.submit(() -> {
                         Process process =
@@ -64,34 +67,16 @@ final class ServerProcess implements AutoCloseable {
                     })
                     .get();
         } catch (ExecutionException failed) {
-            throw new StartFailure("cannot start " + command.getFirst() + ": " + failed.getCause(), failed);
+            throw new StartFailure("cannot start " + name + ": " + failed.getCause(), failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new StartFailure("the start of " + command.getFirst() + " was interrupted", interrupted);
+            throw new StartFailure("the start of " + name + " was interrupted", interrupted);
         }
     }
 
-    /**
-     * A command that gets SIGINT when this JVM has ended.
-     *
-     * @param user as for {@link #start}
-     */
-    static ProcessBuilder tiedToThisProcess(List<String> user, List<String> command) {
-        if (!HAS_LINUX_TOOLS && !user.isEmpty()) {
-            throw new StartFailure("PostgreSQL does not run as root, and this system has no setpriv to change the user."
-                    + " Start Bourse as another user, or name a server in database.url");
-        }
-        List<String> prefix = new ArrayList<>(HAS_LINUX_TOOLS ? ON_LINUX : ELSEWHERE);
-        prefix.addAll(user);
-        return builder(prefix, command);
-    }
-
-    private static ProcessBuilder builder(List<String> prefix, List<String> command) {
-        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(prefix));
-        builder.command().addAll(command);
-        // Both servers refuse to start with a locale that is not installed.
-        builder.environment().put("LC_ALL", "C");
-        return builder;
+    /** The words before a command that gets SIGINT when this JVM has ended. On Linux, setpriv is the last program. */
+    static List<String> tiedToThisProcess() {
+        return HAS_LINUX_TOOLS ? ON_LINUX : ELSEWHERE;
     }
 
     /** Whether a server of another process is still alive after some seconds. A server ends soon after its process. */
@@ -110,6 +95,18 @@ final class ServerProcess implements AutoCloseable {
 
     boolean isAlive() {
         return process.isAlive();
+    }
+
+    /** Blocks until the condition holds or the process has ended. */
+    void awaitUnlessEnded(BooleanSupplier condition) {
+        try {
+            while (process.isAlive() && !condition.getAsBoolean()) {
+                process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new StartFailure("the start of a server was interrupted", interrupted);
+        }
     }
 
     CompletableFuture<?> onExit() {

@@ -23,12 +23,14 @@ final class ServerPrograms {
     /** The servers start before logging is configured, when only warnings reach the terminal. */
     private static final Installer INSTALLER = Installer.ofThisUser(LoggerFactory.getLogger(Installer.class)::warn);
 
+    private static final ExternalProgram POSTGRES = Programs.POSTGRES.onlyIf(ServerUser.POSTGRES::canRun);
+    private static final ExternalProgram REDIS = Programs.REDIS.onlyIf(ServerUser.REDIS::canRun);
     private static final Map<ExternalProgram, Path> PROVIDED = new ConcurrentHashMap<>();
 
     private ServerPrograms() {}
 
     static Path redis() {
-        return provide(Programs.REDIS, "redis.url");
+        return provide(REDIS, "redis.url");
     }
 
     /**
@@ -39,13 +41,13 @@ final class ServerPrograms {
      */
     static Path postgres(Path data) {
         List<Path> named = namedPostgres();
-        Path best = named.isEmpty() ? provide(Programs.POSTGRES, "database.url") : named.getFirst();
+        Path best = named.isEmpty() ? provide(POSTGRES, "database.url") : named.getFirst();
         Path record = data.resolve("PG_VERSION");
         if (!Files.exists(record)) {
             return best;
         }
         String needed = read(record);
-        return (named.isEmpty() ? INSTALLER.findAll(Programs.POSTGRES) : named.stream())
+        return (named.isEmpty() ? INSTALLER.findAll(POSTGRES) : named.stream())
                 .filter(program -> majorVersion(program).equals(needed))
                 .findFirst()
                 .orElseThrow(() -> otherVersion(data, needed, best));
@@ -66,9 +68,10 @@ final class ServerPrograms {
             return List.of();
         }
         Path program = Path.of(folder, "bin", "postgres").toAbsolutePath();
-        if (!Programs.POSTGRES.check().test(program)) {
+        if (!POSTGRES.check().test(program)) {
             throw new StartFailure(VARIABLE + ": '" + folder + "' is not allowed, allowed is a folder with bin/postgres"
-                    + " of " + Programs.POSTGRES.title());
+                    + " of " + POSTGRES.title()
+                    + (Installer.isRoot() ? " that the user nobody can run, such as one in /opt" : ""));
         }
         return List.of(program);
     }

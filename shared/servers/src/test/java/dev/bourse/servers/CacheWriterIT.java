@@ -41,7 +41,8 @@ class CacheWriterIT {
     void start() {
         redis = EmbeddedRedis.at(folder, FreePorts.tcp()).start();
         RedisAddress address = RedisAddress.parse(redis.url());
-        RedisCache.open(node.node(), new CacheOptions(Optional.of(address), Duration.ofMillis(10), 2));
+        RedisAddress ofState = RedisAddress.parse(redis.url("state"));
+        RedisCache.open(node.node(), new CacheOptions(Optional.of(ofState), Duration.ofMillis(10), 2));
         reader = RedisLink.open(
                 node.node().vertx(), address, Duration.ofSeconds(10), connection -> Future.succeededFuture());
         Eventually.equal(true, reader::isConnected);

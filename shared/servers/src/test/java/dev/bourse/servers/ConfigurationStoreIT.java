@@ -57,7 +57,10 @@ class ConfigurationStoreIT {
     void start(Vertx vertx) {
         server = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp()).start();
         RedisLink link = RedisLink.open(
-                vertx, RedisAddress.parse(server.url()), Duration.ofSeconds(5), opened -> Future.succeededFuture());
+                vertx,
+                RedisAddress.parse(server.url("gateway")),
+                Duration.ofSeconds(5),
+                opened -> Future.succeededFuture());
         while (!link.isConnected()) {
             Thread.onSpinWait();
         }
@@ -112,7 +115,7 @@ class ConfigurationStoreIT {
 
         assertThat(((Refused) result).faults())
                 .hasSize(4)
-                .anySatisfy(fault -> assertThat(fault).startsWith("database.url is a setting of a single process"))
+                .anySatisfy(fault -> assertThat(fault).startsWith("database.url cannot be changed from afar"))
                 .anySatisfy(fault -> assertThat(fault).endsWith("did you mean participants.seed?"))
                 .anySatisfy(fault -> assertThat(fault).startsWith("participants.rate: '-1' (configuration in Redis)"))
                 .anySatisfy(fault -> assertThat(fault).startsWith("participants.stocks: 'many'"));
@@ -126,11 +129,11 @@ class ConfigurationStoreIT {
 
         assertThat(unchecked
                         .change(
-                                Map.of("web.port", Optional.of("none"), RATE, Optional.of("200")),
+                                Map.of("web.max-sockets", Optional.of("none"), RATE, Optional.of("200")),
                                 "anna",
                                 OptionalLong.empty())
                         .await())
-                .isEqualTo(new Refused(List.of("web.port cannot be checked, because no running process reads it,"
+                .isEqualTo(new Refused(List.of("web.max-sockets cannot be checked, because no running process reads it,"
                         + " start one, or use './bourse config set'")));
         assertThat(unchecked.read().await()).isEqualTo(Configuration.EMPTY);
     }
@@ -146,9 +149,11 @@ class ConfigurationStoreIT {
                         2,
                         List.of("participants.seed does not change in test-1, which has its own value from"
                                 + " --participants.seed")));
-        assertThat(set("web.port", "8081"))
+        assertThat(set("web.max-sockets", "8081"))
                 .isEqualTo(new Changed(
-                        3, List.of("web.port takes effect at the next start, because no running process reads it")));
+                        3,
+                        List.of("web.max-sockets takes effect at the next start, because no running process"
+                                + " reads it")));
     }
 
     @Test
@@ -211,7 +216,7 @@ class ConfigurationStoreIT {
 
     private ProcessConfiguration open() {
         ProcessConfiguration process =
-                ProcessConfiguration.open(RedisAddress.parse(server.url()), folder.resolve("copy.json"));
+                ProcessConfiguration.open(RedisAddress.parse(server.url("web")), folder.resolve("copy.json"));
         process.start().join();
         processes.add(process);
         return process;

@@ -119,16 +119,16 @@ class RedisLinkIT {
 
     @Test
     void aUserAndAPasswordWithAnyCharactersCanConnect() {
-        try (EmbeddedRedis server = EmbeddedRedis.at(folder, FreePorts.tcp(), "user reader on >a/b@c+d ~* +@all")
+        try (EmbeddedRedis server = EmbeddedRedis.at(folder, FreePorts.tcp(), "user anna on >a/b@c+d ~* +@all")
                 .start()) {
-            String url = "redis://reader:a%2Fb%40c+d@127.0.0.1:" + server.port();
+            String url = "redis://anna:a%2Fb%40c+d@127.0.0.1:" + server.port();
             RedisLink link = RedisLink.open(
                     vertx, RedisAddress.parse(url), Duration.ofSeconds(5), connection -> Future.succeededFuture());
             awaitConnection(link, 1);
 
             assertThat(String.valueOf(
                             link.send(Request.cmd(Command.ACL, "WHOAMI")).await()))
-                    .isEqualTo("reader");
+                    .isEqualTo("anna");
         }
     }
 

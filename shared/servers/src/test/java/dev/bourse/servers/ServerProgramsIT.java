@@ -36,10 +36,11 @@ class ServerProgramsIT {
     @Test
     void withoutTheToolsOfLinuxAServerStillEndsWhenItsParentIsKilled(@TempDir Path folder) throws Exception {
         // The server says that it runs, and notes the signal. Its parent is a shell that waits for it.
-        String server = "trap 'echo interrupted >\"$0\"; exit' INT; echo $$; while :; do sleep 1; done";
+        // It is no shell itself, because a shell cannot catch SIGINT in a job that was started in the background.
+        String server = "$SIG{INT} = sub { open F, '>', $ARGV[0]; exit }; $| = 1; print $$, qq(\\n); sleep";
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "\"$@\"; exit", "parent"));
         command.addAll(ServerProcess.ELSEWHERE);
-        command.addAll(List.of("/bin/sh", "-c", server, folder.resolve("signal").toString()));
+        command.addAll(List.of("perl", "-e", server, folder.resolve("signal").toString()));
         Process parent = ChildProcess.withoutLog(new ProcessBuilder(command));
         ProcessHandle child = ProcessHandle.of(
                         Long.parseLong(parent.inputReader().readLine()))

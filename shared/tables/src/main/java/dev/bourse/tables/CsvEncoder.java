@@ -9,6 +9,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /** Writes values as CSV by RFC 4180, and notes the digits of each column. For one thread at a time. */
@@ -25,6 +26,7 @@ final class CsvEncoder implements AutoCloseable {
             LongStream.iterate(1, power -> power * 10).limit(19).toArray();
 
     private final OutputStream out;
+    private final UnaryOperator<String> cell;
     private final int[] mostWholeDigits;
     private final int[] mostDecimals;
     /** Symbols and names come again and again. Their hash selects a place for the text and for its bytes. */
@@ -36,7 +38,9 @@ final class CsvEncoder implements AutoCloseable {
     private int column;
     private boolean afterPair;
 
-    CsvEncoder(OutputStream out, int columns) {
+    /** @param cell turns a text into its cell */
+    CsvEncoder(OutputStream out, int columns, UnaryOperator<String> cell) {
+        this.cell = cell;
         this.out = out;
         this.mostWholeDigits = new int[columns];
         this.mostDecimals = new int[columns];
@@ -115,21 +119,11 @@ final class CsvEncoder implements AutoCloseable {
         int place = text.hashCode() & (KNOWN_TEXTS - 1);
         if (!text.equals(knownTexts[place])) {
             knownTexts[place] = text;
-            knownBytes[place] = quoteIfNeeded(text).getBytes(StandardCharsets.UTF_8);
+            knownBytes[place] = cell.apply(text).getBytes(StandardCharsets.UTF_8);
         }
         byte[] bytes = knownBytes[place];
         System.arraycopy(bytes, 0, buffer, at, bytes.length);
         at += bytes.length;
-    }
-
-    private static String quoteIfNeeded(String text) {
-        for (int index = 0; index < text.length(); index++) {
-            char character = text.charAt(index);
-            if (character < ' ' || character > '~' || character == ',' || character == '"') {
-                return '"' + text.replace("\"", "\"\"") + '"';
-            }
-        }
-        return text;
     }
 
     private void put(BigDecimal value) {

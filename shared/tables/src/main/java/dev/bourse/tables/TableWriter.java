@@ -1,5 +1,6 @@
 package dev.bourse.tables;
 
+import dev.bourse.market.csv.Csv;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -37,7 +38,9 @@ public final class TableWriter implements AutoCloseable {
         this.csvFile = format == TableFormat.CSV ? file : file.resolveSibling(file.getFileName() + ".rows");
         this.format = format;
         this.columns = List.copyOf(columns);
-        this.csv = new CsvEncoder(Files.newOutputStream(csvFile), columns.size());
+        // No spreadsheet runs the texts of the other formats, so they stay exact.
+        this.csv = new CsvEncoder(
+                Files.newOutputStream(csvFile), columns.size(), format == TableFormat.CSV ? Csv::cell : Csv::quoted);
         columns.forEach(column -> text(column.name()));
         csv.endRow();
     }

@@ -8,6 +8,10 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -122,5 +126,22 @@ final class TableWriterTest {
 
         assertThatThrownBy(TableFormat.CSV.create(folder, "t", COLUMNS)::close)
                 .hasMessageContaining("t.csv cannot be written");
+    }
+
+    @Test
+    void aFormulaIsInertInCsvAndExactInParquet() throws IOException, SQLException {
+        for (TableFormat format : List.of(TableFormat.CSV, TableFormat.PARQUET)) {
+            try (TableWriter table = format.create(folder, "t", COLUMNS)) {
+                table.text("=1+1").decimal(new BigDecimal("-1e20")).endRow();
+            }
+        }
+
+        assertThat(Files.readAllLines(folder.resolve("t.csv"))).endsWith("'=1+1,-100000000000000000000");
+        try (Connection duck = DuckDb.open(64, 1);
+                Statement statement = duck.createStatement();
+                ResultSet row =
+                        statement.executeQuery("FROM read_parquet(" + DuckDb.file(folder.resolve("t.parquet")) + ")")) {
+            assertThat(row.next() ? row.getString("name") : "").isEqualTo("=1+1");
+        }
     }
 }

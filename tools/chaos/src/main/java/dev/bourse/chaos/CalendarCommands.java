@@ -5,11 +5,14 @@ import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.exchange.protocol.MessageHeaderEncoder;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.protocol.ScheduleTransitionDecoder;
 import dev.bourse.exchange.protocol.SetCalendarDecoder;
+import dev.bourse.exchange.protocol.TimelineBeganDecoder;
 import dev.bourse.exchange.protocol.TransitionScheduledDecoder;
+import dev.bourse.exchange.protocol.VersionOfferedDecoder;
 import dev.bourse.exchange.schedule.SchedulePlanner;
 import dev.bourse.exchange.session.Messages;
 import dev.bourse.market.calendar.TradingCalendar;
@@ -18,11 +21,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Recreates the commands by which the nodes plan their trading days. No client sends these commands, so they are
- * derived from the outputs. One thread.
+ * Recreates the commands by which the nodes begin a timeline and plan their trading days. No client sends these
+ * commands, so they are derived from the outputs. One thread.
  */
 final class CalendarCommands {
     private static final int MARKET = 0;
@@ -53,6 +55,17 @@ final class CalendarCommands {
                         scheduled.date(),
                         scheduled.endsDay() == Flag.YES);
             }
+            case TimelineBeganDecoder.TEMPLATE_ID -> {
+                TimelineBeganDecoder began = new TimelineBeganDecoder().wrapAndApplyHeader(output, offset, header);
+                int length = writer.beginTimeline(0, began.number(), began.timelineId());
+                new MessageHeaderEncoder().wrap(buffer, 0).version(header.version());
+                commands.put(began.commandNumber(), Arrays.copyOf(buffer.byteArray(), length));
+            }
+            case VersionOfferedDecoder.TEMPLATE_ID -> {
+                VersionOfferedDecoder offer = new VersionOfferedDecoder().wrapAndApplyHeader(output, offset, header);
+                int length = writer.offerVersion(0, offer.node(), ExchangeRun.NODES, offer.offered());
+                commands.put(offer.commandNumber(), Arrays.copyOf(buffer.byteArray(), length));
+            }
             case RejectedDecoder.TEMPLATE_ID -> {
                 rejection.wrapAndApplyHeader(output, offset, header);
                 rejected(rejection.commandTemplateId());
@@ -61,9 +74,9 @@ final class CalendarCommands {
         }
     }
 
-    /** The command with a number, or null if a client sent it. */
-    byte @Nullable [] command(long number) {
-        return commands.get(number);
+    /** A command that no client has sent. If it is none of the calendar, it is the tick of a timer, as at midnight. */
+    byte[] command(long number) {
+        return commands.computeIfAbsent(number, timer -> Arrays.copyOf(buffer.byteArray(), writer.tick(0)));
     }
 
     /** A new leader repeats the planning. The exchange rejects the commands that it has already applied. */

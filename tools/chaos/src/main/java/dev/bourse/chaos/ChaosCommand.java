@@ -1,5 +1,6 @@
 package dev.bourse.chaos;
 
+import dev.bourse.chaos.seed.SeededSimulation;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.launch.Application;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Option;
         exitCodeOnInvalidInput = 1,
         description = {
             "Kills, pauses and disconnects processes under load, and checks the results.",
+            "With --seeds, it simulates whole clusters in one thread instead.",
             "The exit code is 2 if a result is wrong."
         })
 public final class ChaosCommand implements Callable<Integer> {
@@ -54,8 +56,23 @@ public final class ChaosCommand implements Callable<Integer> {
     @Option(names = "--orders", paramLabel = "N", description = "Orders a second, for the exchange.")
     private int orders = 5_000;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Seed of the ticks, the orders and the random faults.")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "Seed of the ticks, the orders and the random faults. With --seeds, the first one.")
     private long seed = 1;
+
+    @Option(names = "--seeds", paramLabel = "N", description = "Runs this many seeds of each simulation.")
+    private @Nullable Long seeds;
+
+    @Option(
+            names = "--from",
+            paramLabel = "FOLDER",
+            description = "An unpacked release from which the scenario upgrade starts.")
+    private @Nullable Path from;
+
+    @Option(names = "--trace", description = "Prints what happens in a simulation.")
+    private boolean trace;
 
     @Option(
             names = "--folder",
@@ -68,18 +85,24 @@ public final class ChaosCommand implements Callable<Integer> {
         static final List<String> ALL = Stream.of(
                         Scenario.all(0).stream().map(Scenario::name),
                         FixScenario.all().stream().map(FixScenario::name),
-                        ExchangeScenario.all().stream().map(ExchangeScenario::name))
+                        SiteLoss.NAMES.stream(),
+                        ExchangeScenario.all().stream().map(ExchangeScenario::name),
+                        Stream.of(UpgradeScenario.NAME))
                 .flatMap(names -> names)
                 .toList();
+        static final List<String> SIMULATIONS =
+                SeedSuite.ALL.stream().map(SeededSimulation::name).toList();
 
         @Override
         public Iterator<String> iterator() {
-            return ALL.iterator();
+            return Stream.concat(ALL.stream(), SIMULATIONS.stream()).iterator();
         }
     }
 
     /** Runs the scenarios and prints their results. */
     public static void main(String[] arguments) {
+        // The invariants are assertions. This applies to all classes that are not loaded yet.
+        ChaosCommand.class.getClassLoader().setPackageAssertionStatus("dev.bourse", true);
         Application.prepareLibraries();
         // Members join and leave all the time, which the observer's own log does not need to report.
         Logging.configure(LoggingOptions.from(Settings.of(Map.of("log.level", "error")), true));
@@ -88,11 +111,11 @@ public final class ChaosCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (seeds != null || trace || (only != null && only.stream().anyMatch(Names.SIMULATIONS::contains))) {
+            return simulate() ? 0 : 2;
+        }
         List<String> names = Objects.requireNonNullElse(only, Names.ALL);
-        StartFailure.unlessEmpty(names.stream()
-                .filter(name -> !Names.ALL.contains(name))
-                .map(name -> "--only: '" + name + "' is not allowed, allowed are " + String.join(", ", Names.ALL))
-                .toList());
+        requireAll(names, Names.ALL);
         List<Scenario> ofAnalysis = Scenario.all(seed).stream()
                 .filter(scenario -> names.contains(scenario.name()))
                 .toList();
@@ -103,8 +126,34 @@ public final class ChaosCommand implements Callable<Integer> {
         for (FixScenario scenario : FixScenario.all()) {
             good &= !names.contains(scenario.name()) || fix(scenario);
         }
+        for (String name : SiteLoss.NAMES) {
+            good &= !names.contains(name) || SiteLoss.run(name, HEAP_MEGABYTES, folder, out::println);
+        }
         ExchangeSuite exchange = new ExchangeSuite(HEAP_MEGABYTES, folder, orders, seed);
+        good &= !names.contains(UpgradeScenario.NAME)
+                || UpgradeScenario.run(exchange, Optional.ofNullable(from), out::println);
         return (ofExchange.isEmpty() || exchange.run(ofExchange, out::println)) && good ? 0 : 2;
+    }
+
+    private static void requireAll(List<String> names, List<String> allowed) {
+        StartFailure.unlessEmpty(names.stream()
+                .filter(name -> !allowed.contains(name))
+                .map(name -> "--only: '" + name + "' is not allowed, allowed are " + String.join(", ", allowed))
+                .toList());
+    }
+
+    private boolean simulate() {
+        List<String> names = Objects.requireNonNullElse(only, Names.SIMULATIONS);
+        requireAll(names, Names.SIMULATIONS);
+        long count = Objects.requireNonNullElse(seeds, 1L);
+        if (count < 1) {
+            throw new StartFailure("--seeds: '" + count + "' is not allowed, allowed is 1 or more");
+        }
+        boolean good = true;
+        for (SeededSimulation simulation : SeedSuite.ALL) {
+            good &= !names.contains(simulation.name()) || new SeedSuite(out, trace).run(simulation, seed, count);
+        }
+        return good;
     }
 
     private boolean fix(FixScenario scenario) {

@@ -58,16 +58,17 @@ final class ClusterUnderTest implements AutoCloseable {
     }
 
     /** Starts a process without waiting for it, or starts it again. */
-    void start(String name) {
+    void start(String name, String... more) {
         ProcessLocation location = environment.locationOf(name);
         List<String> command = GroupName.of(name).command(flags, settings.apply(name));
+        command.set(command.indexOf("-cp") + 1, environment.classPathOf(name));
         command.addAll(0, location.command());
         command.add("--management.host=" + location.host());
         command.add("--management.port=0");
+        command.addAll(List.of(more));
         command.add("--cluster.host=" + location.host());
         if (GroupName.of(name) == GroupName.WEB) {
             command.add("--web.host=" + location.host());
-            command.add("--web.allowed-hosts=" + location.host());
             command.add("--web.port=0");
             command.add(news.setting());
         }

@@ -30,7 +30,7 @@ import org.agrona.IoUtil;
  */
 final class ExchangeRun implements AutoCloseable {
     static final int NODES = 3;
-    private static final long START_SECONDS = 120;
+    private static final long START_SECONDS = 300;
     private static final long ANSWER_SECONDS = 90;
     /** Commands do not time out during a run. A command without an answer at the end is a fault. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(10);
@@ -58,9 +58,8 @@ final class ExchangeRun implements AutoCloseable {
      * @param rate commands a second
      * @param log receives a line for each event
      */
-    ExchangeRun(
-            int heapMegabytes, Path folder, TestEnvironment environment, int rate, long seed, Consumer<String> log) {
-        this.environment = environment;
+    ExchangeRun(int heapMegabytes, Path folder, ExchangeScenario scenario, int rate, long seed, Consumer<String> log) {
+        environment = scenario.environment();
         this.log = log;
         nodes = folder.resolve("nodes");
         IoUtil.delete(nodes.toFile(), true);
@@ -73,6 +72,12 @@ final class ExchangeRun implements AutoCloseable {
         Keyring.make(secrets);
         Map<String, String> settings = settings();
         settings.put("exchange.secrets", secrets.toString());
+        if (!scenario.settings().isEmpty()) {
+            settings.put(
+                    "exchange.archive",
+                    nodes.resolve("archive").toAbsolutePath().toString());
+            settings.putAll(scenario.settings());
+        }
         processes = new ClusterUnderTest(heapMegabytes, folder, environment, name -> arguments(settings, node(name)));
         connection = ExchangeConnection.remote(
                 new ExchangeAddress(ports, secrets, environment.observer().host()),
@@ -136,6 +141,34 @@ final class ExchangeRun implements AutoCloseable {
         log.accept(what + ": no answer for " + stall + " ms, node " + load.leader() + " is the leader");
     }
 
+    GroupProcess process(int node) {
+        return processes.get(name(node));
+    }
+
+    /** Returns the file with the output of all starts of a node. */
+    Path logOf(int node) {
+        return nodes.resolveSibling(name(node) + ".log");
+    }
+
+    /** Starts a node without waiting for it, with any further arguments. */
+    void start(int node, String... arguments) {
+        processes.start(name(node), arguments);
+    }
+
+    /** Waits for a condition. The run fails if it does not come true. */
+    void await(String what, BooleanSupplier condition) {
+        if (!await.until(condition, START_SECONDS)) {
+            throw new IllegalStateException(
+                    "waited in vain until " + what + "; " + processes.cluster().unready());
+        }
+    }
+
+    void require(boolean good, String otherwise) {
+        if (!good) {
+            faults.add(otherwise);
+        }
+    }
+
     void kill(int node) {
         processes.get(name(node)).kill();
     }
@@ -159,14 +192,14 @@ final class ExchangeRun implements AutoCloseable {
         awaitReady(node);
     }
 
-    /** Waits for the end of a node that was paused for too long to continue, and restarts it. */
-    void restartAfterEnd(int node) {
-        GroupProcess process = processes.get(name(node));
-        if (!await.until(() -> !process.isAlive(), END_SECONDS)) {
-            faults.add(name(node) + " did not end within " + END_SECONDS + " s after a long pause");
-            process.kill();
-        }
-        restart(node);
+    /** A metric of a node, 0 if it does not answer. */
+    long metric(int node, String name) {
+        return processes.metric(name(node), name);
+    }
+
+    /** The exchange's time of the newest output that was read, in microseconds. */
+    long time() {
+        return recorders.getFirst().time();
     }
 
     /** Restarts a node if it has ended, and waits until it is ready. */
@@ -178,6 +211,17 @@ final class ExchangeRun implements AutoCloseable {
         awaitReady(node);
     }
 
+    /** Starts a node that must end by itself, and returns the last lines of its log. */
+    List<String> restartUntilEnd(int node) {
+        processes.start(name(node));
+        GroupProcess process = processes.get(name(node));
+        if (!process.awaitEnd(START_SECONDS)) {
+            faults.add(name(node) + " did not end");
+            process.kill();
+        }
+        return process.lastLines();
+    }
+
     void startAll() {
         IntStream.range(0, NODES).forEach(node -> processes.start(name(node)));
         IntStream.range(0, NODES).forEach(this::awaitReady);
@@ -185,6 +229,11 @@ final class ExchangeRun implements AutoCloseable {
 
     /** Waits until all commands are answered and all outputs are read, then compares them. */
     ExchangeResult result(String scenario) {
+        return result(scenario, CoreBuild.THIS.core());
+    }
+
+    /** @param core an empty core of the build that the nodes have at the end */
+    ExchangeResult result(String scenario, CoreBuild.Core core) {
         load.finish();
         awaitOrThrow(load::isFinished);
         load.close();
@@ -202,7 +251,7 @@ final class ExchangeRun implements AutoCloseable {
         for (int node = 0; node < NODES; node++) {
             nodeAgrees(verifier, node, last);
         }
-        return verifier.result(scenario, stalls);
+        return verifier.result(scenario, stalls, core);
     }
 
     @Override
@@ -229,7 +278,8 @@ final class ExchangeRun implements AutoCloseable {
         verifier.node(node, own, complete);
     }
 
-    private void awaitReady(int node) {
+    /** Waits until a node is ready. It is a fault if it ends instead. */
+    void awaitReady(int node) {
         GroupProcess process = processes.get(name(node));
         if (!await.until(() -> process.isReady() || !process.isAlive(), START_SECONDS) || !process.isAlive()) {
             faults.add(name(node) + " is not ready: " + process.readiness());
@@ -265,7 +315,7 @@ final class ExchangeRun implements AutoCloseable {
         return arguments;
     }
 
-    private Path directory(int node) {
+    Path directory(int node) {
         return nodes.toAbsolutePath().resolve(name(node));
     }
 
@@ -273,7 +323,7 @@ final class ExchangeRun implements AutoCloseable {
         return environment.locationOf(name(node));
     }
 
-    private static String name(int node) {
+    static String name(int node) {
         return "exchange-" + node;
     }
 

@@ -1,32 +1,65 @@
 package dev.bourse.chaos;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A fault scenario for three nodes of the exchange under load.
  *
  * @param name name on the command line
- * @param disconnects whether the scenario disconnects nodes from the network
+ * @param obstacle why the scenario cannot run on this machine, empty if it can
+ * @param environments creates the machines of a run
+ * @param settings settings of the nodes. If there are any, the nodes also share an archive
  * @param script injects the faults
  */
-record ExchangeScenario(String name, boolean disconnects, Consumer<ExchangeRun> script) {
+record ExchangeScenario(
+        String name,
+        Supplier<Optional<String>> obstacle,
+        Supplier<TestEnvironment> environments,
+        Map<String, String> settings,
+        Consumer<ExchangeRun> script) {
     private static final int KILLS = 6;
     private static final long PAUSE_MILLIS = 2_000;
     private static final long DEAD_MILLIS = 1_000;
     private static final long FROZEN_MILLIS = 3_000;
-    /** Longer than the timeouts between the parts of a node, so that the resumed node must end. */
+    /** Longer than the timeouts that Aeron has by default between the parts of a node. */
     private static final long LONG_FROZEN_MILLIS = 15_000;
 
     private static final long DISCONNECTED_MILLIS = 5_000;
 
+    ExchangeScenario(String name, boolean disconnects, Consumer<ExchangeRun> script) {
+        this(name, disconnects, Map.of(), script);
+    }
+
+    /** @param disconnects whether the scenario disconnects nodes from the network */
+    ExchangeScenario(String name, boolean disconnects, Map<String, String> settings, Consumer<ExchangeRun> script) {
+        this(
+                name,
+                () -> !disconnects || TwoMachines.possible()
+                        ? Optional.empty()
+                        : Optional.of("only root can create network namespaces"),
+                () -> disconnects ? new ThreeMachines() : TestEnvironment.PLAIN,
+                settings,
+                script);
+    }
+
     /** All scenarios. */
     static List<ExchangeScenario> all() {
+        return Stream.concat(ofProcesses().stream(), RepairScenarios.all().stream())
+                .toList();
+    }
+
+    private static List<ExchangeScenario> ofProcesses() {
         return List.of(
                 new ExchangeScenario("exchange-kill-leader", false, run -> killLeader(run, KILLS)),
                 new ExchangeScenario("exchange-freeze-leader", false, ExchangeScenario::freezeLeader),
                 new ExchangeScenario("exchange-cut-leader", true, ExchangeScenario::disconnectLeader),
+                LostAnswers.scenario(),
+                ClockSteps.scenario(),
                 new ExchangeScenario("exchange-followers", false, ExchangeScenario::followers),
                 new ExchangeScenario("exchange-kill-all", false, ExchangeScenario::killAll));
     }
@@ -41,13 +74,11 @@ record ExchangeScenario(String name, boolean disconnects, Consumer<ExchangeRun> 
 
     /** The reason why the scenario cannot run on this machine, empty if it can. */
     Optional<String> impossible() {
-        return !disconnects || TwoMachines.possible()
-                ? Optional.empty()
-                : Optional.of("only root can create network namespaces");
+        return obstacle.get();
     }
 
     TestEnvironment environment() {
-        return disconnects ? new ThreeMachines() : TestEnvironment.PLAIN;
+        return environments.get();
     }
 
     private static void killLeader(ExchangeRun run, int times) {
@@ -78,11 +109,7 @@ record ExchangeScenario(String name, boolean disconnects, Consumer<ExchangeRun> 
             run.sleep(millis);
             run.signal(leader, "CONT");
         });
-        if (millis == LONG_FROZEN_MILLIS) {
-            run.restartAfterEnd(leader);
-        } else {
-            run.restartIfEnded(leader);
-        }
+        run.awaitReady(leader);
     }
 
     private static void disconnectLeader(ExchangeRun run) {

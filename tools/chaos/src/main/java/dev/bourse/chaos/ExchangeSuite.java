@@ -47,12 +47,7 @@ record ExchangeSuite(int heapMegabytes, Path folder, int rate, long seed) {
         try {
             Files.createDirectories(logs);
             try (ExchangeRun run = new ExchangeRun(
-                    heapMegabytes,
-                    logs,
-                    scenario.environment(),
-                    rate,
-                    seed,
-                    line -> log.accept(scenario.name() + ": " + line))) {
+                    heapMegabytes, logs, scenario, rate, seed, line -> log.accept(scenario.name() + ": " + line))) {
                 scenario.script().accept(run);
                 return run.result(scenario.name());
             }

@@ -1,6 +1,5 @@
 package dev.bourse.chaos;
 
-import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.core.OutputConsumer;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +11,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * core for the same commands. One thread, after all others have ended.
  */
 final class ExchangeVerifier {
-    private static final int EXPECTED_ORDERS = 10_000;
     private static final int MAX_FAULTS = 20;
 
     private final List<ExchangeTestClient> clients;
@@ -42,13 +40,13 @@ final class ExchangeVerifier {
      *
      * @return result of the run
      */
-    ExchangeResult result(String scenario, Map<String, List<Long>> stalls) {
+    ExchangeResult result(String scenario, Map<String, List<Long>> stalls, CoreBuild.Core core) {
         for (OutputRecorder recorder : recorders) {
             faults.addAll(recorder.faults());
             same("a reader", recorder.hashes());
         }
         clients.forEach(this::answers);
-        same("an uninterrupted core", applied());
+        same("an uninterrupted core", applied(core));
         return new ExchangeResult(
                 scenario,
                 clients.stream().mapToLong(ExchangeTestClient::sent).sum(),
@@ -79,10 +77,9 @@ final class ExchangeVerifier {
      *
      * @return hashes of the outputs
      */
-    private LongList applied() {
+    private LongList applied(CoreBuild.Core core) {
         LongList hashes = new LongList();
         LongList times = recorders.getFirst().times();
-        ExchangeCore core = new ExchangeCore(EXPECTED_ORDERS);
         List<ExchangeCommands> commandsByClient = new ArrayList<>();
         long[] next = new long[clients.size()];
         for (int client = 0; client < clients.size(); client++) {
@@ -92,14 +89,10 @@ final class ExchangeVerifier {
         OutputConsumer output = (buffer, offset, size) -> hashes.add(ExchangeTestClient.hash(buffer, offset, size));
         for (int command = 0; command < times.size(); command++) {
             int client = clientOf(command + 1L, next);
-            byte[] own = recorders.getFirst().calendar().command(command + 1L);
-            if (client < 0 && own != null) {
+            if (client < 0) {
+                byte[] own = recorders.getFirst().calendar().command(command + 1L);
                 core.apply(new UnsafeBuffer(own), 0, own.length, times.get(command), output);
                 continue;
-            }
-            if (client < 0) {
-                faults.add("command " + (command + 1) + " has outputs, but no client received an answer to it");
-                return hashes;
             }
             long number = next[client]++;
             ExchangeCommands commands = commandsByClient.get(client);

@@ -14,22 +14,29 @@ final class FixMarket {
     private final String api;
     private final String password;
     private final String operator;
+    private final String currency;
 
     /** The access token and the API key of a trader. */
     record Login(String token, String key, String secret) {}
 
     /** Lists the instrument. */
     FixMarket(int gatewayPort, String operatorPassword) {
+        this(gatewayPort, operatorPassword, "USD");
+    }
+
+    /** Lists it in another currency, for a market whose simulated traders have listed dollars. */
+    FixMarket(int gatewayPort, String operatorPassword, String currency) {
+        this.currency = currency;
         api = "http://127.0.0.1:" + gatewayPort + "/v1";
         password = operatorPassword;
         operator = signIn("operator");
-        call("POST", "/assets", operator, JsonObject.of("symbol", "USD", "decimals", 2));
+        call("POST", "/assets", operator, JsonObject.of("symbol", currency, "decimals", 2));
         call("POST", "/assets", operator, JsonObject.of("symbol", "ACME", "decimals", 0));
         call(
                 "POST",
                 "/instruments",
                 operator,
-                JsonObject.of("symbol", SYMBOL, "base", "ACME", "quote", "USD", "tickSize", "0.01", "lotSize", "1"));
+                JsonObject.of("symbol", SYMBOL, "base", "ACME", "quote", currency, "tickSize", "0.01", "lotSize", "1"));
         call("PUT", "/instruments/" + SYMBOL + "/phase", operator, JsonObject.of("phase", "continuous"));
     }
 
@@ -39,10 +46,14 @@ final class FixMarket {
         String token = signIn(user);
         JsonObject passport = JsonObject.of(
                 "type", "passport", "country", "CH", "fileName", "passport.pdf", "bytes", 1, "sha256", "0".repeat(64));
-        int account = call("POST", "/account", token, JsonObject.of("documents", JsonArray.of(passport)))
+        int account = call(
+                        "POST",
+                        "/account",
+                        token,
+                        JsonObject.of("legalName", "Ada Example", "documents", JsonArray.of(passport)))
                 .getInteger("account");
         call("PUT", "/verifications/" + account, operator, JsonObject.of("decision", "verified"));
-        for (String asset : List.of("USD", "ACME")) {
+        for (String asset : List.of(currency, "ACME")) {
             call(
                     "POST",
                     "/deposits",
@@ -60,7 +71,7 @@ final class FixMarket {
                         .getJsonArray("balances").stream()
                                 .map(JsonObject.class::cast)
                                 .allMatch(balance -> balance.getString("held").matches("[0.]+")
-                                        && (balance.getString("asset").equals("USD")
+                                        && (balance.getString("asset").equals(currency)
                                                 || Long.parseLong(balance.getString("available")) == DEPOSIT + shares)))
                 .orElse(false);
     }

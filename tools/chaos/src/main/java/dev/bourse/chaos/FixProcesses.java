@@ -106,6 +106,7 @@ final class FixProcesses implements AutoCloseable {
         int number = Integer.parseInt(name.substring(group.length() + 1));
         List<String> arguments = new ArrayList<>(List.of(
                 "--cluster.join=false",
+                "--market.simulated=true",
                 "--exchange.members=" + nodes,
                 "--exchange.port=" + exchangePort,
                 "--exchange.secrets=" + data.resolve("secrets")));
@@ -114,7 +115,8 @@ final class FixProcesses implements AutoCloseable {
         } else {
             Collections.addAll(
                     arguments,
-                    "--database.url=" + database.url(),
+                    "--gateway.database-url=" + database.url("gateway"),
+                    "--database.url=" + database.url("fix"),
                     "--gateway.secret-file=" + data.resolve("secret"),
                     "--gateway.operator-password=" + password,
                     "--gateway.access-lifetime=1h",

@@ -238,6 +238,8 @@ final class Observer {
                     applyLog(stream, read.result());
                     if (stream.readAgain || read.result().last() > stream.applied) {
                         read(partition, stream);
+                    } else {
+                        node.logs().signals().hold(partition, node.name(), stream.applied);
                     }
                 }
             }

@@ -33,6 +33,7 @@ final class OutputRecorder implements AutoCloseable {
     private final Thread thread;
     private volatile boolean ended;
     private volatile long next = 1;
+    private volatile long time;
     private volatile String state = "not started";
     private long changes;
 
@@ -47,6 +48,11 @@ final class OutputRecorder implements AutoCloseable {
     /** The number of the next output. */
     long next() {
         return next;
+    }
+
+    /** The time of the last command, in microseconds of the log. */
+    long time() {
+        return time;
     }
 
     /** The state of the reader, for messages. */
@@ -120,7 +126,8 @@ final class OutputRecorder implements AutoCloseable {
         calendar.onOutput(buffer, offset);
         long command = buffer.getLong(offset + COMMAND_NUMBER);
         if (command == times.size() + 1L) {
-            times.add(buffer.getLong(offset + TIME));
+            time = buffer.getLong(offset + TIME);
+            times.add(time);
         } else if (command != times.size()) {
             fault("output " + number + " belongs to command " + command + " but follows command " + times.size());
         }

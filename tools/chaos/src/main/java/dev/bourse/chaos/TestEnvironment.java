@@ -50,6 +50,11 @@ interface TestEnvironment extends AutoCloseable {
         return "member";
     }
 
+    /** The class path of a process, which makes it one of a certain build. */
+    default String classPathOf(String name) {
+        return CoreBuild.THIS.classPath();
+    }
+
     @Override
     default void close() {}
 

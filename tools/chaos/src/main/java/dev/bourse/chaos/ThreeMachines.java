@@ -40,6 +40,16 @@ final class ThreeMachines implements TestEnvironment {
         Program.runOrThrow("ip", "link", "set", cable(node), "up");
     }
 
+    /** Loses all that a node sends to clients and readers, by a wrong hardware address. The rest still arrives. */
+    void loseAnswers(int node) {
+        Program.runOrThrow(
+                "ip", "-n", name(node), "neigh", "replace", HERE, "lladdr", "02:00:00:00:00:01", "dev", "eth0");
+    }
+
+    void deliverAnswers(int node) {
+        Program.runOrThrow("ip", "-n", name(node), "neigh", "del", HERE, "dev", "eth0");
+    }
+
     @Override
     public List<String> hosts() {
         return IntStream.range(0, MACHINES).mapToObj(ThreeMachines::host).toList();

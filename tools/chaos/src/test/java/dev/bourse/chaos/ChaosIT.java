@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
  * The short form of the failure suite. It kills a process of each group while ticks arrive, and expects the results
  * that {@code analyse} computes from the same file.
  */
+@Tag("long")
 class ChaosIT {
     private static final int HEAP_MEGABYTES = 384;
     private static final Logger LOG = LoggerFactory.getLogger(ChaosIT.class);

@@ -6,13 +6,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ./bourse chaos --only=fix-restart} as a test. */
+@Tag("long")
 class FixFailureIT {
-    private static final int HEAP_MEGABYTES = 384;
+    private static final int HEAP_MEGABYTES = 512;
 
     @TempDir
     Path folder;

@@ -51,7 +51,7 @@ public final class Repository {
     private static boolean isWritten(Path root, Path directory) {
         String name = String.valueOf(directory.getFileName());
         boolean atTop = root.equals(directory.getParent());
-        if (Set.of("target", "node_modules", "dist", ".git", ".bourse", ".idea", ".vscode")
+        if (Set.of("target", "node_modules", "dist", ".temp", ".git", ".bourse", ".idea", ".vscode")
                 .contains(name)) {
             return false;
         }

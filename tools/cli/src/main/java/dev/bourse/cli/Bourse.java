@@ -3,11 +3,14 @@ package dev.bourse.cli;
 import dev.bourse.classification.registry.EngineCommand;
 import dev.bourse.cli.analyse.AnalyseCommand;
 import dev.bourse.cli.backtest.BacktestCommand;
+import dev.bourse.cli.backup.BackupCommand;
+import dev.bourse.cli.backup.RestoreCommand;
+import dev.bourse.cli.backup.VerifyCommand;
 import dev.bourse.cli.cluster.RunsGroups;
 import dev.bourse.cli.configure.ConfigCommand;
 import dev.bourse.cli.develop.Develop;
+import dev.bourse.cli.inspect.InspectCommand;
 import dev.bourse.cli.report.ReportCommand;
-import dev.bourse.cli.restore.RestoreCommand;
 import dev.bourse.cli.start.RunCommand;
 import dev.bourse.cli.start.StartCommand;
 import dev.bourse.cli.status.StatusCommand;
@@ -69,8 +72,10 @@ public final class Bourse implements Runnable {
                             MatchTool.class,
                             JournalTool.class,
                             ReplayTool.class,
-                            ExportTool.class,
-                            RestoreCommand.class)),
+                            ExportTool.class)),
+            new Section(
+                    "Back up and restore",
+                    List.of(BackupCommand.class, VerifyCommand.class, RestoreCommand.class, InspectCommand.class)),
             new Section("Develop Bourse, in its source tree", Develop.COMMANDS),
             new Section("Get help", List.of(HelpCommand.class, CompletionCommand.class)));
 

@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * order, also from an engine with a payload of 300 MB. The index must have one tick for each minute. The index and all
  * bars must be the same as without failures.
  */
+@Tag("long")
 class AnalysisFailoverIT {
     private static final int PARTITIONS = 4;
     private static final int INSTRUMENTS = 24;

@@ -117,7 +117,7 @@ class BourseIT {
         engine put id           | 1 | put needs FILE after it
         status --partitons      | 1 | '--partitons' is not an option of status, did you mean --partitions?
         status now              | 1 | 'now' is one word too many, './bourse status --help' shows what is allowed
-        restore archive         | 1 | to restore a node, give its archive and a new directory, and no option
+        restore archive         | 1 | archive has no complete backup, name a folder that './bourse backup' has written
         restore /no/x /no/y     | 1 | /no/x
         analyse                 | 2 | analyse needs FILE after it, './bourse analyse --help' shows how
         backtest x              | 2 | backtest needs --engine after it

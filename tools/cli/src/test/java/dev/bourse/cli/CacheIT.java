@@ -13,12 +13,16 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.Program;
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.servers.EmbeddedRedis;
 import dev.bourse.servers.EmbeddedSentinels;
 import dev.bourse.state.StateGroup;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +84,14 @@ class CacheIT {
                 servers.master().kill();
                 sendAndAwaitStates();
             });
+
+            RedisLink reader = RedisLink.open(
+                    node.vertx(),
+                    RedisAddress.parse(servers.readerUrl()),
+                    Duration.ofSeconds(5),
+                    opened -> Future.succeededFuture());
+            Eventually.equal(true, reader::isConnected);
+            reader.close().await();
 
             // The former master returns as a replica, and is promoted again.
             servers.master().start();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("long")
     void theUsTradesGiveTheSameResultsAsAnalyseIfDataStartsFirst() throws Exception {
         assertSameResults(UsTrades.file(), DATA_FIRST);
     }

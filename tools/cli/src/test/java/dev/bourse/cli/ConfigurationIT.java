@@ -44,9 +44,9 @@ class ConfigurationIT {
     void anOperatorChangesTheRunningSystem(Vertx vertx) throws IOException {
         try (EmbeddedRedis redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp())
                         .start();
-                LiveMarket market = LiveMarket.start(folder, Map.of("redis.url", redis.url()))) {
+                LiveMarket market = LiveMarket.start(folder, Map.of("redis.url", redis.url("gateway")))) {
             ProcessConfiguration configuration =
-                    ProcessConfiguration.open(RedisAddress.parse(redis.url()), folder.resolve("copy.json"));
+                    ProcessConfiguration.open(RedisAddress.parse(redis.url("web")), folder.resolve("copy.json"));
             configuration.start().join();
             market.follow(configuration);
             address = market.address();
@@ -65,6 +65,8 @@ class ConfigurationIT {
                     () -> change(CALLER_RATE, "none")
                             .getString("detail")
                             .startsWith("gateway.caller-rate: 'none' (configuration in Redis) is not allowed"));
+            assertThat(change("data.rejects.file", "/etc/cron.d/x").getString("detail"))
+                    .startsWith("data.rejects.file cannot be changed from afar");
             assertThat(call("GET", "v1/configuration"))
                     .isEqualTo(new JsonObject().put("version", 0).put("values", new JsonArray()));
 

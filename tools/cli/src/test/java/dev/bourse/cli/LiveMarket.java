@@ -33,7 +33,7 @@ final class LiveMarket implements AutoCloseable {
         database =
                 EmbeddedPostgres.at(folder.resolve("postgres"), FreePorts.tcp()).start();
         Map<String, String> values = new HashMap<>(further);
-        values.put("database.url", database.url());
+        values.putAll(database.settings());
         values.put("exchange.directory", folder.resolve("exchange").toString());
         values.put("exchange.port", String.valueOf(FreePorts.firstOf(10)));
         values.put("gateway.folder", folder.resolve("gateway").toString());

@@ -11,6 +11,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the page and the clients with one process of {@code ./bourse run}. */
@@ -57,8 +59,9 @@ class LiveMarketIT {
         }
     }
 
-    /** Runs last, because it closes the market for a moment. */
+    /** Runs last, because it closes the market for a moment. The limit is for all tests of the page together. */
     @TestFactory
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
     @Order(Integer.MAX_VALUE)
     Stream<DynamicTest> thePageWorksInChromium() throws Exception {
         return new BrowserSuite(address(), gatewayFolder().resolve("operator-password")).run();

@@ -15,6 +15,9 @@ import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.output.OutputReader;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.http.ConnectionGuard;
+import dev.bourse.platform.http.Strangers;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
@@ -24,6 +27,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.AeronException;
+import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -68,14 +72,18 @@ class OpenPortsIT {
 
     private static final int EXCHANGE_PORT = FreePorts.firstOf(NodePorts.OF_A_NODE);
     private static final int FIX_PORT = FreePorts.tcp();
+    private static final int WEB_PORT = FreePorts.tcp();
     private static @Nullable Process process;
 
     @BeforeAll
     static void startEverything() throws IOException {
         List<String> command = JavaCommand.of(StandaloneApplication.class, JavaCommand.quick("-Xmx768m"));
-        command.addAll(
-                List.of("--exchange.port=" + EXCHANGE_PORT, "--fix.port=" + FIX_PORT, "--participants.stocks=5"));
-        for (String group : List.of("management", "web", "gateway", "marketdata", "history", "reporting")) {
+        command.addAll(List.of(
+                "--exchange.port=" + EXCHANGE_PORT,
+                "--fix.port=" + FIX_PORT,
+                "--web.port=" + WEB_PORT,
+                "--participants.stocks=5"));
+        for (String group : List.of("management", "gateway", "marketdata", "history", "reporting")) {
             command.add("--" + group + ".port=0");
         }
         Process started = ChildProcess.withoutLog(Command.prepare(Map.of(), command.toArray(String[]::new))
@@ -166,6 +174,74 @@ class OpenPortsIT {
         assertThat(answers).hasSizeGreaterThan(30);
         assertThat(answers.values()).allMatch(status -> status >= 400 && status < 500);
         assertThat(answers.values()).contains(401, 403);
+    }
+
+    @Test
+    @DisplayName("No HTTP port serves a foreign host name or a foreign page")
+    void httpRefusesForeignPages() throws IOException {
+        Set<Integer> ports = listening("tcp");
+        ports.removeAll(Set.of(clusterPort(), FIX_PORT));
+        for (int port : ports) {
+            try (Strangers page = new Strangers(port)) {
+                assertThat(page.status("GET /health/live HTTP/1.1\r\nHost: evil.example\r\n\r\n"))
+                        .as("port %d", port)
+                        .isEqualTo(421);
+                assertThat(page.status(Strangers.head("POST /", "Origin: https://evil.example")))
+                        .as("port %d", port)
+                        .isEqualTo(403);
+            }
+        }
+    }
+
+    @Test
+    @DisplayName("While strangers at its address hold all connections that they can get, a user trades, queries and"
+            + " withdraws")
+    void strangersKeepNoUserOut() throws IOException {
+        Set<Integer> ports = listening("tcp");
+        ports.remove(clusterPort());
+        List<Strangers> doors = ports.stream().map(Strangers::new).toList();
+        try (HttpClient user =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            String book = "GET /v1/marketdata/orderBook/L2?symbol=AERO01";
+            Eventually.equalSlowly(true, () -> call(user, "", book, "").body().contains("\"asks\":[{"));
+            String token = new JsonObject(call(user, "", "POST /v1/demo", "").body()).getString("accessToken");
+            // The first query starts a process, which can take longer than web waits if the machine is busy.
+            String query = "{'sql':'SELECT 1'}";
+            Eventually.equalSlowly(
+                    200,
+                    () -> call(user, token, "POST /v1/history/query", query).statusCode());
+            Eventually.equalSlowly(
+                    200, () -> call(user, token, "GET /v1/reports/trades", "").statusCode());
+
+            doors.forEach(
+                    door -> door.open(ConnectionGuard.Limits.SHARE + 100, Strangers.unfinished("POST /v1/session")));
+
+            String buy = "{'symbol':'AERO01','side':'buy','orderType':'market','quantity':'1'}";
+            assertThat(List.of(
+                            call(user, token, book, ""),
+                            call(user, token, "POST /v1/order", buy),
+                            call(user, token, "DELETE /v1/orders/all", ""),
+                            call(user, token, "GET /v1/reports/trades", ""),
+                            call(user, token, "POST /v1/history/query", query),
+                            call(user, token, "POST /v1/withdrawals", "{'asset':'USD','amount':'1','reference':'a'}")))
+                    .allSatisfy(answer ->
+                            assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 201));
+        } finally {
+            doors.forEach(Strangers::close);
+        }
+    }
+
+    /** Calls through web. The body has apostrophes for quotation marks. */
+    private static HttpResponse<String> call(HttpClient client, String token, String call, String body) {
+        String[] parts = call.split(" ");
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + HOST + ":" + WEB_PORT + parts[1]))
+                .header("Content-Type", "application/json")
+                .method(parts[0], HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+        if (!token.isEmpty()) {
+            request.header("Authorization", "Bearer " + token);
+        }
+        return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .join();
     }
 
     @Test

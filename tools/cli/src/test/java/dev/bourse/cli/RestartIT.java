@@ -174,8 +174,8 @@ class RestartIT {
         Path archive = folder.resolve("backup");
         try (Running restarted = start(0, "--exchange.archive=" + archive, "--exchange.archive-interval=2s")) {
             assertThat(restarted.finalAnswers()).isEqualTo(stopped);
-            // This file is archived last.
-            Eventually.equal(true, () -> Files.exists(archive.resolve("cluster/recording.log")));
+            // The index is archived last.
+            Eventually.equal(true, () -> Files.exists(archive.resolve("index")));
             restarted.stop();
         }
         assertRestored(archive, stock, past);
@@ -184,7 +184,7 @@ class RestartIT {
     private void assertRestored(Path archive, String stock, List<JsonObject> past)
             throws IOException, InterruptedException {
         StandaloneProcess started =
-                StandaloneProcess.restore(folder, archive, past.getLast().getLong("time"));
+                StandaloneProcess.inspect(folder, archive, past.getLast().getLong("time"));
         try (Running restored = new Running(started.process(), started.page())) {
             long last = past.getLast().getLong("sequence");
             Eventually.equalSlowly(

@@ -24,16 +24,17 @@ record StandaloneProcess(Process process, String page, List<String> printed) {
 
     /** Starts the process in a folder, and returns when it is ready. */
     static StandaloneProcess start(Path folder, int exchangePort, String... settings) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("run", "--exchange.port=" + exchangePort));
+        List<String> arguments =
+                new ArrayList<>(List.of("run", "--exchange.port=" + exchangePort, "--exchange.sync-level=0"));
         SERVERS.forEach(server -> arguments.add("--" + server + ".port=0"));
         arguments.addAll(List.of(settings));
         return launch(folder, arguments);
     }
 
-    /** Starts {@code ./bourse restore --at}, and returns when it shows the moment. */
-    static StandaloneProcess restore(Path folder, Path archive, long micros) throws IOException {
+    /** Starts {@code ./bourse inspect --at}, and returns when it shows the moment. */
+    static StandaloneProcess inspect(Path folder, Path archive, long micros) throws IOException {
         return launch(
-                folder, List.of("restore", "--at=" + micros, "--archive=" + archive, "--to=restored", "--web.port=0"));
+                folder, List.of("inspect", "--at=" + micros, "--archive=" + archive, "--to=restored", "--web.port=0"));
     }
 
     private static StandaloneProcess launch(Path folder, List<String> arguments) throws IOException {

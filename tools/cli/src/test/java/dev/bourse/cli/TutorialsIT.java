@@ -1,6 +1,7 @@
 package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.exchange.client.NodePorts;
@@ -13,7 +14,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,12 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the README and of the tutorials as printed, in the folder of a new {@code ./bourse run}. */
 class TutorialsIT {
-    /** The machine's search path, and the folder of a jq that {@code ./bourse test} has installed. */
-    private static final String PATH = System.getenv("PATH")
-            + Installer.ofThisUser(note -> {})
-                    .find(Programs.JQ)
-                    .map(jq -> ":" + jq.getParent())
-                    .orElse("");
+    /** The machine's search path, and the folders of the programs that {@code ./bourse test} has installed. */
+    private static final String PATH = Stream.of(Programs.JQ, Programs.OATHTOOL)
+            .flatMap(program -> Installer.ofThisUser(note -> {}).find(program).stream())
+            .map(program -> ":" + program.getParent())
+            .reduce(System.getenv("PATH"), String::concat);
 
     @TempDir
     static Path folder;
@@ -49,7 +52,7 @@ class TutorialsIT {
               sleep 1
             done
             exit 1
-            """);
+            """, folder, market);
     }
 
     @AfterAll
@@ -96,8 +99,53 @@ class TutorialsIT {
                 .containsOnlyOnce("\"code\"");
     }
 
+    @Test
+    void anOperatorTakesARealMarketFromItsFileToTheFirstReportAndCannotSimulateInIt() throws Exception {
+        require("jq", "oathtool");
+        Path own = Files.createDirectory(folder.resolve("tulips"));
+        String page = "start/market.md";
+        Files.writeString(
+                own.resolve("market.yaml"), DocumentExamples.of(page, "yaml").getFirst());
+        List<String> steps = new ArrayList<>(DocumentExamples.of(page, "bash"));
+        // A reader is slower than the calendar and the reports.
+        steps.addFirst(until("curl -s http://localhost:8080/v1/instruments | grep -q continuous"));
+        steps.add(steps.size() - 1, until("as $OPERATOR $API/reports/trades | jq -e '.rows[1]' > /dev/null"));
+        steps.add("curl -s http://localhost:8080/config.json; curl -s -X POST $API/demo");
+        List<String> shown = Files.readAllLines(Command.ROOT.resolve("docs").resolve(page)).stream()
+                .filter(line -> line.startsWith("    {"))
+                .map(String::strip)
+                .toList();
+        int port = FreePorts.firstOf(NodePorts.OF_A_NODE);
+
+        StandaloneProcess real =
+                StandaloneProcess.start(own, port, "--market", "market.yaml", "--gateway.access-lifetime=1h");
+        try {
+            assertThat(shell(String.join("", steps), own, real))
+                    .containsSubsequence(shown)
+                    .contains("\"demo\":false", "demo-closed")
+                    .doesNotContain("\"simulated\"", "null");
+            assertThat(real.printed())
+                    .anyMatch(line -> line.startsWith("The market is real, and nothing is simulated"))
+                    .noneMatch(line -> line.startsWith("Simulated"));
+        } finally {
+            real.stop();
+        }
+
+        assertThatThrownBy(() -> StandaloneProcess.start(own, port).stop());
+        assertThat(own.resolve("out.log")).content().contains("belongs to a real market, where no simulator may run");
+    }
+
+    private static String until(String condition) {
+        return "for _ in $(seq 1000); do " + condition + " && break; sleep 0.2; done\n";
+    }
+
     /** Runs the examples of a page in one shell and returns their output. Skips the test if a program is missing. */
     private static String follow(String page, String... programs) throws IOException, InterruptedException {
+        require(programs);
+        return shell(String.join("", DocumentExamples.of(page, "bash")), folder, market);
+    }
+
+    private static void require(String... programs) throws IOException, InterruptedException {
         for (String program : programs) {
             assumeTrue(
                     Command.run(Map.of("PATH", PATH), "sh", "-c", "command -v " + program)
@@ -105,15 +153,15 @@ class TutorialsIT {
                             == 0,
                     "there is no " + program);
         }
-        return shell(String.join("", DocumentExamples.of(page, "bash")));
     }
 
-    private static String shell(String commands) throws IOException, InterruptedException {
+    private static String shell(String commands, Path working, StandaloneProcess process)
+            throws IOException, InterruptedException {
         Command.Result result = Command.run(
-                Map.of("PATH", PATH, "FOLDER", folder.toString()),
+                Map.of("PATH", PATH, "FOLDER", working.toString()),
                 "bash",
                 "-ec",
-                "cd \"$FOLDER\"\n" + commands.replace("http://localhost:8080", market.page()));
+                "cd \"$FOLDER\"\n" + commands.replace("http://localhost:8080", process.page()));
         assertThat(result.code()).as("%s", result).isZero();
         return String.join("\n", result.out());
     }

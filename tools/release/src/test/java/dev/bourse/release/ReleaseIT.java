@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
@@ -41,11 +42,15 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleaseIT {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root"));
     private static final Path RELEASE = ROOT.resolve("target/release");
-    private static final ExternalProgram BUBBLEWRAP = ExternalProgram.named("bubblewrap", "bubblewrap", "bwrap")
-            .fromDebian("bubblewrap")
-            .fromConda("bubblewrap");
-    private static final List<String> PASSWORDS =
-            List.of("POSTGRES_PASSWORD", "REDIS_PASSWORD", "OPERATOR_PASSWORD", "GRAFANA_PASSWORD");
+    private static final List<String> PASSWORDS = List.of(
+            "POSTGRES_PASSWORD",
+            "GATEWAY_PASSWORD",
+            "FIX_PASSWORD",
+            "REPORTING_PASSWORD",
+            "WEB_PASSWORD",
+            "REDIS_PASSWORD",
+            "OPERATOR_PASSWORD",
+            "GRAFANA_PASSWORD");
     private static final int NOBODY = 65_534;
     private static final int USER_OF_IMAGE = 65_532;
 
@@ -116,13 +121,15 @@ class ReleaseIT {
         environment.putAll(settings());
         // The test stays on loopback, where demo accounts are allowed.
         environment.putAll(Map.of("BOURSE_WEB_HOST", "127.0.0.1", "BOURSE_MANAGEMENT_HOST", "127.0.0.1"));
-        environment.put("BOURSE_GATEWAY_DEMO", "true");
         loadsItsNativeLibraries(environment);
         try (EmbeddedRedis redis =
                         EmbeddedRedis.at(folder.resolve("redis"), ports + 11).start();
                 EmbeddedPostgres postgres = EmbeddedPostgres.at(folder.resolve("postgres"), ports + 12)
                         .start()) {
-            environment.putAll(Map.of("BOURSE_REDIS_URL", redis.url(), "BOURSE_DATABASE_URL", postgres.url()));
+            environment.put("BOURSE_REDIS_URL", redis.url());
+            postgres.settings()
+                    .forEach((key, url) -> assertThat(environment.put(SettingSources.variable(key), url))
+                            .startsWith(url.substring(0, url.indexOf(':', "postgresql:".length()))));
             List<String> command = inTheImage();
             command.addAll(words(image, "Entrypoint"));
             command.addAll(words(service, "command"));
@@ -270,12 +277,12 @@ class ReleaseIT {
         Files.createDirectories(image.resolve("proc"));
         Files.createDirectories(image.resolve("dev"));
         List<String> command = as(USER_OF_IMAGE);
-        command.addAll(List.of(provide(BUBBLEWRAP).toString(), "--unshare-user", "--uid", "" + USER_OF_IMAGE));
+        command.addAll(List.of(provide(Programs.BUBBLEWRAP).toString(), "--unshare-user", "--uid", "" + USER_OF_IMAGE));
         command.addAll(List.of("--die-with-parent", "--ro-bind", image.toString(), "/", "--bind", "/proc", "/proc"));
         command.addAll(List.of("--dev", "/dev", "--tmpfs", "/tmp", "--bind", image + "/data", "/data"));
         command.addAll(List.of("--chdir", "/data"));
         Program.Result allowed = Program.run(
-                provide(BUBBLEWRAP).toString(), "--unshare-user", "--ro-bind", "/", "/", "/bin/sh", "-c", ":");
+                provide(Programs.BUBBLEWRAP).toString(), "--unshare-user", "--ro-bind", "/", "/", "/bin/sh", "-c", ":");
         assumeTrue(allowed.code() == 0, "this system allows no user namespaces: " + allowed.text());
         return command;
     }
@@ -288,7 +295,7 @@ class ReleaseIT {
 
     private static Program.Result compose(List<String> passwords) {
         Map<String, String> environment = new HashMap<>();
-        passwords.forEach(password -> environment.put(password, "0123456789abcdef"));
+        passwords.forEach(password -> environment.put(password, "7f3a91c04be2d6581ca90e47"));
         List<String> command = List.of(provide(Programs.COMPOSE).toString(), "config", "--format", "json");
         return Program.run(process(command, environment)
                 .directory(archive.resolve("k8s/compose").toFile()));

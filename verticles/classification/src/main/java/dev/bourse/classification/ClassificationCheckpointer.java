@@ -4,12 +4,11 @@ import dev.bourse.classification.checkpoint.ClassificationCheckpoint;
 import dev.bourse.classification.partition.RegistryClasses;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -27,10 +26,9 @@ final class ClassificationCheckpointer {
     private final Vertx vertx;
     private final int partition;
     /** Time limit for the last checkpoint. The next owner can start without it. */
-    private static final long HAND_OVER_SECONDS = 2;
+    private static final long HAND_OVER_MILLIS = 2_000;
 
-    private final Backoff pauses =
-            new Backoff(Duration.ofMillis(200), Duration.ofSeconds(1), ThreadLocalRandom.current());
+    private final Backoff pauses = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(1), Jitter.random());
     private final CheckpointRequests requests;
     private final Consumer<ClassesConsumer> classes;
     private final BiFunction<Long, ClassificationCheckpoint, Future<Void>> store;
@@ -126,9 +124,12 @@ final class ClassificationCheckpointer {
     Future<Void> handOver() {
         stopped = true;
         Promise<Void> result = Promise.promise();
-        classes.accept((sequence, checkpoint) -> signalPublisher.after(() ->
-                storing.transform(before -> store.apply(sequence, checkpoint)).onComplete(result)));
-        return result.future().timeout(HAND_OVER_SECONDS, TimeUnit.SECONDS);
+        classes.accept((sequence, checkpoint) ->
+                signalPublisher.after(() -> storing.transform(before -> store.apply(sequence, checkpoint))
+                        .onComplete(result::tryComplete, result::tryFail)));
+        long timer = vertx.setTimer(
+                HAND_OVER_MILLIS, late -> result.tryFail("no answer within " + HAND_OVER_MILLIS + " ms"));
+        return result.future().onComplete(ended -> vertx.cancelTimer(timer));
     }
 
     Future<Void> stop() {

@@ -41,7 +41,8 @@ public final class ClassificationGroup implements Group {
         this(EngineLoader::fromClassPath);
     }
 
-    ClassificationGroup(Supplier<EngineLoader> loader) {
+    /** A group with the engines of this loader. */
+    public ClassificationGroup(Supplier<EngineLoader> loader) {
         this.loader = loader;
     }
 

@@ -4,6 +4,7 @@ import dev.bourse.classification.checkpoint.ClassificationCheckpoint;
 import dev.bourse.classification.checkpoint.SignalProgress;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.SignalBatch;
+import dev.bourse.market.snapshot.VersionException;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.replay.CheckpointStore;
 import dev.bourse.platform.cluster.replay.ReplayLog;
@@ -74,6 +75,7 @@ final class ClassificationHistory {
 
     /** Stores the classes after a batch of states. The previous checkpoint is kept, too. */
     Future<Void> store(long epoch, long sequence, ClassificationCheckpoint classes) {
+        assert sequence >= storedUpTo : "the checkpoints of an owner never go back";
         return checkpoints
                 .store(partition, epoch, new Checkpoint(sequence, classes.bytes()), storedUpTo)
                 .onSuccess(stored -> storedUpTo = sequence)
@@ -88,6 +90,9 @@ final class ClassificationHistory {
                 storedUpTo = checkpoint.sequence();
                 return new Restored(
                         checkpoint.sequence(), classes, lastSignals(head, classes.signals()), progress, head);
+            } catch (VersionException newer) {
+                // To begin again would overwrite it.
+                throw newer;
             } catch (IllegalArgumentException unreadable) {
                 LOG.error(
                         "classification: partition {}: ignoring {}, which cannot be read",

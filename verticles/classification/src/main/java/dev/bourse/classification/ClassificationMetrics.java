@@ -23,6 +23,7 @@ final class ClassificationMetrics {
     private final Counter checkpoints;
     private final Counter fresh;
     private final Counter fenced;
+    private final Counter fullLogs;
     private final Counter lostLogs;
     private final Hop failover;
     private final Hop arrival;
@@ -40,11 +41,16 @@ final class ClassificationMetrics {
         fresh = telemetry.counter(
                 "classification.engines.fresh", "Engines that started on a partition without its earlier classes");
         fenced = telemetry.counter("classification.fenced", "Partitions stopped because another process owned them");
+        fullLogs = telemetry.counter("classification.log.full", "Appends of signals that waited for a reader");
         lostLogs = telemetry.counter("classification.log.gone", "Logs of signals lost with all of their copies");
         failover = telemetry.hop("failover.classification");
         arrival = telemetry.hop("state-classification");
         application = telemetry.hop("classification");
         total = telemetry.hop("tick.signal");
+    }
+
+    void logFull() {
+        fullLogs.increment();
     }
 
     void arrived(StateBatch batch, long nowNanos) {

@@ -62,7 +62,7 @@ final class ClassificationVerticle extends VerticleBase {
         this.engines = engines;
         this.number = number;
         this.epoch = epoch;
-        this.startedNanos = node.clock().nanos();
+        this.startedNanos = node.clock().monotonicNanos();
         this.log = engines.log();
         this.classifiers = new PartitionClassifiers(node, options, engines);
         this.later = new AsyncEngines(node, engines, classifiers.heavy(), this::failed);
@@ -91,8 +91,15 @@ final class ClassificationVerticle extends VerticleBase {
                 restored.lastSignals(),
                 node.clock()::nanos,
                 node.telemetry().flow());
-        signalPublisher =
-                new SignalPublisher(vertx, number, epoch, history.signals(), publisher, this::onPublish, this::fenced);
+        signalPublisher = new SignalPublisher(
+                vertx,
+                number,
+                epoch,
+                history.signals(),
+                publisher,
+                this::onPublish,
+                engines.metrics()::logFull,
+                this::fenced);
         checkpointer = new ClassificationCheckpointer(
                 vertx,
                 number,
@@ -113,7 +120,7 @@ final class ClassificationVerticle extends VerticleBase {
                 this::received);
         receiver.senderFound()
                 .onSuccess(
-                        found -> engines.metrics().recordFailover(node.clock().nanos() - startedNanos));
+                        found -> engines.metrics().recordFailover(node.clock().monotonicNanos() - startedNanos));
         queries.registered().onSuccess(found -> publisher.announce());
         return Future.all(queries.registered(), receiver.registered(), checkpointer.registered());
     }
@@ -193,6 +200,7 @@ final class ClassificationVerticle extends VerticleBase {
     private void classify(StateBatch states) {
         long began = node.clock().nanos();
         long sequence = states.header().sequence();
+        assert sequence > classified : "a batch of states is classified once";
         watermark = Math.max(watermark, states.header().watermark());
         List<Signal> signals;
         try {

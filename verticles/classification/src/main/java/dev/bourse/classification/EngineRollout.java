@@ -149,13 +149,13 @@ final class EngineRollout {
         StateBatch none = new StateBatch(new BatchHeader(-1, 0, 0, 0, 0, 0), layout, new int[0], new long[0]);
         calls.tryOnce(version, EvaluationRequest.of(version.market(), Map.of(), none, id -> true))
                 .onComplete(
-                        ready -> readySince.putIfAbsent(version, node.clock().nanos()),
+                        ready -> readySince.putIfAbsent(version, node.clock().monotonicNanos()),
                         failure -> readySince.remove(version));
     }
 
     private EngineOffer offer(EngineVersion version) {
         Optional<Long> since = Optional.ofNullable(readySince.get(version));
-        boolean compared = since.filter(ready -> node.clock().nanos() - ready >= shadowNanos)
+        boolean compared = since.filter(ready -> node.clock().monotonicNanos() - ready >= shadowNanos)
                 .isPresent();
         return new EngineOffer(version, since.isPresent(), compared);
     }

@@ -8,13 +8,13 @@ import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.log.AppendResult;
 import dev.bourse.platform.log.LogEntry;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,24 +28,29 @@ import org.slf4j.LoggerFactory;
 final class SignalPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(SignalPublisher.class);
 
-    private final Backoff pauses =
-            new Backoff(Duration.ofMillis(100), Duration.ofMillis(500), ThreadLocalRandom.current());
+    private final Backoff pauses = new Backoff(Duration.ofMillis(100), Duration.ofMillis(500), Jitter.random());
     private final Vertx vertx;
     private final int partition;
     private final long epoch;
     private final ReplayLog log;
     private final BatchPublisher<SignalBatch> publisher;
     private final Consumer<SignalBatch> onPublish;
+    private final Runnable full;
     private final Runnable fenced;
     private final ArrayDeque<Item> waiting = new ArrayDeque<>();
     private boolean appending;
     private boolean closed;
 
     /** @param batch null if there is only an action to run after the earlier batches */
-    private record Item(@Nullable SignalBatch batch, SignalProgress progress, Runnable action) {}
+    private record Item(@Nullable SignalBatch batch, SignalProgress progress, Runnable action) {
+        boolean isUpTo(long sequence) {
+            return batch == null || batch.header().sequence() <= sequence;
+        }
+    }
 
     /**
      * @param onPublish called with each batch just before it is published
+     * @param full called each time the log waits for a reader
      * @param fenced called if the partition belongs to another process now
      */
     SignalPublisher(
@@ -55,6 +60,7 @@ final class SignalPublisher {
             ReplayLog log,
             BatchPublisher<SignalBatch> publisher,
             Consumer<SignalBatch> onPublish,
+            Runnable full,
             Runnable fenced) {
         this.vertx = vertx;
         this.partition = partition;
@@ -62,6 +68,7 @@ final class SignalPublisher {
         this.log = log;
         this.publisher = publisher;
         this.onPublish = onPublish;
+        this.full = full;
         this.fenced = fenced;
     }
 
@@ -136,6 +143,7 @@ final class SignalPublisher {
         }
         switch (result.outcome()) {
             case APPENDED -> {
+                assert result.last() == entries.getLast().sequence() : "only the owner extends the log";
                 pauses.reset();
                 for (int i = 0; i < items.size() && !closed; i++) {
                     publish(waiting.remove());
@@ -144,11 +152,24 @@ final class SignalPublisher {
                 drain();
             }
             case FENCED -> fenced.run();
-            case FULL, OUT_OF_ORDER -> {
+            case FULL -> waitForReaders(result.last());
+            case OUT_OF_ORDER -> {
                 LOG.error("classification: partition {}: the log rejected signals, retrying: {}", partition, result);
                 retry(items, entries);
             }
         }
+    }
+
+    /** Publishes what the full log has taken, so that its readers can make room for the rest. */
+    private void waitForReaders(long logged) {
+        full.run();
+        while (!closed && !waiting.isEmpty() && waiting.element().isUpTo(logged)) {
+            publish(waiting.remove());
+        }
+        vertx.setTimer(pauses.nextMillis(), timer -> {
+            appending = false;
+            drain();
+        });
     }
 
     private void retry(List<Item> items, List<LogEntry> entries) {

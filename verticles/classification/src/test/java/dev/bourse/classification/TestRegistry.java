@@ -36,8 +36,9 @@ final class TestRegistry implements AutoCloseable {
                         opened -> Future.succeededFuture()));
     }
 
+    /** The address for a process of classification. */
     String url() {
-        return server.url();
+        return server.url("classification");
     }
 
     EmbeddedRedis server() {

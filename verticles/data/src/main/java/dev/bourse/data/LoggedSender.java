@@ -17,6 +17,7 @@ import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.log.AppendResult;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.log.LogMark;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.Message;
@@ -26,7 +27,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -72,8 +72,8 @@ final class LoggedSender implements TickSender {
     private final Owner owner;
     private final LogMetrics metrics;
     private final AppendState appends = new AppendState();
-    private final Backoff fullPauses = new Backoff(FIRST_PAUSE, Duration.ofMillis(100), ThreadLocalRandom.current());
-    private final Backoff failurePauses = new Backoff(FIRST_PAUSE, Duration.ofSeconds(1), ThreadLocalRandom.current());
+    private final Backoff fullPauses = new Backoff(FIRST_PAUSE, Duration.ofMillis(100), Jitter.random());
+    private final Backoff failurePauses = new Backoff(FIRST_PAUSE, Duration.ofSeconds(1), Jitter.random());
     private final PublishWindow window;
     private final MarkSchedule marks;
     private final long timer;
@@ -167,14 +167,14 @@ final class LoggedSender implements TickSender {
         TickBatch batch = build.apply(new BatchHeader(partition, epoch, sequence, watermark, ingestedNanos, now));
         LogEntry entry =
                 new LogEntry(sequence, BatchCodec.encode(batch), new PartitionNote(watermark, positions).toBytes());
-        Optional<LogMark> mark = marks.due(now, entry.bytes())
+        Optional<LogMark> mark = marks.due(node.clock().monotonicNanos(), entry.bytes())
                 ? Optional.of(new LogMark(sequence, new PartitionMark(owner.sequences()).toBytes()))
                 : Optional.empty();
         append(new Append(batch, entry, mark, positions));
     }
 
     private void append(Append append) {
-        long begun = node.clock().nanos();
+        long begun = node.clock().monotonicNanos();
         log.append(partition, epoch, List.of(append.entry()), append.mark())
                 .onComplete(answer -> answered(append, begun, answer));
     }
@@ -189,9 +189,10 @@ final class LoggedSender implements TickSender {
         }
         switch (decision) {
             case PUBLISH -> {
+                assert answer.result().last() == append.entry().sequence() : "only the owner extends the log";
                 fullPauses.reset();
                 failurePauses.reset();
-                long took = node.clock().nanos() - begun;
+                long took = node.clock().monotonicNanos() - begun;
                 metrics.appended(append.batch(), took);
                 newest = append.batch();
                 publish(window.appended(append.batch().size()));

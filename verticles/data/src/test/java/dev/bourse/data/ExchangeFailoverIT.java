@@ -97,7 +97,8 @@ final class ExchangeFailoverIT {
                 String.valueOf(port),
                 "exchange.secrets",
                 folder.resolve("secrets").toString());
-        try (SequencerNode exchange = SequencerNode.start(NodeOptions.local(folder, 0, 1, port), why -> {});
+        try (SequencerNode exchange = SequencerNode.start(
+                        NodeOptions.local(folder, 0, 1, port).withSyncLevel(0), why -> {});
                 ExchangeConnection connection = exchange.connect(Duration.ofSeconds(10), failure -> {});
                 ExchangeClient client =
                         ExchangeClient.start(connection.aeron(), connection.client(), 1 << 20, new Ignored());
@@ -106,7 +107,7 @@ final class ExchangeFailoverIT {
                 TestNode second = cluster.start("data")) {
             Eventually.equal(
                     true, () -> reader.node().hazelcast().getPartitionService().isClusterSafe());
-            LogReader log = new LogReader(reader.node());
+            LoggedTicks log = new LoggedTicks(reader.node());
             run(first, settings);
             run(second, settings);
             trade(client, ORDERS / 2);

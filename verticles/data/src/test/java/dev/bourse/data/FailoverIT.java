@@ -39,7 +39,7 @@ final class FailoverIT {
         return ticks;
     }
 
-    private static void assertComplete(LogReader log) {
+    private static void assertComplete(LoggedTicks log) {
         Eventually.equalSlowly(ROWS, log::count);
         Map<String, List<Tick>> ticks = log.ticks().stream().collect(Collectors.groupingBy(Tick::symbol));
         for (int symbol = 0; symbol < SYMBOLS; symbol++) {
@@ -61,7 +61,7 @@ final class FailoverIT {
                 TestNode first = cluster.start("data");
                 TestNode second = cluster.start("data")) {
             awaitSafe(reader);
-            LogReader log = new LogReader(reader.node());
+            LoggedTicks log = new LoggedTicks(reader.node());
             run(first, settings);
             run(second, settings);
             Eventually.equal(true, () -> log.count() > ROWS / 3);
@@ -78,7 +78,7 @@ final class FailoverIT {
                 Map.of("data.feed", CountedFile.write(folder, SYMBOLS, ROWS).toString(), "data.file.speed", "1x");
         try (TestNode reader = cluster.start("web");
                 TestNode second = cluster.start("data")) {
-            LogReader log = new LogReader(reader.node());
+            LoggedTicks log = new LoggedTicks(reader.node());
             try (TestNode first = cluster.start("data")) {
                 awaitSafe(reader);
                 run(first, settings);
@@ -98,7 +98,7 @@ final class FailoverIT {
                 TestNode first = cluster.start("data");
                 TestNode second = cluster.start("data")) {
             awaitSafe(reader);
-            LogReader log = new LogReader(reader.node());
+            LoggedTicks log = new LoggedTicks(reader.node());
             run(first, settings);
             run(second, settings);
             Eventually.equal(true, () -> log.count() > 6_000);

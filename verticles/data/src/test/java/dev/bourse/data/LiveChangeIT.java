@@ -18,6 +18,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The shared configuration changes while the data group runs. */
 final class LiveChangeIT {
     private final TestNode test = TestNode.alone();
+    private final List<String> local = new ArrayList<>();
     private final Map<String, String> configuration =
             new HashMap<>(Map.of("data.generator.period", "100ms", "data.generator.history", "1s"));
 
@@ -45,7 +47,7 @@ final class LiveChangeIT {
     @Test
     void aChangedFeedContinuesAfterItsLastTick() throws Exception {
         TickCollector collector = new TickCollector(test.node());
-        configuration.put("data.universe", universe("one", "ABC"));
+        local.add("--data.universe=" + universe("ABC"));
         run();
         Eventually.equal(true, () -> collector.of("ABC").size() > 10);
 
@@ -64,8 +66,8 @@ final class LiveChangeIT {
         TickCollector collector = new TickCollector(test.node());
         int port = FreePorts.tcp();
         configuration.put("data.feed", "generator,tcp");
-        configuration.put("data.tcp.address", "127.0.0.1:" + port);
-        configuration.put("data.universe", universe("one", "ABC,XYZ"));
+        local.add("--data.tcp.address=127.0.0.1:" + port);
+        local.add("--data.universe=" + universe("ABC,XYZ"));
         run();
         Eventually.equal(false, () -> collector.of("ABC").isEmpty());
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
@@ -89,13 +91,15 @@ final class LiveChangeIT {
 
     @Test
     void instrumentsThatTheListNoLongerHasAreRemoved() throws Exception {
-        configuration.put("data.universe", universe("one", "ABC,XYZ"));
+        configuration.put("data.instruments", "3");
         run();
         test.node().instruments().add(new InstrumentDraft("OWN", 2, 2, 1, 1, 0));
+        Eventually.equal(4, () -> symbols().size());
 
-        change("data.universe", universe("two", "XYZ,NEW"));
+        change("data.instruments", "2");
 
-        Eventually.equal(List.of("NEW", "OWN", "XYZ"), this::symbols);
+        Eventually.equal(3, () -> symbols().size());
+        assertThat(symbols()).contains("OWN");
     }
 
     private List<String> symbols() {
@@ -106,7 +110,7 @@ final class LiveChangeIT {
     }
 
     private void run() {
-        settings = Settings.of(SettingSources.read(List.of(), Map.of()).withShared(configuration));
+        settings = Settings.of(SettingSources.read(local, Map.of()).withShared(configuration));
         new DataGroup().deploy(test.node(), settings).mapEmpty().await();
     }
 
@@ -115,9 +119,9 @@ final class LiveChangeIT {
         assertThat(settings.live().apply(configuration)).isEmpty();
     }
 
-    private String universe(String name, String symbols) throws IOException {
+    private String universe(String symbols) throws IOException {
         String lines = "symbol,tick_size\n" + symbols.replace(",", ",0.01\n") + ",0.01\n";
-        return Files.writeString(folder.resolve(name + ".csv"), lines).toString();
+        return Files.writeString(folder.resolve("universe.csv"), lines).toString();
     }
 
     private static void write(Socket socket, String text) throws IOException {

@@ -106,7 +106,7 @@ final class LoggedSenderIT {
     }
 
     private List<Long> epochsInLog() {
-        return new LogReader(node)
+        return new LoggedTicks(node)
                 .batches(partition).stream()
                         .map(batch -> batch.header().epoch())
                         .toList();
@@ -351,6 +351,11 @@ final class LoggedSenderIT {
         @Override
         public Future<LogHead> trim(int partition, long sequence) {
             return whole.trim(partition, sequence);
+        }
+
+        @Override
+        public Future<Void> hold(int partition, String reader, long after) {
+            return whole.hold(partition, reader, after);
         }
 
         @Override

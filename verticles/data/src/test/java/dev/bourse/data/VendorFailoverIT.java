@@ -126,7 +126,7 @@ final class VendorFailoverIT {
         }
     }
 
-    private static void assertComplete(LogReader log) {
+    private static void assertComplete(LoggedTicks log) {
         Eventually.equalSlowly(TICKS, log::count);
         List<Tick> all = log.ticks();
         for (int symbol = 0; symbol < SYMBOLS; symbol++) {
@@ -154,7 +154,7 @@ final class VendorFailoverIT {
             int port = tcpPort(run(receiver, "tcp"));
             run(owner, "tcp");
             awaitPartitions(receiver, owner);
-            LogReader log = new LogReader(reader.node());
+            LoggedTicks log = new LoggedTicks(reader.node());
             Acme acme = new Acme();
             acme.talk(port, TICKS, () -> {
                 awaitSafe(reader);
@@ -175,7 +175,7 @@ final class VendorFailoverIT {
             int port = tcpPort(run(receiver, "tcp"));
             int second = tcpPort(run(other, "tcp"));
             awaitPartitions(receiver, other);
-            LogReader log = new LogReader(reader.node());
+            LoggedTicks log = new LoggedTicks(reader.node());
             Acme acme = new Acme();
             acme.talk(port, TICKS / 10);
             awaitSafe(reader);
@@ -194,7 +194,7 @@ final class VendorFailoverIT {
             int port = ((HttpFeed) run(first, "http").feeds().getFirst()).port();
             int other = ((HttpFeed) run(second, "http").feeds().getFirst()).port();
             awaitPartitions(first, second);
-            LogReader log = new LogReader(first.node());
+            LoggedTicks log = new LoggedTicks(first.node());
             StringBuilder numbered = new StringBuilder();
             StringBuilder plain = new StringBuilder();
             for (int line = 1; line <= 100; line++) {

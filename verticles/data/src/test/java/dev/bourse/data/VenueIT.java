@@ -159,7 +159,7 @@ final class VenueIT {
 
     private static List<String> logged(Node node, Instrument instrument, int kind) {
         List<String> ticks = new ArrayList<>();
-        for (TickBatch batch : new LogReader(node).batches(node.partitions().of(instrument.id()))) {
+        for (TickBatch batch : new LoggedTicks(node).batches(node.partitions().of(instrument.id()))) {
             for (int i = 0; i < batch.size(); i++) {
                 int flags = batch.flags(i);
                 if (batch.instrument(i) == instrument.id() && TickFlags.kind(flags) == kind) {

@@ -9,6 +9,7 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -25,6 +26,7 @@ public final class FixGroup implements Group {
 
     private final GatewayGroup gateway;
     private final boolean ownGateway;
+    private volatile Health.Status liveness = Health.Status.up("running");
     private volatile Supplier<Future<?>> stop = Future::succeededFuture;
     private volatile Optional<HostPort> bound = Optional.empty();
 
@@ -70,7 +72,13 @@ public final class FixGroup implements Group {
                     FixService market = new MarketService(parts, clock, telemetry);
                     FixAcceptor acceptor = new FixAcceptor(parts, options, List.of(market), clock, telemetry);
                     stop = () -> onGateway(acceptor::stop);
-                    return acceptor.listen();
+                    Future<?> checked = acceptor.checkStore();
+                    telemetry.health().live("fix", () -> liveness);
+                    if (ownGateway) {
+                        checked.onFailure(unfit -> liveness = Health.Status.down(String.valueOf(unfit.getMessage())));
+                    }
+                    // A process of its own starts without the exchange, and ends later if the stores do not fit.
+                    return ownGateway ? acceptor.listen() : checked.compose(fit -> acceptor.listen());
                 }))
                 .onSuccess(port -> {
                     bound = Optional.of(options.address().withPort(port));

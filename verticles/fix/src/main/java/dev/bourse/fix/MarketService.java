@@ -59,7 +59,7 @@ final class MarketService implements FixService {
         exchange = gateway.exchange();
         hosts = () -> new ModelHost<>(
                 gateway.outputs(),
-                new ModelSnapshots("fixmarket", MarketModel.LAYOUT, gateway.snapshots()),
+                new ModelSnapshots("fixmarket", gateway.snapshots()),
                 () -> new MarketModel(LIMITS, new MarketListener() {}),
                 clock,
                 2);

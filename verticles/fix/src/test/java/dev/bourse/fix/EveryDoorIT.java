@@ -1,6 +1,7 @@
 package dev.bourse.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.client.ApiCredentials;
 import dev.bourse.client.BinaryClient;
@@ -182,6 +183,31 @@ class EveryDoorIT {
         assertThat(orders.stream().map(order -> fieldsOf((JsonObject) order)))
                 .containsExactlyElementsOf(
                         EXAMPLES.stream().map(Example::values).toList());
+    }
+
+    @Test
+    void fixAndTheBinaryGatewayShareTheLimitOfAKey() throws IOException {
+        Member owner = VENUE.trader();
+        JsonObject key = VENUE.call(
+                owner.token(), "POST", "/v1/keys", JsonObject.of("limits", JsonObject.of("maxDayValue", "1000")));
+        Member thief = new Member(owner.user(), "", key.getString("key"), key.getString("secret"), owner.account());
+        String order = "|55=" + SYMBOL + "|60=20260101-00:00:00|54=1|40=2|59=1|44=95|38=";
+
+        try (FixWire fix = new FixWire(thief)) {
+            fix.logOn(VENUE.port(), "");
+            fix.send("35=D|11=a" + order + 11);
+            assertThat(fix.read()).contains("150=8", "key-max-day-value");
+            fix.send("35=D|11=b" + order + 9);
+            FixText.assertHas(fix.read(), "11=b|150=0");
+            fix.send("35=G|11=c|41=b" + order + 11);
+            assertThat(fix.read()).contains("35=9", "key-max-day-value");
+            fix.send("35=G|11=d|41=b" + order + 10);
+            FixText.assertHas(fix.read(), "11=d|150=5");
+        }
+
+        for (boolean asBatch : List.of(false, true)) {
+            assertThatThrownBy(() -> sendBinary(thief, asBatch)).hasMessageEndingWith("allowed is at most 50.00");
+        }
     }
 
     /** The fields of an order, without flags that are false, and without the quantity that an amount has given. */

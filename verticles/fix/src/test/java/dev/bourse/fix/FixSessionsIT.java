@@ -3,8 +3,11 @@ package dev.bourse.fix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.fix.TestVenue.Member;
+import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFrames;
+import dev.bourse.platform.http.Strangers;
 import dev.bourse.platform.http.TestCertificates;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -51,6 +54,15 @@ class FixSessionsIT {
             client.send("35=q|11=f|530=2" + TIME).expect("35=r|531=0");
             client.send(buy("g") + "|1=4000000").expect("150=8|103=15");
         }
+    }
+
+    @Test
+    void aMessageWhoseTimeIsThreeMinutesOffIsRejectedAndEndsTheSession() throws IOException {
+        wire.logOn(venue.port(), "");
+
+        wire.skewMillis = -180_000;
+        wire.send("35=1|112=late").expect("35=3|45=2|371=52|372=1|373=10");
+        wire.expect("35=5|58=SendingTime accuracy problem");
     }
 
     @Test
@@ -275,6 +287,41 @@ class FixSessionsIT {
             assertThat(rejection).contains("58=too-many-requests");
         } finally {
             venue.limitKeysTo(500);
+        }
+    }
+
+    @Test
+    void aFloodOfConnectionsLogonsAndOrdersStopsNeitherACancelNorAnotherUser() throws IOException {
+        FixGroup door = venue.startAnother(Map.of(
+                "gateway.caller-rate", "10", "gateway.address-rate", "1", "gateway.max-connections-of-address", "5"));
+        Member other = venue.trader();
+        try (Strangers strangers = new Strangers(door.port());
+                FixWire neighbour = new FixWire(other)) {
+            wire.logOn(door.port(), "");
+            for (int attempt = 0; attempt < 5; attempt++) {
+                FixBody logon = FixText.body("35=A|98=0|108=30|553=nobody|554=wrong");
+                Strangers.untilClosed(strangers.open(new FixFrames(new SessionID("FIX.4.4", "CLIENT", "BOURSE"))
+                        .frame(logon, 1, Clock.SYSTEM.millis())));
+            }
+            Strangers.untilClosed(strangers.open(10, "").getFirst());
+            for (int order = 0; order < 200; order++) {
+                wire.send(buy("o" + order));
+            }
+            wire.send("35=q|11=all|530=7" + TIME);
+            List<String> answers = new ArrayList<>();
+            do {
+                answers.add(wire.read());
+            } while (!answers.getLast().isEmpty()
+                    && !FixFrames.field(answers.getLast(), 35).equals("r"));
+            assertThat(answers).anyMatch(answer -> answer.contains("58=too-many-requests"));
+            FixText.assertHas(answers.getLast(), "531=7");
+
+            neighbour.logOn(door.port(), "");
+            neighbour.send(buy("a")).expect("150=0");
+            neighbour.send("35=H|11=a|54=1|55=" + symbol).expect("150=I");
+            neighbour.send("35=F|11=b|41=a|54=1|38=10|55=" + symbol + TIME).expect("150=4");
+        } finally {
+            door.stop().await();
         }
     }
 

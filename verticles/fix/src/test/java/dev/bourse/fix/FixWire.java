@@ -22,6 +22,7 @@ public final class FixWire implements AutoCloseable {
     private Socket socket = new Socket();
     SocketFactory sockets = SocketFactory.getDefault();
     int next = 1;
+    long skewMillis;
 
     /** A session of FIX 4.4 for orders. */
     public FixWire(Member member) {
@@ -53,7 +54,7 @@ public final class FixWire implements AutoCloseable {
 
     /** Sends fields that begin with MsgType. */
     public FixWire send(String fields) throws IOException {
-        String message = new FixFrames(id).frame(FixText.body(fields), next++, Clock.SYSTEM.millis());
+        String message = new FixFrames(id).frame(FixText.body(fields), next++, Clock.SYSTEM.millis() + skewMillis);
         socket.getOutputStream().write(message.getBytes(StandardCharsets.ISO_8859_1));
         return this;
     }

@@ -2,6 +2,8 @@ package dev.bourse.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.database.Database;
+import dev.bourse.database.DatabaseOptions;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.exchange.sequencer.NodeOptions.JournalOptions;
@@ -11,7 +13,7 @@ import dev.bourse.exchange.sequencer.NodeOptions.SessionOptions;
 import dev.bourse.exchange.sequencer.SequencerNode;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.gateway.GatewayParts;
-import dev.bourse.gateway.rest.RateLimiter;
+import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
@@ -66,8 +68,6 @@ public final class TestVenue {
         int port = FreePorts.firstOf(NodePorts.OF_A_NODE);
         SequencerNode node = SequencerNode.start(nodeOptions(port), reason -> {});
         settings.putAll(Map.of(
-                "database.url",
-                database.url(),
                 "exchange.port",
                 String.valueOf(port),
                 "exchange.secrets",
@@ -86,7 +86,9 @@ public final class TestVenue {
                 "1",
                 "gateway.attempts-per-minute",
                 "1000000"));
+        settings.putAll(database.settings());
         settings.putAll(Map.of("fix.cancel-timeout", "10m", "fix.request-lifetime", "10m"));
+        settings.put("market.simulated", "true");
         settings.putAll(Map.of("gateway.binary", "true", "gateway.binary-port", "0"));
         gateway = new GatewayGroup(timeout -> node.connect(timeout, error -> {}));
         fix = new FixGroup(gateway);
@@ -146,7 +148,9 @@ public final class TestVenue {
 
     /** Runs a statement in the database. */
     void execute(String sql) {
-        gateway.parts().database().pool().query(sql).execute().await();
+        DatabaseOptions login = DatabaseOptions.from(Settings.of(settings), "fix");
+        Database database = Database.of(gateway.parts().context().owner(), login);
+        database.pool().query(sql).execute().eventually(database::close).await();
     }
 
     /** Sets the calls per second of each key. */
@@ -177,7 +181,11 @@ public final class TestVenue {
                 1,
                 "sha256",
                 "0a".repeat(32));
-        int account = call(user.token(), "POST", "/v1/account", JsonObject.of("documents", JsonArray.of(passport)))
+        int account = call(
+                        user.token(),
+                        "POST",
+                        "/v1/account",
+                        JsonObject.of("legalName", "Ada Example", "documents", JsonArray.of(passport)))
                 .getInteger("account");
         operate("PUT", "/v1/verifications/" + account, JsonObject.of("decision", "verified"));
         fund(account);

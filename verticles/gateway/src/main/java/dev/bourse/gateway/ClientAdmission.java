@@ -1,8 +1,9 @@
 package dev.bourse.gateway;
 
 import dev.bourse.gateway.call.Audit;
-import dev.bourse.gateway.rest.RateLimiter;
+import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.users.identity.Signatures;
+import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.Certificate;
@@ -33,12 +34,18 @@ public record ClientAdmission(
     private static final int WRITE_TIMEOUT_SECONDS = 600;
 
     static ClientAdmission of(
-            Vertx vertx, GatewayOptions options, Signatures signatures, Audit audit, Clock clock, Telemetry telemetry) {
+            Vertx vertx,
+            GatewayOptions options,
+            Users users,
+            Signatures signatures,
+            Audit audit,
+            Clock clock,
+            Telemetry telemetry) {
         return new ClientAdmission(
                 options.tls().map(files -> new Certificate(vertx, files.certificate(), files.key(), telemetry)),
                 guard(options.network().connections(), clock, telemetry),
                 signatures,
-                new RateLimiter(clock, options.network().rates(), telemetry),
+                new RateLimiter(clock, options.network().rates(), users, telemetry),
                 audit);
     }
 

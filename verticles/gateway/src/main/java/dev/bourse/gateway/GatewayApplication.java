@@ -1,6 +1,7 @@
 package dev.bourse.gateway;
 
 import dev.bourse.platform.launch.Application;
+import dev.bourse.platform.launch.Group;
 
 /** Runs the gateway as a process of its own. */
 public final class GatewayApplication {
@@ -8,6 +9,15 @@ public final class GatewayApplication {
 
     /** Runs until SIGTERM. The arguments are settings, {@code --help} lists them. */
     public static void main(String[] arguments) {
-        Application.main(arguments, new GatewayGroup());
+        Application.main(arguments, group());
+    }
+
+    /** A gateway that ends its process with exit code 1 if the exchange is of the other kind of market. */
+    public static Group group() {
+        // The hooks of the exit wait for the event loops, so it needs another thread.
+        return GatewayGroup.alone(refused -> Thread.ofPlatform().name("end").start(() -> {
+            System.err.println("bourse: " + refused.getMessage());
+            System.exit(1);
+        }));
     }
 }

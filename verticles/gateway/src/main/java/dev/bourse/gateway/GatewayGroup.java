@@ -10,12 +10,14 @@ import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.inprocess.InProcessExchange;
 import dev.bourse.gateway.link.CommandLatency;
 import dev.bourse.gateway.link.SequencerLink;
-import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.market.MarketDefinition;
+import dev.bourse.gateway.market.MarketUpdate;
 import dev.bourse.gateway.users.FirstPassword;
 import dev.bourse.gateway.users.InternalUsers;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.launch.DedicatedVertx;
 import dev.bourse.platform.launch.Group;
@@ -27,8 +29,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,32 +47,47 @@ public final class GatewayGroup implements Group {
     public static final String SIGN_IN =
             "For the console, choose the layout Operate and sign in as operator with the password in ";
 
+    /** Begins the line that says whether the market is real or simulated. */
+    public static final String MARKET = "The market is ";
+
     private static final Logger LOG = LoggerFactory.getLogger(GatewayGroup.class);
     private static final String NAME = "gateway";
     private static final int WORKERS = 4;
     private static final int STORED_OUTPUTS = 1_000_000;
 
     private final Optional<Function<Duration, ExchangeConnection>> ownNode;
+    private final Consumer<Throwable> onOtherKind;
+    private final AtomicBoolean stopping = new AtomicBoolean();
     private volatile @Nullable Vertx ownVertx;
     private volatile @Nullable Storage storage;
     private volatile Supplier<Future<Void>> closeLink = Future::succeededFuture;
     private volatile @Nullable GatewayServer server;
     private volatile @Nullable GatewayEndpoint endpoint;
     private volatile int port;
-    private volatile boolean demo;
     private volatile String announcement = "";
+    private volatile String market = "";
     private volatile Optional<String> signIn = Optional.empty();
 
     /** Connects to the exchange nodes in the settings. */
     public GatewayGroup() {
-        ownNode = Optional.empty();
+        this(Optional.empty(), refused -> {});
+    }
+
+    private GatewayGroup(Optional<Function<Duration, ExchangeConnection>> ownNode, Consumer<Throwable> onOtherKind) {
+        this.ownNode = ownNode;
+        this.onOtherKind = onOtherKind;
     }
 
     /**
      * @param node connects to the only exchange node, which runs in this process, with the given timeout for commands
      */
     public GatewayGroup(Function<Duration, ExchangeConnection> node) {
-        ownNode = Optional.of(node);
+        this(Optional.of(node), refused -> {});
+    }
+
+    /** @param onOtherKind receives the failure of {@link #declared}, which can come long after the start */
+    static GatewayGroup alone(Consumer<Throwable> onOtherKind) {
+        return new GatewayGroup(Optional.empty(), onOtherKind);
     }
 
     @Override
@@ -76,13 +97,14 @@ public final class GatewayGroup implements Group {
 
     @Override
     public void check(Settings settings) {
-        GatewayOptions.from(settings, ownNode.isPresent());
+        GatewayOptions.from(settings);
         ExchangeAddress.from(settings);
     }
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
-        return deploy(node.clock(), node.telemetry(), settings, Optional.of(node), Optional.empty());
+        return deploy(node.clock(), node.telemetry(), settings, Optional.of(node), Optional.empty())
+                .onSuccess(deployed -> declared().onFailure(onOtherKind::accept));
     }
 
     /** Starts without a cluster. */
@@ -102,7 +124,11 @@ public final class GatewayGroup implements Group {
 
     private Future<?> deploy(
             Clock clock, Telemetry telemetry, Settings settings, Optional<Node> node, Optional<Path> partsFolder) {
-        GatewayOptions configured = GatewayOptions.from(settings, ownNode.isPresent());
+        GatewayOptions configured = GatewayOptions.from(settings);
+        if (configured.market().file().isPresent() && configured.definition().isEmpty()) {
+            // The file was changed after it had been checked.
+            return Future.failedFuture(new StartFailure(String.join("\nbourse: ", settings.faults())));
+        }
         GatewayOptions options = partsFolder.map(configured::forParts).orElse(configured);
 
         ExchangeAddress address = ExchangeAddress.from(settings);
@@ -110,18 +136,17 @@ public final class GatewayGroup implements Group {
         Vertx vertx = DedicatedVertx.start(WORKERS);
         ownVertx = vertx;
         SecureRandom random = new SecureRandom();
-        return Storage.open(vertx, options.storage(), random)
+        return Storage.open(vertx, options.storage(), options.market(), random, clock)
                 .onSuccess(opened -> storage = opened)
                 .map(opened -> new GatewayServer(
                         options, opened, access(options, address, clock, telemetry), clock, telemetry, random, node))
                 .compose(created -> vertx.deployVerticle(created).onSuccess(deployed -> {
                     port = created.port();
-                    demo = options.identity().registration().demo();
                     server = created;
                     settings.follow(NetworkOptions::rates, created::changeRates);
                     if (options.servesApi()) {
                         endpoint = GatewayEndpoint.of(options, port);
-                        announce(options);
+                        announce(options, created.updated());
                     }
                 }));
     }
@@ -146,6 +171,14 @@ public final class GatewayGroup implements Group {
         };
     }
 
+    /**
+     * Completes when the exchange has confirmed the kind of market and the stores, and fails with a
+     * {@link StartFailure} if they do not fit. Call it once the gateway is deployed.
+     */
+    public Future<Void> declared() {
+        return parts().exchange().declared();
+    }
+
     /** The port on which the gateway listens, once it is deployed. */
     public int port() {
         return port;
@@ -155,11 +188,6 @@ public final class GatewayGroup implements Group {
     public int binaryPort() {
         GatewayServer deployed = server;
         return deployed == null ? 0 : deployed.binaryPort();
-    }
-
-    /** Returns true if clients on this machine can get a demo account, once the gateway is deployed. */
-    public boolean hasDemo() {
-        return demo;
     }
 
     /** The address for programs on this machine, once the gateway is deployed. */
@@ -181,6 +209,22 @@ public final class GatewayGroup implements Group {
         return deployed == null ? Future.failedFuture("the gateway is not deployed") : deployed.ended(after);
     }
 
+    /** Lists assets and instruments for a program in this process, as a market file does at the start. */
+    public Future<MarketUpdate.Result> apply(MarketDefinition definition) {
+        return Objects.requireNonNull(server, "the gateway is not deployed").apply(definition);
+    }
+
+    /**
+     * Tells the user whether the market is real, and what its file or a restore has changed. Empty before the gateway
+     * runs.
+     */
+    public Optional<String> market() {
+        GatewayServer deployed = server;
+        String restored = deployed == null ? "" : deployed.restored();
+        return Optional.of(restored.isEmpty() ? market : market + System.lineSeparator() + restored)
+                .filter(text -> !text.isEmpty());
+    }
+
     /** Tells the first operator how to sign in. Empty once the file of the password is gone. */
     public Optional<String> signIn() {
         return signIn;
@@ -194,7 +238,10 @@ public final class GatewayGroup implements Group {
     @Override
     public Future<?> stop() {
         Vertx vertx = ownVertx;
-        Future<Void> closed = vertx == null ? Future.succeededFuture() : vertx.close();
+        GatewayServer deployed = server;
+        Future<Void> prepared =
+                deployed == null || stopping.getAndSet(true) ? Future.succeededFuture() : deployed.prepareStop();
+        Future<Void> closed = vertx == null ? Future.succeededFuture() : prepared.transform(told -> vertx.close());
         // The link uses the media driver of the node in this process, so it has to end first.
         return closed.transform(ended -> closeLink.get()).onComplete(ended -> {
             Storage opened = storage;
@@ -205,7 +252,7 @@ public final class GatewayGroup implements Group {
     }
 
     private static ModelSnapshots snapshots(SnapshotOptions options, Telemetry telemetry) {
-        ModelSnapshots snapshots = new ModelSnapshots(NAME, ReadModel.LAYOUT, options);
+        ModelSnapshots snapshots = new ModelSnapshots(NAME, options);
         snapshots.measure(telemetry);
         return snapshots;
     }
@@ -259,7 +306,7 @@ public final class GatewayGroup implements Group {
         LOG.warn("error on the connection to the exchange", error);
     }
 
-    private void announce(GatewayOptions options) {
+    private void announce(GatewayOptions options, Optional<MarketUpdate.Result> updated) {
         String scheme = options.tls().isPresent() ? "https://" : "http://";
         String address = scheme + options.address().withPort(port) + "/";
         LOG.info("listening for orders at {}", address);
@@ -268,7 +315,16 @@ public final class GatewayGroup implements Group {
         }
         Path password = options.storage().folder().resolve(FirstPassword.FILE);
         signIn = Optional.of(password.toAbsolutePath()).filter(Files::exists).map(file -> SIGN_IN + file);
-        announcement = "The exchange accepts orders at " + address
+        List<String> lines = new ArrayList<>();
+        lines.add(MARKET
+                + (options.market().simulated()
+                        ? "simulated, with play money. For a real one, use --market FILE"
+                        : "real, and nothing is simulated"
+                                + updated.map(result -> ". " + result.summary()).orElse("")));
+        updated.ifPresent(result -> lines.addAll(result.notes()));
+        lines.forEach(line -> LOG.info("{}", line));
+        market = String.join(System.lineSeparator(), lines);
+        announcement = "The exchange accepts orders at " + address + System.lineSeparator() + market
                 + signIn.map(line -> System.lineSeparator() + line).orElse("");
     }
 }

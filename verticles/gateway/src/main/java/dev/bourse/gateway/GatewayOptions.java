@@ -2,10 +2,13 @@ package dev.bourse.gateway;
 
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.market.MarketDefinition;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.routing.RoutingOptions;
 import dev.bourse.gateway.users.IdentityOptions;
+import dev.bourse.gateway.webhooks.ServiceOptions;
 import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.socket.SocketServer;
 import dev.bourse.platform.redis.RedisAddress;
@@ -16,6 +19,8 @@ import java.util.Optional;
 /**
  * The options of the gateway.
  *
+ * @param market whether the market is simulated
+ * @param definition the assets and instruments of the market file
  * @param address {@code gateway.host}, {@code gateway.port}: address to listen on
  * @param tls {@code gateway.tls-certificate}, {@code gateway.tls-key}: PEM files, empty for HTTP without TLS
  * @param storage options of what the gateway stores
@@ -25,10 +30,13 @@ import java.util.Optional;
  * @param exchange {@code gateway.exchange}: the kind of exchange
  * @param model options of the commands and the model
  * @param routing options of other venues and of parent orders
+ * @param services the bank and the identity service
  * @param redis has the shared configuration and the reports of all processes
  * @param servesApi false if the gateway only lends its {@link GatewayParts} to another protocol
  */
 public record GatewayOptions(
+        MarketOptions market,
+        Optional<MarketDefinition> definition,
         HostPort address,
         Optional<Tls> tls,
         StorageOptions storage,
@@ -38,6 +46,7 @@ public record GatewayOptions(
         ExchangeKind exchange,
         ModelOptions model,
         RoutingOptions routing,
+        ServiceOptions.Both services,
         Optional<RedisAddress> redis,
         boolean servesApi) {
     private static final List<String> LOOPBACK = List.of("127.0.0.1", "localhost", "::1", "[::1]");
@@ -63,25 +72,23 @@ public record GatewayOptions(
      */
     public record ModelOptions(ExchangeService.Limits limits, int queue, SnapshotOptions snapshots) {}
 
-    /**
-     * Reads the options. A value that is not allowed becomes a fault of the settings.
-     *
-     * @param demo default of {@code gateway.demo} if the host is loopback
-     */
-    public static GatewayOptions from(Settings settings, boolean demo) {
+    /** Reads the options. A value that is not allowed becomes a fault of the settings. */
+    public static GatewayOptions from(Settings settings) {
         HostPort address = settings.listener("gateway.host", "gateway.port", 8090);
-        boolean local = LOOPBACK.contains(address.host());
         StorageOptions storage = StorageOptions.from(settings);
         return new GatewayOptions(
+                MarketOptions.from(settings),
+                MarketDefinition.from(settings),
                 address,
                 requireTls(settings, "gateway.host", address.host()),
                 storage,
-                IdentityOptions.from(settings, local, demo),
+                IdentityOptions.from(settings),
                 NetworkOptions.from(settings),
                 SocketServer.Limits.from(settings, "gateway"),
                 settings.choice("gateway.exchange", ExchangeKind.SEQUENCER),
                 model(settings, storage.folder()),
                 RoutingOptions.from(settings),
+                ServiceOptions.Both.from(settings),
                 RedisAddress.from(settings),
                 /* servesApi= */ true);
     }
@@ -97,9 +104,16 @@ public record GatewayOptions(
                 limits.maxInFlight(),
                 limits.timeout(),
                 new ReadModel.Bounds(limits.bounds().orders(), 1));
-        StorageOptions moved =
-                new StorageOptions(folder, storage.secretFile(), storage.auditRetention(), storage.database());
+        StorageOptions moved = new StorageOptions(
+                folder,
+                storage.secretFile(),
+                storage.auditRetention(),
+                storage.auditReads(),
+                storage.database(),
+                storage.accepted());
         return new GatewayOptions(
+                market,
+                Optional.empty(),
                 address,
                 tls,
                 moved,
@@ -109,6 +123,7 @@ public record GatewayOptions(
                 exchange,
                 new ModelOptions(withoutEvents, model.queue(), snapshots),
                 routing,
+                services,
                 redis,
                 /* servesApi= */ false);
     }

@@ -1,11 +1,11 @@
 package dev.bourse.gateway;
 
-import dev.bourse.database.Database;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.port.Exchange;
+import dev.bourse.gateway.restore.StoreChecks;
 import io.vertx.core.Context;
 
 /**
@@ -13,6 +13,7 @@ import io.vertx.core.Context;
  *
  * @param outputs opens further readers of the exchange's outputs, on any thread
  * @param snapshots for further models, which share the folder
+ * @param stores checks that a further store belongs to the exchange
  */
 public record GatewayParts(
         Context context,
@@ -22,4 +23,4 @@ public record GatewayParts(
         SnapshotOptions snapshots,
         AccountAccess accounts,
         ClientAdmission admission,
-        Database database) {}
+        StoreChecks stores) {}

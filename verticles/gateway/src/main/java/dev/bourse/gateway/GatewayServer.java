@@ -9,18 +9,28 @@ import dev.bourse.gateway.binary.BinaryServer;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Audit;
 import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.CallsInProgress;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.call.RateLimiter;
+import dev.bourse.gateway.call.ReportedReads;
 import dev.bourse.gateway.console.ConsoleFeature;
+import dev.bourse.gateway.console.ReportedCommands;
 import dev.bourse.gateway.firms.FirmsFeature;
+import dev.bourse.gateway.market.MarketDefinition;
 import dev.bourse.gateway.market.MarketFeature;
+import dev.bourse.gateway.market.MarketUpdate;
+import dev.bourse.gateway.port.CheckedStore;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
+import dev.bourse.gateway.proposals.ProposalsFeature;
 import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.rest.GatewayApi;
-import dev.bourse.gateway.rest.RateLimiter;
+import dev.bourse.gateway.restore.RedisStore;
+import dev.bourse.gateway.restore.StoreChecks;
+import dev.bourse.gateway.restore.UsersStore;
 import dev.bourse.gateway.routing.RoutingFeature;
 import dev.bourse.gateway.socket.Client;
 import dev.bourse.gateway.socket.Sockets;
@@ -37,8 +47,11 @@ import dev.bourse.platform.http.AllowedOrigins;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.HttpListener;
+import dev.bourse.platform.http.HttpOptions;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.socket.SocketServer;
 import dev.bourse.platform.management.ProcessSurvey;
 import dev.bourse.platform.redis.RedisLink;
@@ -53,6 +66,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,7 +91,11 @@ public final class GatewayServer extends VerticleBase {
     private @Nullable ExchangeService exchangeService;
     private @Nullable GatewayDatabase database;
     private @Nullable UsersFeature users;
+    private volatile @Nullable UsersStore ofUsers;
 
+    private @Nullable Function<MarketDefinition, Future<MarketUpdate.Result>> update;
+
+    private volatile Optional<MarketUpdate.Result> updated = Optional.empty();
     private volatile @Nullable GatewayParts parts;
     private volatile int port;
     private volatile int binaryPort;
@@ -135,6 +153,38 @@ public final class GatewayServer extends VerticleBase {
         return promise.future();
     }
 
+    /** Applies the assets and instruments of a market file. Thread-safe. */
+    Future<MarketUpdate.Result> apply(MarketDefinition definition) {
+        return Future.future(promise -> context.runOnContext(
+                called -> Objects.requireNonNull(update).apply(definition).onComplete(promise)));
+    }
+
+    /** Tells the exchange how far the stores have got, while their connections are still open. Thread-safe. */
+    Future<Void> prepareStop() {
+        return Future.future(
+                done -> context.runOnContext(called -> parts().stores().stop().onComplete(done)));
+    }
+
+    /** What the market file of the options has changed at the start. */
+    Optional<MarketUpdate.Result> updated() {
+        return updated;
+    }
+
+    /** What an operator has to look at after a restore, or an empty text. Thread-safe. */
+    String restored() {
+        UsersStore store = ofUsers;
+        return store == null ? "" : store.summary();
+    }
+
+    /** Nobody can call the gateway before it has the rules of the market file. */
+    private Future<Void> applyFile() {
+        return options.definition()
+                .map(definition -> apply(definition)
+                        .onSuccess(result -> updated = Optional.of(result))
+                        .<Void>mapEmpty())
+                .orElseGet(Future::succeededFuture);
+    }
+
     /** The sessions that ended after the one with the given number. Thread-safe. */
     Future<SessionSource.SignedStatement> ended(long after) {
         Promise<SessionSource.SignedStatement> promise = Promise.promise();
@@ -156,13 +206,22 @@ public final class GatewayServer extends VerticleBase {
                 clock);
         stores.measure(telemetry);
         database = stores;
-        Users known = new Users();
+        Users known = new Users(!options.market().simulated());
         AccountAccess accounts = new AccountAccess(known, exchange);
         Audit audit = new Audit(stores.audit(), known, exchange, clock);
-        FeatureContext gateway = new FeatureContext(context, exchange, known, accounts, audit, clock, telemetry);
+        FeatureContext gateway = new FeatureContext(
+                context,
+                exchange,
+                known,
+                accounts,
+                audit,
+                clock,
+                telemetry,
+                options.market().simulated());
         UsersFeature identity = new UsersFeature(gateway, options.identity(), stores, storage.secret(), random);
         users = identity;
-        ClientAdmission admission = ClientAdmission.of(vertx, options, identity.signatures(), audit, clock, telemetry);
+        ClientAdmission admission =
+                ClientAdmission.of(vertx, options, known, identity.signatures(), audit, clock, telemetry);
         parts = new GatewayParts(
                 context,
                 exchange,
@@ -171,18 +230,30 @@ public final class GatewayServer extends VerticleBase {
                 options.model().snapshots(),
                 accounts,
                 admission,
-                storage.database());
+                new StoreChecks(gateway, stores.audit(), options.storage().accepted()));
+        ofUsers = new UsersStore(gateway, identity.changes(), stores.market(), stores.audit());
         follow(exchange);
         return options.servesApi()
                 ? Contract.read(vertx, GatewayApi.GROUP).compose(contract -> serve(contract, gateway, identity, stores))
-                : load(identity, stores, () -> {});
+                : load(identity, stores, Optional.empty(), () -> {});
     }
 
-    /** Loads the users, and begins to store what changes. */
-    private Future<Void> load(UsersFeature identity, GatewayDatabase stores, Runnable closeUnauthenticated) {
+    /** Loads the users, begins to store what changes, and asks the exchange whether these are its stores. */
+    private Future<Void> load(
+            UsersFeature identity, GatewayDatabase stores, Optional<RedisLink> redis, Runnable closeUnauthenticated) {
+        List<CheckedStore> checked = new ArrayList<>(List.of(Objects.requireNonNull(ofUsers)));
+        redis.ifPresent(link -> checked.add(new RedisStore(link, options.redis().orElseThrow(), random)));
         return identity.follow(closeUnauthenticated)
                 .compose(loaded -> stores.resume(vertx, storage.folder()))
-                .onSuccess(resumed -> stores.start(vertx));
+                .onSuccess(resumed -> {
+                    stores.start(vertx);
+                    parts().exchange()
+                            .begin(options.market(), () -> parts().stores().watch(checked));
+                })
+                // An exchange in this process answers at once, so the first call need not be refused.
+                .compose(begun -> options.exchange() == GatewayOptions.ExchangeKind.IN_PROCESS
+                        ? parts().exchange().declared()
+                        : Future.succeededFuture());
     }
 
     private Future<?> serve(Contract contract, FeatureContext gateway, UsersFeature identity, GatewayDatabase stores) {
@@ -190,31 +261,48 @@ public final class GatewayServer extends VerticleBase {
                 .map(address -> RedisLink.open(vertx, address, REDIS_TIMEOUT, connection -> Future.succeededFuture()));
         ProcessSurvey survey = new ProcessSurvey(
                 vertx, options.redis(), node.map(own -> own.vertx().eventBus()));
-        TradingFeature trading = new TradingFeature(gateway, parts().admission().rates()::admit);
+        TradingFeature trading = new TradingFeature(gateway, parts().admission().rates());
         RoutingFeature routing =
                 new RoutingFeature(gateway, options.routing(), stores.parents(), storage.secret(), node);
+        AccountsFeature accounts = new AccountsFeature(gateway, identity.changes(), stores, options.services());
         // One entry for each folder.
         List<Feature> features = List.of(
                 trading,
-                new AccountsFeature(gateway, identity.changes(), stores.documents()),
+                accounts,
                 identity,
+                new ProposalsFeature(gateway, stores.proposals()),
                 new FirmsFeature(gateway, identity),
                 new MarketFeature(gateway, redis),
                 routing,
                 new ConsoleFeature(gateway, redis, survey));
-        Calls calls = new Calls(gateway.exchange(), contract, gateway.audit(), telemetry.hop("gateway"))
+        Calls calls = new Calls(
+                        gateway.exchange(),
+                        contract,
+                        gateway.audit(),
+                        identity.secondFactors(),
+                        telemetry.hop("gateway"),
+                        new CallsInProgress(
+                                gateway.users(), options.model().limits().maxInFlight()))
                 .putIndependent(Call.CONTRACT, request -> Future.succeededFuture(Reply.ok(contract.document())))
                 .putIndependent(Call.TIME, request -> Future.succeededFuture(Reply.ok(time())));
+        ReportedReads reads = new ReportedReads(
+                stores.audit(), gateway.users(), clock, options.storage().auditReads());
+        calls.putIndependent(Call.RECORD_READ, reads::record);
+        redis.ifPresent(link -> new ReportedCommands(link, stores.audit()).start(vertx));
         features.forEach(feature -> feature.addTo(calls));
-        Authentication authentication = new Authentication(identity.sessions(), identity.signatures());
+        update = definition -> MarketUpdate.apply(gateway, calls, stores.market(), definition);
+        Authentication authentication =
+                new Authentication(identity.sessions(), identity.signatures(), options.services());
         return openDoors(
                 calls,
                 gateway,
                 trading.events(),
                 authentication,
-                closeUnauthenticated -> load(identity, stores, closeUnauthenticated)
+                closeUnauthenticated -> load(identity, stores, redis, closeUnauthenticated)
+                        .compose(loaded -> applyFile())
                         .onSuccess(loaded -> routing.start())
-                        .compose(loaded -> identity.createFirstOperator(storage.folder())));
+                        .onSuccess(loaded -> accounts.start())
+                        .compose(loaded -> identity.ensureOperator(storage.folder())));
     }
 
     /**
@@ -237,37 +325,31 @@ public final class GatewayServer extends VerticleBase {
         Sockets sockets = new Sockets(calls, service, events, authentication, rateLimiter, clock, loginTimeout);
         SocketServer<Client> socketServer =
                 new SocketServer<>(GatewayApi.GROUP, contract, options.sockets(), clock, telemetry, sockets);
-        AllowedOrigins origins = new AllowedOrigins(network::origins);
-        GatewayApi rest =
-                new GatewayApi(calls, authentication, rateLimiter, guard, origins, clock, network.sizes(), telemetry);
+
+        GatewayApi rest = new GatewayApi(calls, authentication, rateLimiter, clock, network.sizes(), telemetry);
 
         vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> {
             guard.closeSlow();
             socketServer.check();
         });
-        Router router = route(rest, contract, guard, socketServer, sockets);
+        Router router = route(rest, contract, socketServer, sockets);
         BinaryCalls binary = new BinaryCalls(calls, service, gateway.accounts());
         BinaryServer.Services shared = new BinaryServer.Services(
                 binary, service, events, authentication, rateLimiter, guard, clock, loginTimeout);
         return prepare.apply(socketServer::check).compose(prepared -> listen(router, shared));
     }
 
-    private Router route(
-            GatewayApi rest, Contract contract, ConnectionGuard guard, SocketServer<Client> server, Sockets sockets) {
+    private Router route(GatewayApi rest, Contract contract, SocketServer<Client> server, Sockets sockets) {
         Router router = Router.router(vertx);
-        rest.mount(
-                router,
-                vertx,
-                contract,
-                (request, address) -> server.accept(request, connection -> {
-                    guard.upgraded(request);
-                    return sockets.open(connection, address);
-                }));
+        rest.mount(router, vertx, contract, handshake -> {
+            Address address = ConnectionGuard.of(handshake).client();
+            server.accept(handshake, Party.of(address), connection -> sockets.open(connection, address));
+        });
         return router;
     }
 
     private JsonObject time() {
-        return new JsonObject().put("time", clock.nanos() / 1_000);
+        return new JsonObject().put("time", clock.micros());
     }
 
     @Override
@@ -289,9 +371,23 @@ public final class GatewayServer extends VerticleBase {
         telemetry.gauge("gateway.outputs.waiting", "outputs that wait to be applied to the model", outputQueue::size);
         exchangeService = service;
         telemetry.health().ready("outputs", () -> readiness(service));
+        telemetry
+                .health()
+                .live(
+                        "outputs",
+                        () -> service.failure().isEmpty()
+                                ? Health.Status.up("followed")
+                                : Health.Status.down(service.failure()));
         access.outputs().follow(service, outputQueue);
         vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> service.snapshot(access.snapshots(), outputQueue));
-        service.begin();
+        telemetry.health().live("exchange", () -> liveness(service));
+    }
+
+    /** A refusal at the start ends the process in its own way. */
+    private static Health.Status liveness(ExchangeService service) {
+        return service.failure().isEmpty() || service.declared().failed()
+                ? Health.Status.up("follows the exchange")
+                : Health.Status.down("the gateway cannot go on: " + service.failure());
     }
 
     private static Health.Status readiness(ExchangeService service) {
@@ -312,12 +408,16 @@ public final class GatewayServer extends VerticleBase {
                 .setSslHandshakeTimeout(
                         options.network().connections().headTimeout().toMillis())
                 .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
-                .setPerMessageWebSocketCompressionSupported(false)
-                .setPerFrameWebSocketCompressionSupported(false)
-                .setHttp2ClearTextEnabled(false)
                 .setUseAlpn(false);
-        HttpListener listener =
-                new HttpListener(vertx, "gateway", http).clock(clock).connections(shared.guard()::connected);
+        NetworkOptions network = options.network();
+        HttpListener listener = new HttpListener(
+                        vertx,
+                        "gateway",
+                        http,
+                        new HttpOptions(network.hosts(), network.connections().proxies()))
+                .clock(clock)
+                .guard(shared.guard())
+                .origins(new AllowedOrigins(network::origins));
         ClientAdmission admission = parts().admission();
         admission.certificate().ifPresent(listener::certificate);
         Future<?> started = listener.start(router).onSuccess(server -> port = server.actualPort());

@@ -1,8 +1,9 @@
 package dev.bourse.gateway;
 
+import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.rest.GatewayApi;
-import dev.bourse.gateway.rest.RateLimiter;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.AllowedHosts;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Networks;
 import dev.bourse.platform.http.Origin;
@@ -17,6 +18,7 @@ import java.util.OptionalInt;
  * @param connections {@code gateway.allow}, {@code gateway.block}, {@code http.trusted-proxies},
  *     {@code gateway.max-connections}, {@code gateway.max-connections-of-address}, {@code gateway.head-timeout},
  *     {@code gateway.request-timeout}
+ * @param hosts {@code http.allowed-hosts}
  * @param rates {@code gateway.address-rate}, {@code gateway.caller-rate}, {@code gateway.max-limited}
  * @param origins {@code gateway.allowed-origins}: origins whose pages may use the gateway
  * @param sizes {@code gateway.max-body}, {@code gateway.max-document}: bytes of a body and of a KYC document
@@ -25,6 +27,7 @@ import java.util.OptionalInt;
  */
 public record NetworkOptions(
         ConnectionGuard.Limits connections,
+        AllowedHosts hosts,
         RateLimiter.Limits rates,
         List<Origin> origins,
         GatewayApi.Sizes sizes,
@@ -43,10 +46,12 @@ public record NetworkOptions(
                                 Networks.list(settings, "gateway.allow", List.of()),
                                 Networks.list(settings, "gateway.block", List.of())),
                         TrustedProxies.from(settings),
-                        settings.integer("gateway.max-connections", 20_000, 1, 1_000_000),
-                        settings.integer("gateway.max-connections-of-address", 1_000, 1, 1_000_000),
+                        settings.integer("gateway.max-connections", ConnectionGuard.Limits.CONNECTIONS, 1, 1_000_000),
+                        settings.integer(
+                                "gateway.max-connections-of-address", ConnectionGuard.Limits.SHARE, 1, 1_000_000),
                         settings.duration("gateway.head-timeout", "30s", "100ms", "10m"),
                         settings.duration("gateway.request-timeout", "15s", "100ms", "10m")),
+                AllowedHosts.from(settings),
                 rates(settings),
                 Origin.list(settings, "gateway.allowed-origins"),
                 new GatewayApi.Sizes(

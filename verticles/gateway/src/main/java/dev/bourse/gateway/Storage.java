@@ -1,26 +1,52 @@
 package dev.bourse.gateway;
 
 import dev.bourse.database.Database;
+import dev.bourse.gateway.restore.Mismatch;
 import dev.bourse.gateway.storage.Folder;
 import dev.bourse.gateway.storage.GatewayDatabase;
 import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.security.SecureRandom;
 
-/** The gateway's folder, the secret, and the database. */
-record Storage(Folder folder, Secret secret, Database database) {
+/**
+ * The gateway's folder, the secret, and the database.
+ *
+ * @param isNewSecret whether the file of the secret was missing, so that this start has created it
+ */
+record Storage(Folder folder, boolean isNewSecret, Secret secret, Database database) {
     /** Opens the folder, and creates or updates the tables. Waits until the database answers. */
-    static Future<Storage> open(Vertx vertx, StorageOptions options, SecureRandom random) {
+    static Future<Storage> open(
+            Vertx vertx, StorageOptions options, MarketOptions market, SecureRandom random, Clock clock) {
         return vertx.executeBlocking(() -> new Storage(
                         openFolder(options),
+                        !Files.exists(options.secretFile()),
                         Folder.secret(options.secretFile(), random),
                         Database.of(vertx, options.database())))
                 .compose(opened -> GatewayDatabase.prepare(opened.database(), opened.secret())
+                        .compose(other -> other.map(fingerprint -> opened.onOtherSecret(options, fingerprint, clock))
+                                .orElseGet(Future::succeededFuture))
+                        .compose(prepared -> GatewayDatabase.declare(opened.database(), market))
                         .map(opened)
                         .onFailure(refused -> opened.close()));
+    }
+
+    private Future<Void> onOtherSecret(StorageOptions options, String fingerprint, Clock clock) {
+        Mismatch mismatch =
+                Mismatch.ofSecret(database.options().address(), fingerprint, options.secretFile(), isNewSecret);
+        if (options.accepted().contains(mismatch.code())) {
+            return GatewayDatabase.replaceSecret(database, secret, mismatch.accept(clock))
+                    .mapEmpty();
+        }
+        // A new secret would stand where the operator has to put the right one.
+        return database.vertx()
+                .executeBlocking(() -> isNewSecret && Files.deleteIfExists(options.secretFile()))
+                .compose(deleted -> Future.failedFuture(mismatch.refusal()));
     }
 
     /** Closes the folder. The connections end with their Vert.x. */

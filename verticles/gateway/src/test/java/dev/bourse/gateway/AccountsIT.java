@@ -38,8 +38,8 @@ class AccountsIT {
         expect(200, gateway.call("PUT", "/v1/instruments/ACMEUSD/priceBand", operator, noBand));
         ann = gateway.user(operator, "ann", "trader");
         bob = gateway.user(operator, "bob", "trader");
-        annsAccount = gateway.openAccount(operator, ann);
-        gateway.openAccount(operator, bob);
+        annsAccount = gateway.openAccountWithDestination(operator, ann);
+        gateway.openAccountWithDestination(operator, bob);
     }
 
     @AfterAll
@@ -50,7 +50,7 @@ class AccountsIT {
     @Test
     void ordersHoldMoneyAndOnlyTheRestCanBeWithdrawn() {
         String carl = gateway.user(operator, "carl", "trader");
-        gateway.openAccount(operator, carl);
+        gateway.openAccountWithDestination(operator, carl);
         expect(201, place(carl, order("buy", "100.00", "10")));
         JsonArray balances =
                 gateway.call("GET", "/v1/account", carl, null).json().getJsonArray("balances");
@@ -108,7 +108,7 @@ class AccountsIT {
     @Test
     void anAccountWithAnEngagedKillSwitchCannotTrade() {
         String fred = gateway.user(operator, "fred", "trader");
-        int account = gateway.openAccount(operator, fred);
+        int account = gateway.openAccountWithDestination(operator, fred);
         expect(201, place(fred, order("buy", "0.05", "1")));
         String path = "/v1/accounts/" + account + "/killSwitch";
         expect(200, gateway.call("PUT", path, operator, new JsonObject().put("engaged", true)));

@@ -50,7 +50,9 @@ class AttackIT {
     @BeforeAll
     static void start() throws Exception {
         assumeTrue(System.getProperty("os.name").equals("Linux"), "only Linux has further loopback addresses");
-        process = GatewayProcess.start(folder, "--gateway.exchange=in-process", "--gateway.caller-rate=60");
+        // The limits are so low that a flood reaches them on a busy machine, too.
+        process = GatewayProcess.start(
+                folder, "--gateway.exchange=in-process", "--gateway.caller-rate=60", "--gateway.address-rate=60");
         client = TestGateway.clientOf(folder, process.port());
         operator = client.operator();
         client.openMarket(operator);
@@ -87,7 +89,7 @@ class AttackIT {
         try (TestGateway gateway = TestGateway.start(other, Map.of("gateway.head-timeout", "10s"))) {
             for (int i = 0; i < SLOW; i++) {
                 RawClient connection = new RawClient("127.0.2.1", gateway.port());
-                connection.send("GET /v1/instruments HTTP/1.1\r\nHost: x\r\n");
+                connection.send("GET /v1/instruments HTTP/1.1\r\nHost: localhost\r\n");
                 slow.add(connection);
             }
             expect(200, gateway.call("GET", "/v1/instruments", Map.of(), ""));

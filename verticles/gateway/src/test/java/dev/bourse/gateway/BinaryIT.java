@@ -194,7 +194,8 @@ class BinaryIT extends BinaryVenue {
     void damagedRequestsCauseNoServerErrorAndCountForTheRateLimit() throws Exception {
         BinaryMember member = loggedOn(logon -> {});
         SplittableRandom random = new SplittableRandom(1);
-        for (int i = 0; i < BURST; i++) {
+        // The logon was the first call.
+        for (int i = 1; i < BURST; i++) {
             byte[] block = new byte[PlaceOrderEncoder.BLOCK_LENGTH];
             buy(new PlaceOrderEncoder().wrap(new UnsafeBuffer(block), 0), "").timeInForce(TimeInForce.IOC);
             random.ints(1 + i % 9, 0, block.length).forEach(at -> block[at] = (byte) random.nextInt());

@@ -21,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -166,6 +167,25 @@ class BrokersIT {
         tried.put("release", gateway.call("PUT", killSwitch, token, JsonObject.of("engaged", false)));
         tried.values().removeIf(answer -> answer.status() == 403);
         return String.join(" ", tried.keySet());
+    }
+
+    @Test
+    void aFirmCannotLiftTheLimitThatAnOperatorHasSetForOneOfItsAccounts() {
+        int firm = firm("Limited", 1);
+        String admin = member(firm, "admin");
+        String path = "/v1/accounts/" + (firm + 1) + "/limits";
+        expect(200, gateway.call("PUT", path, operator, JsonObject.of("maxOrderLots", 2)));
+
+        expect(200, gateway.call("PUT", path, admin, JsonObject.of("maxOrderLots", 100, "maxDayLots", 50)));
+
+        assertThat(gateway.call("POST", "/v1/order", admin, buy(firm + 1).put("quantity", "3"))
+                        .code())
+                .isEqualTo("max-order-quantity");
+        JsonObject read = gateway.call("GET", path, admin, null).json();
+        assertThat(Stream.of("limits", "operatorLimits", "firmLimits")
+                        .map(read::getJsonObject)
+                        .map(limits -> limits.getString("maxOrderLots") + " " + limits.getString("maxDayLots")))
+                .containsExactly("2 50", "2 null", "100 50");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.bourse.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
+import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.ContractCalls.Made;
 import dev.bourse.platform.http.SmuggledRequests;
 import io.vertx.core.json.JsonObject;
@@ -41,6 +42,8 @@ class ContractIT {
             SOCKETS.put(role, new SocketClient(gateway).logIn(TOKENS.get(role)));
         }
         TOKENS.put("public", "");
+        TOKENS.put("bank", TestGateway.keyOf(Role.BANK));
+        TOKENS.put("identity", TestGateway.keyOf(Role.IDENTITY));
         SOCKETS.put("public", new SocketClient(gateway));
     }
 
@@ -53,6 +56,14 @@ class ContractIT {
         return gateway.calls();
     }
 
+    static List<Made> callsOfUsers() {
+        return calls().stream().filter(ContractIT::hasSocket).toList();
+    }
+
+    private static boolean hasSocket(Made made) {
+        return SOCKETS.containsKey(made.roles().getLast());
+    }
+
     @ParameterizedTest
     @MethodSource("calls")
     void restAndWebSocketRejectAnInvalidCallForTheSameReason(Made made) throws Exception {
@@ -63,15 +74,17 @@ class ContractIT {
         for (Map.Entry<String, Made> slip : made.slips().entrySet()) {
             expected.put(slip.getKey(), slip.getKey().stripTrailing());
             byRest.put(slip.getKey(), error(gateway.call(slip.getValue(), token)));
-            bySocket.put(slip.getKey(), error(socket(made).call(slip.getValue())));
+            if (hasSocket(made)) {
+                bySocket.put(slip.getKey(), error(socket(made).call(slip.getValue())));
+            }
         }
 
         assertThat(byRest).isEqualTo(expected);
-        assertThat(bySocket).isEqualTo(expected);
+        assertThat(bySocket).isEqualTo(hasSocket(made) ? expected : Map.of());
     }
 
     @ParameterizedTest
-    @MethodSource("calls")
+    @MethodSource("callsOfUsers")
     void aNullParameterIsInvalid(Made made) throws Exception {
         JsonObject all = made.parameters().copy().mergeIn(made.optional());
         for (String name : all.fieldNames()) {
@@ -88,7 +101,8 @@ class ContractIT {
     @Test
     void aBodyThatViolatesHttpGetsStatus400() throws Exception {
         try (RawClient client = new RawClient("127.0.0.1", gateway.port())) {
-            client.send("POST /v1/order HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n100000004\r\n");
+            client.send(
+                    "POST /v1/order HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n100000004\r\n");
             assertThat(client.status()).isEqualTo(400);
         }
     }

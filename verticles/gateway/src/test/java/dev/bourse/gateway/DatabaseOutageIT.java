@@ -12,6 +12,7 @@ import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The gateway while PostgreSQL is killed, and afterwards. */
 class DatabaseOutageIT {
     private static final JsonObject DISABLED = new JsonObject().put("enabled", false);
+    private static final String SPENT =
+            "SELECT json_array_length(content -> 'secondFactor' -> 'spent') FROM gateway.users WHERE name = 'night'";
 
     @TempDir
     Path folder;
@@ -36,9 +39,11 @@ class DatabaseOutageIT {
             int account = gateway.openAccount(operator, ann);
             ApiKey key = gateway.key(ann);
             JsonObject session = expect(201, logIn(gateway, "ann")).json();
+            Authenticator app = new Authenticator(gateway, gateway.user(operator, "night", "operator"), PASSWORD);
 
             server.kill();
 
+            String night = signInWithEachCodeOnce(gateway, app);
             expect(201, gateway.call("POST", "/v1/order", ann, order("buy", "1.00", "1")));
             expect(201, gateway.signed(key, "POST", "/v1/order", order("buy", "1.00", "1")));
             String during = expect(201, logIn(gateway, "ann")).json().getString("accessToken");
@@ -51,8 +56,12 @@ class DatabaseOutageIT {
             assertRefused(gateway.call("PUT", "/v1/users/ann", operator, DISABLED));
             JsonObject newcomer = new JsonObject().put("user", "newcomer").put("password", PASSWORD);
             assertRefused(gateway.call("POST", "/v1/user", (String) null, newcomer));
+            JsonObject read = JsonObject.of("call", "turnover", "parameters", new JsonObject());
+            assertRefused(gateway.call("POST", "/v1/audit/reads", ann, read));
+            expect(200, gateway.call("POST", "/v1/audit/reads", auditor, read));
             String killSwitch = "/v1/accounts/" + account + "/killSwitch";
             expect(200, gateway.call("PUT", killSwitch, operator, new JsonObject().put("engaged", true)));
+            expect(200, gateway.call("PUT", "/v1/market", night, new JsonObject().put("halted", true)));
 
             server.start();
 
@@ -63,6 +72,8 @@ class DatabaseOutageIT {
             assertThat(check.getBoolean("intact")).as(check.encode()).isTrue();
             assertThat(entries(gateway, auditor, "logIn", "ann")).isEqualTo(3);
             assertThat(entries(gateway, auditor, "killSwitch", "operator")).isEqualTo(1);
+            assertCodesStayUsed(gateway, app, server.url());
+            assertThat(entries(gateway, auditor, "turnover", "auditor")).isEqualTo(1);
             expect(200, gateway.call("GET", "/v1/keys", during, null));
             expect(201, gateway.call("POST", "/v1/user", (String) null, newcomer));
             expect(200, gateway.call("PUT", "/v1/users/ann", operator, DISABLED));
@@ -95,6 +106,24 @@ class DatabaseOutageIT {
                 }
             }
         }
+    }
+
+    private static String signInWithEachCodeOnce(TestGateway gateway, Authenticator app) {
+        String code = app.next();
+        String recoveryCode = app.recoveryCode();
+        expect(201, SecondFactorIT.signIn(gateway, "night", recoveryCode));
+        Answer session = expect(201, SecondFactorIT.signIn(gateway, "night", code));
+        for (String refused : List.of(code, recoveryCode, app.wrong())) {
+            assertThat(SecondFactorIT.signIn(gateway, "night", refused).code()).isEqualTo("wrong-code");
+        }
+        return session.json().getString("accessToken");
+    }
+
+    private static void assertCodesStayUsed(TestGateway gateway, Authenticator app, String url) {
+        Eventually.equal(List.of("1"), () -> TestDatabase.texts(url, SPENT));
+        assertThat(SecondFactorIT.signIn(gateway, "night", app.code(app.secret, 0))
+                        .code())
+                .isEqualTo("wrong-code");
     }
 
     private static void assertRefused(Answer answer) {

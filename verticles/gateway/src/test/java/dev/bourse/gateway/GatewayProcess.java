@@ -3,6 +3,7 @@ package dev.bourse.gateway;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,6 +40,7 @@ final class GatewayProcess implements AutoCloseable {
         List<String> command = JavaCommand.of(GatewayApplication.class, JavaCommand.quick("-Xmx512m"));
         command.addAll(List.of(
                 "--cluster.join=false",
+                "--market.simulated=true",
                 "--management.port=0",
                 "--gateway.port=0",
                 "--gateway.folder=" + folder,
@@ -49,7 +51,7 @@ final class GatewayProcess implements AutoCloseable {
         command.addAll(List.of(settings));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("BOURSE_"));
-        return new GatewayProcess(builder, folder.resolveSibling("gateway.log"));
+        return new GatewayProcess(builder, Files.createDirectories(folder).resolve("process.log"));
     }
 
     /** The port of the gateway, once it listens. */

@@ -67,7 +67,7 @@ class OriginsIT {
         assertThat(answer.headers())
                 .containsEntry(ALLOW, PAGE)
                 .containsEntry("access-control-allow-methods", "GET, POST, PUT, DELETE")
-                .containsEntry("access-control-allow-headers", "Authorization, Content-Type, X-Request-Id")
+                .containsEntry("access-control-allow-headers", "Authorization, Bourse-Code, Content-Type, X-Request-Id")
                 .containsEntry("access-control-max-age", "600")
                 .doesNotContainKey("access-control-allow-credentials");
     }

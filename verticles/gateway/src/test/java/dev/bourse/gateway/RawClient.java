@@ -28,7 +28,7 @@ final class RawClient implements AutoCloseable {
     }
 
     Answer get(String path, Map<String, String> headers) throws IOException {
-        StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nHost: x\r\n");
+        StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n");
         headers.forEach(
                 (name, value) -> request.append(name).append(": ").append(value).append("\r\n"));
         send(request.append("\r\n").toString());

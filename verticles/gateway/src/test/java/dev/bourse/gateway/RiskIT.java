@@ -5,6 +5,7 @@ import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
+import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Map;
@@ -33,8 +34,8 @@ class RiskIT {
         gateway.openMarket(operator);
         ann = gateway.user(operator, "ann", "trader");
         bob = gateway.user(operator, "bob", "trader");
-        annsAccount = gateway.openAccount(operator, ann);
-        gateway.openAccount(operator, bob);
+        annsAccount = gateway.openAccountWithDestination(operator, ann);
+        gateway.openAccountWithDestination(operator, bob);
     }
 
     @AfterEach
@@ -49,6 +50,46 @@ class RiskIT {
 
     private Answer place(String token, JsonObject order) {
         return gateway.call("POST", "/v1/order", token, order);
+    }
+
+    @Test
+    void boundsRefuseTinyOrdersAndPeaksAndCannotBeRemoved() {
+        String path = MARKET + "/bounds";
+        JsonObject changed = set(path, "{\"minOrderValue\":\"5\",\"maxIcebergParts\":\"4\"}");
+        assertThat(changed.getJsonObject("before").getInteger("maxIcebergParts"))
+                .isEqualTo(100);
+        assertThat(gateway.call("GET", MARKET + "/rules", (String) null, null)
+                        .json()
+                        .getJsonObject("bounds"))
+                .isEqualTo(changed.getJsonObject("after"));
+
+        assertThat(place(ann, order("buy", "1.00", "4")).json().getString("detail"))
+                .endsWith("minOrderValue, allowed is at least 5.000");
+        Answer iceberg = place(ann, order("buy", "1.00", "40").put("displayQuantity", "9"));
+        assertThat(iceberg.code()).isEqualTo("min-display-quantity");
+        assertThat(iceberg.json().getString("detail")).endsWith("allowed is at least 10.0");
+
+        assertThat(gateway.call("PUT", path, operator, new JsonObject("{\"maxTrades\":null}"))
+                        .status())
+                .isEqualTo(400);
+        assertThat(gateway.call("PUT", path, operator, JsonObject.of("maxTrades", 9))
+                        .json()
+                        .getString("detail"))
+                .contains("maxTrades", "10");
+        set(path, "{\"minOrderValue\":null}");
+        expect(201, place(ann, order("buy", "1.00", "4")));
+    }
+
+    @Test
+    void anOrderThatSpendsItsBudgetIsFilledWithoutAFurtherCommand() {
+        set(MARKET + "/bounds", "{\"maxTrades\":10}");
+        expect(201, place(bob, order("sell", "1.00", "35").put("displayQuantity", "1")));
+
+        String id = expect(201, place(ann, order("buy", "1.00", "35"))).json().getString("id");
+
+        Eventually.equal(
+                "filled",
+                () -> gateway.call("GET", "/v1/orders/" + id, ann, null).json().getString("status"));
     }
 
     @Test

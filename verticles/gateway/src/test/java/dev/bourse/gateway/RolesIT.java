@@ -63,6 +63,12 @@ class RolesIT {
         Map<String, String> seen = new LinkedHashMap<>();
         Map<String, String> expected = new LinkedHashMap<>();
         for (Role role : Role.values()) {
+            if (role.isService()) {
+                // A service has no user, and no WebSocket.
+                seen.put(role.word(), outcome(gateway.call(made, TestGateway.keyOf(role))));
+                expected.put(role.word(), made.roles().contains(role.word()) ? "may" : "403 not-allowed");
+                continue;
+            }
             // Some calls end the session that makes them.
             Answer byRest = gateway.call(made, user(made, role, "r"));
             Answer bySocket = bySocket(made, user(made, role, "s"));
@@ -83,6 +89,8 @@ class RolesIT {
         Map<String, List<String>> expected = new TreeMap<>();
         for (Made made : calls()) {
             boolean personal = made.operation().toLowerCase(Locale.ROOT).contains("preference");
+            // Its entry is that of the read.
+            personal |= made.operation().equals("recordRead");
             if (!personal && made.roles().contains("operator") && !made.roles().contains("public")) {
                 String name = "log-" + made.operation().toLowerCase(Locale.ROOT);
                 gateway.call(made, gateway.user(operator, name, "operator"));
@@ -138,12 +146,12 @@ class RolesIT {
         String token = gateway.user(operator, "changer", "trader");
         String other = gateway.logIn("changer", TestGateway.PASSWORD);
         JsonObject change =
-                new JsonObject().put("password", TestGateway.PASSWORD).put("newPassword", "another password");
+                new JsonObject().put("password", TestGateway.PASSWORD).put("newPassword", "another lamp and river");
         TestGateway.expect(200, gateway.call("PUT", "/v1/user/password", token, change));
         assertThat(gateway.call("GET", "/v1/keys", other, null).status()).isEqualTo(401);
         JsonObject old = new JsonObject().put("user", "changer").put("password", TestGateway.PASSWORD);
         assertThat(gateway.call("POST", "/v1/session", (String) null, old).code())
                 .isEqualTo("wrong-password");
-        assertThat(gateway.logIn("changer", "another password")).isNotEmpty();
+        assertThat(gateway.logIn("changer", "another lamp and river")).isNotEmpty();
     }
 }

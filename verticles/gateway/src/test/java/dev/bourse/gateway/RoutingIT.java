@@ -3,6 +3,7 @@ package dev.bourse.gateway;
 import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.gateway.TestGateway.ApiKey;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.platform.process.Program;
@@ -234,6 +235,25 @@ class RoutingIT {
     }
 
     @Test
+    void aSliceBelowTheSmallestValueIsAddedToTheNextOne() {
+        String bounds = "/v1/instruments/ACMEUSD/bounds";
+        expect(200, gateway.call("PUT", bounds, operator, JsonObject.of("minOrderValue", "50")));
+        try {
+            JsonObject twap =
+                    buy().put("algorithm", "twap").put("durationSeconds", 10).put("intervalSeconds", 2);
+            String order = ORDERS + "/" + place(twap).getString("id");
+            Eventually.equal(List.of("min-order-value"), this::reasons);
+
+            gateway.nowNanos.addAndGet(2_500_000_000L);
+
+            Eventually.equal("2.0", () -> get(order).getString("filledQuantity"));
+            expect(200, gateway.call("DELETE", order, trader, null));
+        } finally {
+            expect(200, gateway.call("PUT", bounds, operator, new JsonObject().putNull("minOrderValue")));
+        }
+    }
+
+    @Test
     void aFieldThatDoesNotFitTheAlgorithmIsNamed() {
         assertThat(gateway.call("POST", ORDERS, trader, buy().put("participationBps", 5))
                         .field())
@@ -241,6 +261,26 @@ class RoutingIT {
         assertThat(gateway.call("POST", ORDERS, trader, buy().put("algorithm", "twap"))
                         .field())
                 .isEqualTo("durationSeconds");
+    }
+
+    @Test
+    void theLimitsOfAKeyBindItsParentOrdersAndTheirChildren() {
+        ApiKey key = gateway.key(trader, JsonObject.of("maxOrderValue", "200.00", "maxDayValue", "250.00"));
+        JsonObject order = buy().put("price", "30.00");
+
+        assertThat(gateway.signed(key, "POST", ORDERS, order.copy().put("quantity", "7"))
+                        .code())
+                .isEqualTo("key-max-order-value");
+        expect(201, gateway.signed(key, "POST", ORDERS, order));
+        expect(201, gateway.signed(key, "POST", ORDERS, order));
+        Eventually.equal(List.of("", "key-max-day-value"), this::reasons);
+
+        String ofSession = place(order.put("algorithm", "twap").put("durationSeconds", 600))
+                .getString("id");
+        assertThat(gateway.signed(key, "PUT", ORDERS + "/" + ofSession, JsonObject.of("price", "31.00"))
+                        .code())
+                .isEqualTo("key-restricted");
+        expect(200, gateway.signed(key, "DELETE", ORDERS + "/" + ofSession, null));
     }
 
     /** Also lets the books that the gateway has fetched expire. */

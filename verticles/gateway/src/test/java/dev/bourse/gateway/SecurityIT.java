@@ -70,33 +70,14 @@ class SecurityIT {
                 assertThat(answer.status()).as(malformed).isEqualTo(400);
                 assertThat(answer.json().getString("code")).isEqualTo("malformed-body");
             }
-            assertThat(raw(gateway, "GET /v1/instruments HTTP/1.1\r\nHost: x\r\nX: " + "y".repeat(10_000) + "\r\n\r\n"))
+            assertThat(raw(
+                            gateway,
+                            "GET /v1/instruments HTTP/1.1\r\nHost: localhost\r\nX: " + "y".repeat(10_000) + "\r\n\r\n"))
                     .matches("(?s)HTTP/1\\.[01] 4.*");
-            assertThat(raw(gateway, "GET /" + "y".repeat(5_000) + " HTTP/1.1\r\nHost: x\r\n\r\n"))
+            assertThat(raw(gateway, "GET /" + "y".repeat(5_000) + " HTTP/1.1\r\nHost: localhost\r\n\r\n"))
                     .matches("(?s)HTTP/1\\.[01] 4.*");
             assertThat(raw(gateway, "NONSENSE\r\n\r\n")).matches("(?s)HTTP/1\\.[01] 4.*");
             expect(200, gateway.call("GET", "/v1/instruments", Map.of(), ""));
-        }
-    }
-
-    @Test
-    void connectionsAboveTheLimitOfAnAddressAreClosedAndOthersAreServed() throws Exception {
-        try (TestGateway gateway = TestGateway.start(
-                folder, Map.of("gateway.max-connections-of-address", "50", "http.trusted-proxies", "192.0.2.1"))) {
-            expect(200, gateway.call("GET", "/v1/instruments", Map.of(), ""));
-            List<Socket> idle = new ArrayList<>();
-            for (int i = 0; i < 49; i++) {
-                idle.add(connect(gateway));
-            }
-            try (Socket tooMany = connect(gateway)) {
-                assertThat(tooMany.getInputStream().read())
-                        .as("closed by the gateway")
-                        .isEqualTo(-1);
-            }
-            expect(200, gateway.call("GET", "/v1/instruments", Map.of(), ""));
-            for (Socket socket : idle) {
-                socket.close();
-            }
         }
     }
 
@@ -153,7 +134,9 @@ class SecurityIT {
             assertThat(statuses.subList(0, 10)).containsOnly(200);
             assertThat(statuses.subList(10, 20)).containsOnly(429);
             expect(200, gateway.call("GET", "/v1/instruments", Map.of("X-Forwarded-For", "203.0.113.8"), ""));
-            assertThat(raw(gateway, "GET /v1/instruments HTTP/1.1\r\nHost: x\r\nX-Forwarded-For: 203.0.113.66\r\n\r\n"))
+            assertThat(raw(
+                            gateway,
+                            "GET /v1/instruments HTTP/1.1\r\nHost: localhost\r\nX-Forwarded-For: 203.0.113.66\r\n\r\n"))
                     .as("a blocked address gets no answer")
                     .isEmpty();
         }

@@ -57,16 +57,16 @@ class SeveralGatewaysIT {
         String ann = first.user(operator, "ann", "trader");
         ApiKey key = first.key(ann);
         Eventually.equal(200, () -> second.signed(key, "GET", "/v1/keys", null).status());
-        JsonObject change = new JsonObject().put("password", PASSWORD).put("newPassword", "another password");
+        JsonObject change = new JsonObject().put("password", PASSWORD).put("newPassword", "another lamp and river");
         expect(200, second.call("PUT", "/v1/user/password", ann, change.put("keepKeys", true)));
         Eventually.equal(401, () -> first.call("GET", "/v1/keys", ann, null).status());
-        String again = first.logIn("ann", "another password");
+        String again = first.logIn("ann", "another lamp and river");
 
         expect(200, first.call("PUT", "/v1/users/ann", operator, new JsonObject().put("enabled", false)));
 
         Eventually.equal(401, () -> second.call("GET", "/v1/keys", again, null).status());
         Eventually.equal(401, () -> second.signed(key, "GET", "/v1/keys", null).status());
-        assertThat(logIn(second, "ann", "another password").code()).isEqualTo("user-disabled");
+        assertThat(logIn(second, "ann", "another lamp and river").code()).isEqualTo("user-disabled");
     }
 
     @Test

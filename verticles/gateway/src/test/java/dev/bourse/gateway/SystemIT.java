@@ -67,7 +67,7 @@ class SystemIT {
 
     private static Map<String, String> settings(EmbeddedRedis redis) {
         Map<String, String> settings = new HashMap<>(TestGateway.UNLIMITED);
-        settings.put("redis.url", redis.url());
+        settings.put("redis.url", redis.url("gateway"));
         return settings;
     }
 
@@ -83,7 +83,7 @@ class SystemIT {
                 telemetry,
                 () -> Future.succeededFuture(Optional.empty()),
                 () -> killed.add(name));
-        responder.start(Optional.of(RedisAddress.parse(redis.url())));
+        responder.start(Optional.of(RedisAddress.parse(redis.url("web"))));
         return responder;
     }
 

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** A PostgreSQL server for all tests of this JVM. Each gateway's folder has a database of its own. */
 public final class TestDatabase {
     private static final Map<Path, String> URLS = new HashMap<>();
-    private static @Nullable String template;
+    private static @Nullable EmbeddedPostgres template;
+    private static int copies;
 
     private TestDatabase() {}
 
@@ -40,6 +42,15 @@ public final class TestDatabase {
     /** Gives another folder the same database, for a second gateway. */
     static synchronized void share(Path folder, Path other) {
         URLS.put(other.toAbsolutePath(), of(folder));
+    }
+
+    /** The URL of a copy of a database that nobody is using. */
+    static synchronized String copy(String url) throws SQLException {
+        String name = "copy_" + ++copies;
+        String other = Objects.requireNonNull(template).url().replaceFirst("/bourse$", "/postgres");
+        int slash = url.lastIndexOf('/') + 1;
+        run(other, "CREATE DATABASE " + name + " TEMPLATE " + url.substring(slash));
+        return url.substring(0, slash) + name;
     }
 
     /** Runs statements as the owner of all tables. */
@@ -79,8 +90,8 @@ public final class TestDatabase {
             if (template == null) {
                 template = start();
             }
-            String url = template;
-            String other = url.replaceFirst("/bourse$", "/postgres");
+            String url = template.url("gateway");
+            String other = template.url().replaceFirst("/bourse$", "/postgres");
             run(other, "CREATE DATABASE " + name + " TEMPLATE bourse");
             return url.replaceFirst("/bourse$", "/" + name);
         } catch (SQLException | IOException | TimeoutException failed) {
@@ -88,7 +99,7 @@ public final class TestDatabase {
         }
     }
 
-    private static String start() throws IOException, TimeoutException {
+    private static EmbeddedPostgres start() throws IOException, TimeoutException {
         Path folder = Files.createTempDirectory("bourse-postgres");
         EmbeddedPostgres server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
@@ -96,11 +107,11 @@ public final class TestDatabase {
             delete(folder);
         }));
         Vertx vertx = Vertx.vertx();
-        Database.of(vertx, new DatabaseOptions(server.url(), 1))
+        Database.of(vertx, new DatabaseOptions(server.url("gateway"), 1))
                 .migrate(GatewayDatabase.SCHEMA)
                 .await(60, TimeUnit.SECONDS);
         vertx.close().await(60, TimeUnit.SECONDS);
-        return server.url();
+        return server;
     }
 
     private static void delete(Path folder) {

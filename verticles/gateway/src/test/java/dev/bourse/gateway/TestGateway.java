@@ -1,7 +1,10 @@
 package dev.bourse.gateway;
 
+import dev.bourse.gateway.market.MarketDefinition;
+import dev.bourse.gateway.market.MarketUpdate;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.users.identity.Signatures;
+import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Contract;
@@ -9,6 +12,7 @@ import dev.bourse.platform.http.ContractAnswers;
 import dev.bourse.platform.http.ContractCalls;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -17,6 +21,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.http.WebSocketClient;
+import io.vertx.core.http.WebSocketClientOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,11 +45,17 @@ final class TestGateway implements AutoCloseable {
     static final String PASSWORD = "correct horse battery";
 
     private static final Map<String, String> CHEAP = Map.of(
+            "market.simulated", "true",
             "gateway.exchange", "in-process",
             "gateway.port", "0",
             "gateway.password-memory", "64",
             "gateway.password-passes", "1",
             "gateway.attempts-per-minute", "1000000");
+
+    /** The key of a service, which works in place of an access token. */
+    static String keyOf(Role service) {
+        return service.word().repeat(8);
+    }
 
     /** For tests that make more calls than the rate limits allow. */
     static final Map<String, String> UNLIMITED =
@@ -55,8 +67,12 @@ final class TestGateway implements AutoCloseable {
     final PrometheusTelemetry telemetry = new PrometheusTelemetry();
     final Vertx caller = Vertx.vertx();
     final HttpClientAgent http = caller.createHttpClient();
-    final WebSocketClient sockets = caller.createWebSocketClient();
+    /** The contract is the largest message. */
+    final WebSocketClient sockets = caller.createWebSocketClient(
+            new WebSocketClientOptions().setMaxMessageSize(1 << 20).setMaxFrameSize(1 << 20));
+
     private final GatewayGroup group = new GatewayGroup();
+    private final Map<Long, HttpClientAgent> clients = new ConcurrentHashMap<>();
     private final int processPort;
     private final AtomicLong nonces = new AtomicLong(10_000_000);
 
@@ -94,13 +110,30 @@ final class TestGateway implements AutoCloseable {
         Map<String, String> all = new HashMap<>(CHEAP);
         all.put("gateway.folder", folder.toString());
         all.put("database.url", TestDatabase.of(folder));
+        all.put("payments.key", keyOf(Role.BANK));
+        all.put("identity.key", keyOf(Role.IDENTITY));
         all.putAll(settings);
         Settings read = Settings.of(all);
-        gateway.group.deploy(gateway.clock, gateway.telemetry, read).await(60, TimeUnit.SECONDS);
+        try {
+            gateway.group.deploy(gateway.clock, gateway.telemetry, read).await(60, TimeUnit.SECONDS);
+        } catch (RuntimeException refused) {
+            gateway.close();
+            throw refused;
+        }
         if (!read.faults().isEmpty()) {
             throw new IllegalArgumentException(read.faults().toString());
         }
         return gateway;
+    }
+
+    /** Waits until the exchange has confirmed the kind of market. */
+    void awaitExchange() throws TimeoutException {
+        group.declared().await(60, TimeUnit.SECONDS);
+    }
+
+    /** Begins to apply the text of a market file, as a start does. */
+    Future<MarketUpdate.Result> apply(String file) {
+        return group.apply(MarketDefinition.parse("market.yaml", file));
     }
 
     int binaryPort() {
@@ -158,7 +191,8 @@ final class TestGateway implements AutoCloseable {
         try {
             // Runs on a context of the client, so that no part of a response arrives before its handler is set.
             Promise<Answer> answered = Promise.promise();
-            caller.runOnContext(run -> http.request(options)
+            HttpClientAgent client = client();
+            caller.runOnContext(run -> client.request(options)
                     .compose(request -> request.send(Buffer.buffer(body)))
                     .compose(response -> response.body().map(bytes -> answer(response, bytes)))
                     .onComplete(answered));
@@ -168,6 +202,12 @@ final class TestGateway implements AutoCloseable {
         } catch (TimeoutException timeout) {
             throw new IllegalStateException(timeout);
         }
+    }
+
+    /** After a jump of the clock, the gateway closes idle connections at any moment, so they are not used again. */
+    private HttpClientAgent client() {
+        return clients.computeIfAbsent(
+                TimeUnit.NANOSECONDS.toSeconds(nowNanos.get()), second -> caller.createHttpClient());
     }
 
     private synchronized ContractAnswers contract() throws TimeoutException {
@@ -263,6 +303,24 @@ final class TestGateway implements AutoCloseable {
         return account;
     }
 
+    /** As {@link #openAccount}, and adds a destination, so that the trader can withdraw. */
+    int openAccountWithDestination(String operator, String trader) {
+        int account = openAccount(operator, trader);
+        expect(201, call("POST", "/v1/destinations", trader, destination("savings")));
+        return account;
+    }
+
+    static JsonObject destination(String label) {
+        return JsonObject.of("label", label, "type", "iban", "address", "GB82 WEST 1234 5698 7654 32");
+    }
+
+    /** A new key with limits. */
+    ApiKey key(String token, JsonObject limits) {
+        JsonObject key = expect(201, call("POST", "/v1/keys", token, JsonObject.of("limits", limits)))
+                .json();
+        return new ApiKey(key.getString("key"), Secret.ofText(key.getString("secret")));
+    }
+
     static JsonObject deposit(int account, String asset, String amount, long reference) {
         return new JsonObject()
                 .put("account", account)
@@ -272,7 +330,8 @@ final class TestGateway implements AutoCloseable {
     }
 
     static JsonObject documents() {
-        return new JsonObject("{\"documents\":[{\"type\":\"passport\",\"country\":\"CH\",\"expires\":\"2030-01-31\","
+        return new JsonObject("{\"legalName\":\"Ada"
+                + " Example\",\"documents\":[{\"type\":\"passport\",\"country\":\"CH\",\"expires\":\"2030-01-31\","
                 + "\"fileName\":\"p.pdf\",\"bytes\":4711,\"sha256\":\"" + "0a".repeat(32) + "\"}]}");
     }
 

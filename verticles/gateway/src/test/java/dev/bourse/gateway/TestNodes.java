@@ -1,6 +1,7 @@
 package dev.bourse.gateway;
 
 import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.exchange.sequencer.NextTimeline;
 import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.exchange.sequencer.NodeOptions.JournalOptions;
 import dev.bourse.exchange.sequencer.NodeOptions.NodeResources;
@@ -31,6 +32,11 @@ final class TestNodes implements AutoCloseable {
             started.nodes.add(SequencerNode.start(options(directory, node, count, started.port), reason -> {}));
         }
         return started;
+    }
+
+    /** Makes the next start of the only node in a directory begin a timeline. */
+    static void mark(Path directory, int timeline) throws IOException {
+        NextTimeline.mark(directory.resolve("node-0"), timeline);
     }
 
     /** Stops the leader. Returns false if there is none at the moment. */

@@ -4,6 +4,7 @@ import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
+import dev.bourse.gateway.port.DestinationStore;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -131,12 +132,14 @@ class TransfersIT {
                 .json();
         assertThat(changed.getJsonObject("after").getString("amount")).isEqualTo("50.000");
         assertThat(withdraw(gina, "50", "small").getString("status")).isEqualTo("approved");
-        assertThat(withdraw(gina, "50.001", "large").getString("status")).isEqualTo("requested");
+        assertThat(withdraw(gina, "0.001", "beyond the sum").getString("status"))
+                .isEqualTo("requested");
         expect(200, gateway.call("PUT", "/v1/assets/USD/approvalLimit", operator, new JsonObject().put("amount", 0)));
     }
 
     @Test
     void feesAreWithdrawnFromTheAccountOfTheExchange() {
+        expect(201, gateway.call("POST", "/v1/destinations", operator, TestGateway.destination("fees")));
         assertThat(gateway.call("POST", "/v1/fees/withdrawals", operator, transfer("100000000", "too much"))
                         .code())
                 .isEqualTo("insufficient-funds");
@@ -152,9 +155,108 @@ class TransfersIT {
         assertThat(references(operator, "?account=0")).containsExactly("May");
     }
 
+    @Test
+    void anOwnerCancelsAWithdrawalUntilItIsSent() {
+        String jana = trader("jana");
+        String path = "/v1/transfers/" + withdraw(jana, "300", "rent").getString("id");
+        assertThat(gateway.call("DELETE", path, trader("karl"), null).code()).isEqualTo("unknown-transfer");
+        assertThat(expect(200, gateway.call("DELETE", path, jana, null)).json().getString("status"))
+                .isEqualTo("cancelled");
+        assertThat(money(jana)).isEqualTo("1000000.000 and 0.000 held");
+
+        JsonObject sent = withdraw(jana, "300", "rent again");
+        expect(200, change(sent, "approved", ""));
+        expect(200, change(sent, "sent", ""));
+        assertThat(List.of(
+                        gateway.call("DELETE", "/v1/transfers/" + sent.getString("id"), jana, null)
+                                .code(),
+                        change(sent, "refused", "").code(),
+                        change(sent, "failed", "").code()))
+                .containsExactly("transfer-sent", "transfer-sent", "invalid-field");
+        expect(200, change(sent, "paid", ""));
+    }
+
+    @Test
+    void aWithdrawalKeepsTheDestinationThatItsOwnerHasRegistered() {
+        String lena = trader("lena");
+        String mark = trader("mark");
+        JsonObject typo = TestGateway.destination("typo").put("address", "GB82 WEST 1234 5698 7654 23");
+        assertThat(gateway.call("POST", "/v1/destinations", lena, typo).field()).isEqualTo("address");
+        JsonObject depot = JsonObject.of("label", "depot", "type", "other", "address", "12-345");
+        String id = expect(201, gateway.call("POST", "/v1/destinations", lena, depot))
+                .json()
+                .getString("id");
+        expect(200, gateway.call("POST", "/v1/destinations", lena, depot));
+
+        JsonObject named = transfer("1", "rent").put("destination", id);
+        assertThat(gateway.call("POST", "/v1/withdrawals", lena, transfer("1", "which?"))
+                        .field())
+                .isEqualTo("destination");
+        assertThat(gateway.call("POST", "/v1/withdrawals", mark, named).code()).isEqualTo("unknown-destination");
+        assertThat(gateway.call("DELETE", "/v1/destinations/" + id, mark, null).code())
+                .isEqualTo("unknown-destination");
+        int account = expect(201, gateway.call("POST", "/v1/withdrawals", lena, named))
+                .json()
+                .getInteger("account");
+        expect(200, gateway.call("DELETE", "/v1/destinations/" + id, lena, null));
+
+        expect(200, gateway.call("POST", "/v1/withdrawals", lena, named));
+        assertThat(gateway.call("POST", "/v1/withdrawals", lena, named.put("reference", "new"))
+                        .code())
+                .isEqualTo("unknown-destination");
+        JsonObject seen = transfers(operator, "?account=" + account).getJsonObject(0);
+        assertThat(seen.getJsonObject("destination").getString("address")).isEqualTo("12-345");
+        assertThat(seen.getString("legalName")).isEqualTo("Ada Example");
+        assertThat(gateway.call("POST", "/v1/destinations?account=" + account, operator, depot)
+                        .code())
+                .isEqualTo("not-allowed");
+        assertThat(gateway.signed(gateway.key(lena), "POST", "/v1/destinations", depot)
+                        .code())
+                .isEqualTo("scope-missing");
+    }
+
+    @Test
+    void removingDestinationsMakesNoRoomOnTheSameDay() {
+        String nora = trader("nora");
+        for (int i = 1; i < DestinationStore.MAX_DESTINATIONS; i++) {
+            Answer added =
+                    expect(201, gateway.call("POST", "/v1/destinations", nora, TestGateway.destination("d" + i)));
+            expect(
+                    200,
+                    gateway.call("DELETE", "/v1/destinations/" + added.json().getString("id"), nora, null));
+        }
+        assertThat(gateway.call("POST", "/v1/destinations", nora, TestGateway.destination("more"))
+                        .code())
+                .isEqualTo("max-destinations");
+    }
+
+    @Test
+    void anOwnerFreezesWithdrawalsAndOnlyAnOperatorReleasesThem() {
+        String olga = trader("olga");
+        JsonObject open = withdraw(olga, "1", "before");
+        expect(200, change(open, "approved", ""));
+        String path = "/v1/accounts/" + open.getInteger("account") + "/withdrawalFreeze";
+        assertThat(gateway.call("PUT", path, trader("paul"), JsonObject.of("frozen", true))
+                        .code())
+                .isEqualTo("not-allowed");
+        expect(200, gateway.call("PUT", path, olga, JsonObject.of("frozen", true)));
+
+        assertThat(gateway.call("GET", "/v1/account", olga, null).json().getBoolean("withdrawalsFrozen"))
+                .isTrue();
+        assertThat(gateway.call("POST", "/v1/withdrawals", olga, transfer("1", "during"))
+                        .code())
+                .isEqualTo("withdrawals-frozen");
+        assertThat(change(open, "paid", "").code()).isEqualTo("withdrawals-frozen");
+        assertThat(gateway.call("PUT", path, olga, JsonObject.of("frozen", false))
+                        .code())
+                .isEqualTo("not-allowed");
+        expect(200, gateway.call("PUT", path, operator, JsonObject.of("frozen", false)));
+        expect(200, change(open, "paid", ""));
+    }
+
     private static String trader(String name) {
         String token = gateway.user(operator, name, "trader");
-        gateway.openAccount(operator, token);
+        gateway.openAccountWithDestination(operator, token);
         return token;
     }
 

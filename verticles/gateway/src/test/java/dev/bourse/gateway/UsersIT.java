@@ -136,12 +136,14 @@ class UsersIT {
         ApiKey key = gateway.key(token);
         JsonObject keep = new JsonObject()
                 .put("password", PASSWORD)
-                .put("newPassword", "another password")
+                .put("newPassword", "another lamp and river")
                 .put("keepKeys", true);
         expect(200, gateway.call("PUT", "/v1/user/password", token, keep));
         expect(200, gateway.signed(key, "GET", "/v1/keys", null));
-        String next = expect(201, logIn("careful", "another password")).json().getString("accessToken");
-        JsonObject all = new JsonObject().put("password", "another password").put("newPassword", PASSWORD);
+        String next =
+                expect(201, logIn("careful", "another lamp and river")).json().getString("accessToken");
+        JsonObject all =
+                new JsonObject().put("password", "another lamp and river").put("newPassword", PASSWORD);
         expect(200, gateway.call("PUT", "/v1/user/password", next, all));
         assertThat(gateway.signed(key, "GET", "/v1/keys", null).status()).isEqualTo(401);
     }
@@ -189,7 +191,7 @@ class UsersIT {
                 .isEqualTo("scope-missing");
         for (ApiKey key : List.of(usual, reads)) {
             expect(200, gateway.signed(key, "GET", "/v1/keys", null));
-            JsonObject change = new JsonObject().put("password", PASSWORD).put("newPassword", "another password");
+            JsonObject change = new JsonObject().put("password", PASSWORD).put("newPassword", "another lamp and river");
             assertThat(gateway.signed(key, "POST", "/v1/keys", new JsonObject()).code())
                     .isEqualTo("scope-missing");
             assertThat(gateway.signed(key, "PUT", "/v1/user/password", change).code())

@@ -3,20 +3,21 @@ package dev.bourse.history;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.history.query.HistoryDatabase;
-import dev.bourse.history.query.QueryProcess;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.http.LocalGateway;
+import dev.bourse.platform.http.ReadLog;
 import dev.bourse.platform.launch.ServiceGroup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,8 @@ public final class HistoryGroup extends ServiceGroup {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGroup.class);
 
     private final Function<Settings, FollowedOutputs.Source> sources;
+    private final Optional<LocalGateway> gateway;
+    private volatile LongSupplier needed = () -> 0;
 
     /** Follows the exchange in the settings. */
     public HistoryGroup() {
@@ -36,11 +39,17 @@ public final class HistoryGroup extends ServiceGroup {
 
     /**
      * @param sources creates the source of outputs from the settings
-     * @param sessions the gateway in this process, empty to use the gateway in the settings
+     * @param gateway the gateway in this process, empty to use the gateway in the settings
      */
-    public HistoryGroup(Function<Settings, FollowedOutputs.Source> sources, Optional<SessionSource> sessions) {
-        super(HistoryServer.GROUP, sessions);
+    public HistoryGroup(Function<Settings, FollowedOutputs.Source> sources, Optional<LocalGateway> gateway) {
+        super(HistoryServer.GROUP, gateway.map(LocalGateway::sessions));
+        this.gateway = gateway;
         this.sources = sources;
+    }
+
+    /** Returns the first output of the exchange that the history would read again after a restart. Thread-safe. */
+    public long firstNeededOutput() {
+        return needed.getAsLong();
     }
 
     @Override
@@ -54,9 +63,10 @@ public final class HistoryGroup extends ServiceGroup {
     protected Future<?> start(Node node, Settings settings, Vertx vertx) {
         HistoryOptions options = HistoryOptions.from(settings);
         HistoryFolder history = new HistoryFolder(options.folder());
-        Recorders recorders = new Recorders(node, options, history);
-        FileMaintenance maintenance =
-                new FileMaintenance(vertx, new ParquetFiles(history), options, node.clock(), node.telemetry());
+        ParquetFiles files = new ParquetFiles(history);
+        Recorders recorders = new Recorders(node, options, history, files);
+        needed = recorders::firstNeededOutput;
+        FileMaintenance maintenance = new FileMaintenance(vertx, files, options, node.clock(), node.telemetry());
         HistoryDatabase database = new HistoryDatabase(history);
         closeOnStop(node, database);
         TradingCalendar calendar = CalendarOptions.from(settings).calendar();
@@ -67,9 +77,11 @@ public final class HistoryGroup extends ServiceGroup {
         RecordedSignalQueries signals = new RecordedSignalQueries(node, database, options.query());
         onStop(() -> Future.join(recorders.stop(), maintenance.stop()));
         onStop(() -> Future.join(candles.close(), tradeCandles.close(), signals.close()));
-        QueryProcess ofUsers = new QueryProcess(history);
+        QueryProcesses ofUsers = new QueryProcesses(vertx, history, options.processes());
         closeOnStop(node, ofUsers);
-        HistoryServer server = new HistoryServer(vertx, options.query(), ofUsers, node.clock());
+        ReadLog log = gateway.map(local -> local.reads().apply(vertx))
+                .orElseGet(() -> ReadLog.at(vertx, options.sessions()::gateway));
+        HistoryServer server = new HistoryServer(vertx, options, ofUsers, log, node.clock());
         return node.vertx()
                 .executeBlocking(() -> {
                     recorders.open(() -> sources.apply(settings));

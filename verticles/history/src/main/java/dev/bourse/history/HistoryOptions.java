@@ -4,6 +4,7 @@ import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.ReadAdmission;
 import dev.bourse.platform.http.SessionSource;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,9 @@ import java.time.Duration;
  * @param retention {@code history.retention}: time after which a day is deleted
  * @param snapshots {@code history.snapshot-folder}, {@code -interval}, {@code -outputs}: snapshots of the order books
  * @param query {@code history.query-timeout}, {@code -memory}, {@code -rows}: limits of a query by REST
+ * @param processes {@code history.query-processes}: queries by REST that run at a time
+ * @param requests {@code history.max-requests}: calls per second of a user
+ * @param acceptedGap {@code history.accept-gap}: the first output of a gap that the history may have, 0 for none
  */
 record HistoryOptions(
         HostPort address,
@@ -28,7 +32,10 @@ record HistoryOptions(
         Duration flush,
         Duration retention,
         SnapshotOptions snapshots,
-        QueryLimits query) {
+        QueryLimits query,
+        int processes,
+        int requests,
+        long acceptedGap) {
 
     /** Reads the options. Reports invalid values as faults of the settings. */
     static HistoryOptions from(Settings settings) {
@@ -46,6 +53,9 @@ record HistoryOptions(
                         settings.duration("history.query-timeout", "10s", "1s", "10m"),
                         settings.integer("history.query-memory", 256, 64, 65_536),
                         1,
-                        settings.integer("history.query-rows", 10_000, 1, 1_000_000)));
+                        settings.integer("history.query-rows", 10_000, 1, 1_000_000)),
+                settings.integer("history.query-processes", 3, 2, 64),
+                ReadAdmission.maxRequests(settings, HistoryServer.GROUP),
+                settings.number("history.accept-gap", 0, 0, Long.MAX_VALUE));
     }
 }

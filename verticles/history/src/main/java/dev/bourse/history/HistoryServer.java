@@ -3,20 +3,24 @@ package dev.bourse.history;
 import dev.bourse.history.query.QueryException;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.query.QueryProcess;
+import dev.bourse.platform.access.AccessToken;
+import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.SessionReader;
 import dev.bourse.platform.http.ApiRequest;
-import dev.bourse.platform.http.BearerTokens;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractRouter;
 import dev.bourse.platform.http.Operations;
+import dev.bourse.platform.http.ReadAdmission;
+import dev.bourse.platform.http.ReadLog;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.FairPool;
+import dev.bourse.platform.http.limit.FairPool.Shares;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.util.Map;
@@ -25,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code /v1/history} by the OpenAPI contract, to every user with an access token. All tables have public market
- * data, but queries are expensive. Runs on one event loop, and queries in a {@link QueryProcess}.
+ * data, but queries are expensive. A user has one of the {@link QueryProcesses} at a time, and an address never has all
+ * of them. Runs on one event loop.
  */
 final class HistoryServer {
     /** The group whose calls of the contract are answered here. */
@@ -34,63 +39,57 @@ final class HistoryServer {
     /** More than the longest query needs. */
     private static final int MAX_BODY_BYTES = 128 * 1024;
 
-    /** Time without a query after which their process ends. */
-    private static final long IDLE_MILLIS = 60_000;
-
-    /** Queries at a time, running or waiting. */
-    private static final int MAX_QUERIES = 8;
+    /** Queries that run or wait, or whose answer the client has not read. */
+    private static final Shares UNFINISHED = new Shares(64, 16, 4);
 
     private final Vertx vertx;
-    private final QueryLimits max;
-    private final QueryProcess process;
+    private final HistoryOptions options;
+    private final QueryProcesses processes;
+    private final ReadLog log;
     private final Clock clock;
-    private int queries;
-    private long idleTimer = -1;
 
-    HistoryServer(Vertx vertx, QueryLimits max, QueryProcess process, Clock clock) {
+    HistoryServer(Vertx vertx, HistoryOptions options, QueryProcesses processes, ReadLog log, Clock clock) {
         this.vertx = vertx;
-        this.max = max;
-        this.process = process;
+        this.options = options;
+        this.processes = processes;
+        this.log = log;
         this.clock = clock;
     }
 
     Future<Router> router(SessionReader reader) {
+        ReadAdmission admission =
+                new ReadAdmission(options.requests(), reader, log, clock, new FairPool("queries", UNFINISHED));
+        FairPool turns = new FairPool(
+                "queries", new Shares(processes.count(), processes.count() - 1, 1), UNFINISHED.forAnyAddress());
         return Contract.read(vertx, GROUP).map(contract -> {
-            Operations operations = new Operations(contract).put("queryHistory", this::query);
+            Operations operations = new Operations(contract)
+                    .put("queryHistory", request -> query(admission.authenticate(request.authorization()), request));
+            BodyHandler bodies = BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES);
             Router router = Router.router(vertx);
-            router.route().handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
-            router.route().subRouter(ContractRouter.create(vertx, contract, (operation, context) -> {
-                BearerTokens.require(reader, context.request().getHeader(HttpHeaders.AUTHORIZATION), clock.millis());
-                return operations.answer(operation, context);
-            }));
+            router.post("/v1/history/query").handler(context -> {
+                // Only users can make the server keep a body.
+                admission.authenticate(context.request().getHeader(HttpHeaders.AUTHORIZATION));
+                bodies.handle(context);
+            });
+            router.route()
+                    .subRouter(ContractRouter.create(
+                            vertx, contract, admission.guard(contract, operation -> turns, operations)));
             return router;
         });
     }
 
-    private Future<Reply> query(ApiRequest request) {
-        if (queries == MAX_QUERIES) {
-            return Future.failedFuture(Problem.of(ErrorCode.OVERLOADED).retryAfter(1));
-        }
+    private Future<Reply> query(AccessToken caller, ApiRequest request) {
+        QueryLimits max = options.query();
         Map<String, @Nullable Object> body = Objects.requireNonNull(request.body());
-        String sql = String.valueOf(body.get("sql"));
         long rows = body.get("limit") instanceof Number limit ? Math.min(limit.longValue(), max.rows()) : max.rows();
-        QueryLimits limits = new QueryLimits(max.time(), max.megabytes(), max.threads(), rows);
-        queries++;
-        return vertx.executeBlocking(() -> Reply.ok(new JsonObject(process.query(sql, limits))))
+        return processes
+                .query(
+                        new QueryProcess.User(caller.user(), caller.role() == Role.OPERATOR),
+                        String.valueOf(body.get("sql")),
+                        new QueryLimits(max.time(), max.megabytes(), max.threads(), rows))
+                .map(Reply::ok)
                 .recover(failure ->
-                        Future.failedFuture(failure instanceof QueryException refused ? problem(refused) : failure))
-                .onComplete(answered -> answered());
-    }
-
-    private void answered() {
-        queries--;
-        vertx.cancelTimer(idleTimer);
-        idleTimer = vertx.setTimer(
-                IDLE_MILLIS,
-                due -> vertx.executeBlocking(() -> {
-                    process.close();
-                    return true;
-                }));
+                        Future.failedFuture(failure instanceof QueryException refused ? problem(refused) : failure));
     }
 
     private static Problem problem(QueryException refused) {
@@ -98,6 +97,7 @@ final class HistoryServer {
         return switch (refused.reason()) {
             case INVALID -> Problem.of(ErrorCode.INVALID_FIELD, detail).field("sql");
             case TOO_EXPENSIVE -> Problem.of(ErrorCode.QUERY_TOO_EXPENSIVE, detail);
+            case UNCONFINED -> Problem.of(ErrorCode.NOT_ALLOWED, detail);
         };
     }
 }

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records the ticks or signals of the analysis. It takes the batches that arrive on the event bus, and reads all others
- * from the replay logs of the partitions. It never slows down the analysis, so batches are lost if this process is away
- * for longer than a log lasts. Files are written by worker threads, one at a time.
+ * from the replay logs of the partitions. Its slots keep them there while there is room, so batches are lost only if
+ * this process is away for longer than a log lasts. Files are written by worker threads, one at a time.
  *
  * <p>Without logs, the analysis begins again at each start. Then all batches come from the event bus, and ticks from
  * before the start are left out if the history has them.
@@ -37,6 +37,9 @@ import org.slf4j.LoggerFactory;
 final class LogRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(LogRecorder.class);
     private static final long INTERVAL_MILLIS = 250;
+
+    /** Passes after which the slots in the logs move. */
+    private static final int HOLD_PASSES = 4;
     /** Characters after which rows are written before the next partition is read. */
     private static final int MAX_LENGTH = 1 << 20;
     /** Batches of a partition that may wait. Further ones are read from the log. */
@@ -64,6 +67,8 @@ final class LogRecorder {
     private final BitSet missing = new BitSet();
 
     private final Promise<Void> ended = Promise.promise();
+    private final long[] held;
+    private long passes;
     private int passesAfterStop;
     private long unknownSince;
     private volatile long lag;
@@ -90,6 +95,7 @@ final class LogRecorder {
         this.lost = lost;
         this.created = created;
         this.recorded = recorded;
+        this.held = new long[node.partitions().count()];
         this.positions = LogPosition.parse(table.position(), node.partitions().count(), created);
     }
 
@@ -126,6 +132,7 @@ final class LogRecorder {
 
     private void pass() {
         boolean last = stopped;
+        passes++;
         read(0, 0)
                 .compose(behind -> {
                     lag = behind;
@@ -161,8 +168,20 @@ final class LogRecorder {
                 : Future.succeededFuture((long) arrived.get(partition).size());
         return left.compose(more -> {
             Future<Void> written = rows.length() > MAX_LENGTH ? write(false) : Future.succeededFuture();
-            return written.compose(done -> read(partition + 1, behind + more));
+            return written.compose(done -> more == 0 ? hold(partition) : Future.<Void>succeededFuture())
+                    .compose(done -> read(partition + 1, behind + more));
         });
+    }
+
+    /** Has the log keep what follows, in case this process stands still or starts again. */
+    private Future<Void> hold(int partition) {
+        long sequence = positions[partition].sequence();
+        if (passes % HOLD_PASSES != 0 || sequence == held[partition]) {
+            return Future.succeededFuture();
+        }
+        return log.hold(partition, "history", sequence)
+                .onSuccess(kept -> held[partition] = sequence)
+                .otherwiseEmpty();
     }
 
     private void take(int partition, LogSlice slice) {
@@ -230,7 +249,7 @@ final class LogRecorder {
             unknownSince = 0;
             return true;
         }
-        long now = node.clock().millis();
+        long now = node.clock().monotonicMillis();
         unknownSince = unknownSince == 0 ? now : unknownSince;
         return now - unknownSince > UNKNOWN_MILLIS;
     }

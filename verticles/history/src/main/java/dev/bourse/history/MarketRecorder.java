@@ -2,36 +2,82 @@ package dev.bourse.history;
 
 import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
-import dev.bourse.exchange.follow.SnapshotOptions;
+import dev.bourse.exchange.follow.ModelStart;
+import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.exchange.output.OutputsPurgedException;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.history.record.OutputPosition;
 import dev.bourse.history.record.RecordedMarket;
 import dev.bourse.history.record.RowBuilder;
+import dev.bourse.history.table.HistoryTable;
 import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Records the trades and best prices of the exchange on its own thread. Outputs may be read again after a restart.
  * Their rows are left out if the history has them. Rows are written before a snapshot of the model is taken.
+ *
+ * <p>The position of each table names the exchange and its timelines. After a restore, the rows of the abandoned branch
+ * are set aside, and those of another exchange are refused.
  */
-final class MarketRecorder extends ModelHost<RecordedMarket> {
-    private static final String NAME = "history";
+public final class MarketRecorder extends ModelHost<RecordedMarket> {
+    /** The name of the model in metrics and snapshots. */
+    static final String NAME = "history";
 
+    private static final Logger LOG = LoggerFactory.getLogger(MarketRecorder.class);
+
+    private final FollowedOutputs.Source outputs;
+    private final ModelSnapshots snapshots;
+    private final Corrections corrections;
+    private final long acceptedGap;
     private final TableRecorder trades;
     private final TableRecorder books;
+    /** The last output for which each table has its position. */
+    private final Map<TableRecorder, Long> written = new HashMap<>();
+
+    private @Nullable RecordedMarket current;
+    private volatile long recorded;
     private volatile long recordedUntil;
 
-    MarketRecorder(
+    /** The changes of the folder that are no new rows. Methods block, and may be repeated after a failure. */
+    public interface Corrections {
+        /** Moves the rows after an output out of the table's complete files. */
+        void setAside(HistoryTable table, long fork, int timeline) throws IOException;
+
+        /** Notes that the tables lack the rows of these outputs. */
+        void noteGap(long first, long last) throws IOException;
+    }
+
+    /** @param acceptedGap the first output of a gap that the history may have, 0 for none */
+    public MarketRecorder(
             FollowedOutputs.Source outputs,
-            SnapshotOptions snapshots,
+            ModelSnapshots snapshots,
             TableRecorder trades,
             TableRecorder books,
+            Corrections corrections,
+            long acceptedGap,
             Clock clock) {
-        super(outputs, new ModelSnapshots(NAME, RecordedMarket.LAYOUT, snapshots), RecordedMarket::new, clock, 1);
+        super(outputs, snapshots, RecordedMarket::new, clock, 1);
+        this.outputs = outputs;
+        this.snapshots = snapshots;
         this.trades = trades;
         this.books = books;
+        this.corrections = corrections;
+        this.acceptedGap = acceptedGap;
+    }
+
+    /** The first output that the recorder would read again after a restart. Safe for all threads. */
+    long firstNeededOutput() {
+        return snapshots.output() == 0 ? recorded : Math.min(recorded, snapshots.output());
     }
 
     /** The time of the last recorded output in microseconds. Safe for all threads. */
@@ -40,8 +86,77 @@ final class MarketRecorder extends ModelHost<RecordedMarket> {
     }
 
     @Override
+    protected boolean keepsRecords() {
+        return true;
+    }
+
+    @Override
+    protected long resume(Timelines exchange) {
+        current = null;
+        recordedUntil = 0;
+        resume(trades, exchange);
+        resume(books, exchange);
+        recorded = Collections.min(written.values());
+        return recorded;
+    }
+
+    private void resume(TableRecorder table, Timelines exchange) {
+        OutputPosition stored = OutputPosition.parse(table.position());
+        String both = "history.folder has the " + table.table().word() + " of "
+                + stored.timelines().describe() + ", and the nodes have " + exchange.describe();
+        switch (exchange.locate(stored.timelines(), stored.number())) {
+            case Timelines.OnHistory _ -> written.put(table, stored.number());
+            case Timelines.Abandoned(long fork) -> {
+                try {
+                    table.roll();
+                    corrections.setAside(
+                            table.table(), fork, stored.timelines().current().number());
+                } catch (IOException failure) {
+                    throw new UncheckedIOException("cannot set rows aside: " + failure.getMessage(), failure);
+                }
+                write(new RowBuilder(), table, new OutputPosition(fork, exchange.upTo(fork)));
+                LOG.warn(
+                        "history: a restore has abandoned the {} after output {}",
+                        table.table().word(),
+                        fork);
+            }
+            case Timelines.Later _ ->
+                throw new IllegalStateException(both + ". Start the nodes of the latest restore, or restore again");
+            case Timelines.Foreign _ -> throw new ExchangeReplacedException(both + ". Use another folder");
+        }
+    }
+
+    /** Without a snapshot of its own, the recorder takes the books from one of the exchange. */
+    @Override
+    protected ModelStart first() {
+        try {
+            return recorded == 0 ? ModelStart.first() : ModelStart.from(outputs.stateBefore(recorded), 0);
+        } catch (OutputsPurgedException none) {
+            return ModelStart.first();
+        }
+    }
+
+    @Override
+    protected boolean acceptsGap(long firstMissing) {
+        return firstMissing == acceptedGap;
+    }
+
+    @Override
     protected void begin(RecordedMarket fresh) {
-        fresh.skip(OutputPosition.parse(trades.position()), OutputPosition.parse(books.position()));
+        RecordedMarket before = current;
+        long complete = Math.max(recorded, before == null ? 0 : before.number());
+        if (fresh.number() > complete) {
+            try {
+                corrections.noteGap(complete + 1, fresh.number());
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        }
+        fresh.skip(position(trades), position(books));
+        current = fresh;
+        if (fresh.number() > complete) {
+            store(fresh, true);
+        }
     }
 
     @Override
@@ -56,24 +171,41 @@ final class MarketRecorder extends ModelHost<RecordedMarket> {
 
     @Override
     protected void update(RecordedMarket market, boolean history) {
-        OutputPosition position = new OutputPosition(market.number(), market.origin());
-        write(market.trades(), trades, position);
-        write(market.books(), books, position);
+        // Without rows, the position only has to move for a snapshot and a flush.
+        store(market, snapshots.isDue(market.number()));
         recordedUntil = market.time();
     }
 
-    private static void write(RowBuilder rows, TableRecorder to, OutputPosition position) {
-        if (rows.rows() > 0) {
-            try {
-                to.write(rows, position.toString());
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
+    private void store(RecordedMarket market, boolean withoutRows) {
+        store(market.trades(), trades, market.number(), withoutRows);
+        store(market.books(), books, market.number(), withoutRows);
+        recorded = Math.min(position(trades), position(books));
+    }
+
+    private void store(RowBuilder rows, TableRecorder table, long output, boolean withoutRows) {
+        if (rows.rows() > 0 || (withoutRows && output > position(table))) {
+            write(rows, table, new OutputPosition(output, timelines()));
+        }
+    }
+
+    private long position(TableRecorder table) {
+        return written.getOrDefault(table, 0L);
+    }
+
+    private void write(RowBuilder rows, TableRecorder to, OutputPosition position) {
+        try {
+            to.write(rows, position.toString());
+            written.put(to, position.number());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 
     @Override
     protected int work(long nowNanos) {
+        if (trades.isDue() || books.isDue()) {
+            storePositions();
+        }
         trades.flush();
         books.flush();
         return 0;
@@ -81,6 +213,13 @@ final class MarketRecorder extends ModelHost<RecordedMarket> {
 
     @Override
     protected void end() {
-        CloseHelper.closeAll(trades, books);
+        CloseHelper.closeAll(this::storePositions, trades, books);
+    }
+
+    private void storePositions() {
+        RecordedMarket market = current;
+        if (market != null && isReady() && market.number() == applied()) {
+            store(market, true);
+        }
     }
 }

@@ -36,7 +36,7 @@ final class RecentAnswers<Q, A> {
     /** The answer to a question. It is asked if there is no recent answer, or if the last one failed. */
     Future<A> get(Q question, Supplier<Future<A>> ask) {
         Answer<A> known = answers.get(question);
-        long now = clock.millis();
+        long now = clock.monotonicMillis();
         if (known == null || known.value().failed() || Math.abs(now - known.millis()) > VALID_MILLIS) {
             if (open == MAX_OPEN) {
                 return Future.failedFuture("the history answers " + MAX_OPEN + " such requests already");

@@ -1,9 +1,11 @@
 package dev.bourse.history;
 
 import com.hazelcast.map.IMap;
+import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
@@ -14,6 +16,7 @@ import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,14 +27,16 @@ final class Recorders {
     private final Node node;
     private final HistoryOptions options;
     private final HistoryFolder history;
+    private final ParquetFiles files;
     private final List<LogRecorder> logs = new ArrayList<>();
     private volatile Optional<MarketRecorder> market = Optional.empty();
     private Optional<FolderLock> lock = Optional.empty();
 
-    Recorders(Node node, HistoryOptions options, HistoryFolder history) {
+    Recorders(Node node, HistoryOptions options, HistoryFolder history, ParquetFiles files) {
         this.node = node;
         this.options = options;
         this.history = history;
+        this.files = files;
     }
 
     /**
@@ -46,11 +51,14 @@ final class Recorders {
             throw new StartFailure("history.folder: " + used.getMessage() + ". Stop it, or use another folder", used);
         }
         if (options.exchange()) {
+            FollowedOutputs.Source outputs = exchange.get();
             MarketRecorder recorder = new MarketRecorder(
-                    exchange.get(),
-                    options.snapshots(),
+                    outputs,
+                    new ModelSnapshots(MarketRecorder.NAME, options.snapshots(), outputs.runtime()),
                     writer(HistoryTable.TRADES),
                     writer(HistoryTable.BOOKS),
+                    new FolderCorrections(),
+                    options.acceptedGap(),
                     node.clock());
             recorder.measure(node.telemetry());
             market = Optional.of(recorder);
@@ -65,6 +73,11 @@ final class Recorders {
     /** The time in microseconds up to which the trades of the exchange are recorded. */
     long tradesUntil() {
         return market.map(MarketRecorder::recordedUntil).orElse(0L);
+    }
+
+    /** The first output that the history would read again after a restart. Safe for all threads. */
+    long firstNeededOutput() {
+        return market.map(MarketRecorder::firstNeededOutput).orElse(options.exchange() ? 0 : Long.MAX_VALUE);
     }
 
     /** Starts to record. */
@@ -112,9 +125,25 @@ final class Recorders {
         logs.add(recorder);
     }
 
+    private final class FolderCorrections implements MarketRecorder.Corrections {
+        @Override
+        public void setAside(HistoryTable table, long fork, int timeline) throws IOException {
+            try {
+                files.setAside(table, fork, history.abandoned(timeline, fork));
+            } catch (SQLException failure) {
+                throw new IOException(failure.getMessage(), failure);
+            }
+        }
+
+        @Override
+        public void noteGap(long first, long last) throws IOException {
+            history.noteGap(first, last);
+        }
+    }
+
     private TableRecorder writer(HistoryTable table) {
         try {
-            return new TableRecorder(history, table, options.flush(), node.telemetry());
+            return new TableRecorder(history, table, options.flush(), node.telemetry(), System::nanoTime);
         } catch (IOException unusable) {
             throw new StartFailure("history.folder: " + unusable.getMessage(), unusable);
         }

@@ -10,6 +10,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,19 +18,30 @@ import org.slf4j.LoggerFactory;
  * Appends the rows of one table and begins a new file at each flush, so that the others can be converted. If the disk
  * fails, the rows stay with the caller, who tries again later. Used by one thread.
  */
-final class TableRecorder implements Closeable {
+public final class TableRecorder implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(TableRecorder.class);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final HistoryTable table;
     private final Journal journal;
+    private final LongSupplier nanoTime;
     private final long flushNanos;
     private final Counter rows;
     private final Counter failures;
-    private long flushedAt = System.nanoTime();
-    private long retryAt = System.nanoTime();
+    private long flushedAt;
+    private long retryAt;
 
-    TableRecorder(HistoryFolder history, HistoryTable table, Duration flush, Telemetry telemetry) throws IOException {
+    /**
+     * Opens the newest file of a table. Blocks.
+     *
+     * @param flush the time after which a new file begins
+     */
+    public TableRecorder(
+            HistoryFolder history, HistoryTable table, Duration flush, Telemetry telemetry, LongSupplier nanoTime)
+            throws IOException {
+        this.nanoTime = nanoTime;
+        flushedAt = nanoTime.getAsLong();
+        retryAt = flushedAt;
         this.table = table;
         this.journal = Journal.open(history, table);
         this.flushNanos = flush.toNanos();
@@ -49,7 +61,7 @@ final class TableRecorder implements Closeable {
 
     /** Whether a write may succeed now. False for a second after a failure. */
     boolean isReady() {
-        return System.nanoTime() - retryAt >= 0;
+        return nanoTime.getAsLong() - retryAt >= 0;
     }
 
     /** Appends all rows and clears them. After a failure, they remain, and the file is as before. */
@@ -59,16 +71,25 @@ final class TableRecorder implements Closeable {
             rows.add(added.rows());
             added.clear();
         } catch (IOException failure) {
-            retryAt = System.nanoTime() + RETRY_NANOS;
+            retryAt = nanoTime.getAsLong() + RETRY_NANOS;
             failures.increment();
             throw new IOException(
                     "cannot write to the history of " + table.word() + ": " + failure.getMessage(), failure);
         }
     }
 
+    HistoryTable table() {
+        return table;
+    }
+
+    /** Begins a new file now, so that all rows so far can be converted. */
+    void roll() throws IOException {
+        journal.roll();
+    }
+
     /** Whether a new file should begin. */
     boolean isDue() {
-        return System.nanoTime() - flushedAt >= flushNanos || journal.isFull();
+        return nanoTime.getAsLong() - flushedAt >= flushNanos || journal.isFull();
     }
 
     /** Begins a new file if it is time. */
@@ -76,7 +97,7 @@ final class TableRecorder implements Closeable {
         if (!isDue()) {
             return;
         }
-        flushedAt = System.nanoTime();
+        flushedAt = nanoTime.getAsLong();
         try {
             journal.roll();
         } catch (IOException failure) {

@@ -1,8 +1,10 @@
 package dev.bourse.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.follow.RestorableExchange;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
@@ -15,7 +17,10 @@ import dev.bourse.exchange.state.OutputListener;
 import dev.bourse.history.query.CsvRows;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryLimits;
+import dev.bourse.history.record.OutputPosition;
 import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.history.storage.Journal;
+import dev.bourse.history.table.HistoryTable;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.instrument.Instrument;
@@ -36,6 +41,7 @@ import dev.bourse.platform.http.OpenApiLibrary;
 import dev.bourse.platform.http.TestSessions;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.tables.DuckDb;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -46,13 +52,20 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -163,12 +176,18 @@ class HistoryIT {
     }
 
     private HistoryGroup start() {
-        HistoryGroup group = new HistoryGroup(settings -> Recorded::new, Optional.of(SESSIONS));
+        return start(Recorded::new, 0);
+    }
+
+    private HistoryGroup start(FollowedOutputs.Source exchange, long acceptedGap) {
+        HistoryGroup group = new HistoryGroup(settings -> exchange, Optional.of(SESSIONS.local(Optional::empty)));
         Settings settings = Settings.of(Map.of(
                 "history.port",
                 "0",
                 "history.folder",
                 history().toString(),
+                "history.accept-gap",
+                String.valueOf(acceptedGap),
                 "history.flush",
                 "1h",
                 "history.query-timeout",
@@ -279,6 +298,55 @@ class HistoryIT {
     }
 
     @Test
+    @DisplayName("sets the trades of an abandoned branch aside, takes old ones from the archive, and notes a gap")
+    void restoredExchange() throws IOException {
+        RestorableExchange exchange = new RestorableExchange(1).trade(200).purge();
+        long fork = exchange.trade(100).size();
+        int lost = -exchange.trades().size() + exchange.trade(200).trades().size();
+        HistoryGroup running = start(exchange, 0);
+        awaitTrades(exchange.trades());
+
+        awaitTrades(exchange.restore(fork).trade(400).trades());
+        Eventually.equal(
+                true, () -> running.firstNeededOutput() > exchange.trades().getLast() - 1);
+        running.stop().await();
+        assertThat(query("SELECT count(*) - count(DISTINCT number) FROM books")).containsExactly("0");
+        try (Connection duck = DuckDb.open(64, 1);
+                ResultSet aside = duck.createStatement()
+                        .executeQuery("SELECT count(*) FROM '" + history() + "/abandoned/timeline-1-after-" + fork
+                                + "/trades/*/*.parquet'")) {
+            assertThat(aside.next() ? aside.getInt(1) : -1).isEqualTo(lost).isPositive();
+        } catch (SQLException unreadable) {
+            throw new IOException(unreadable);
+        }
+
+        HistoryGroup restarted = start(exchange.trade(100).purge().trade(100), 0);
+        awaitTrades(exchange.trades());
+        restarted.stop().await();
+
+        long first = OutputPosition.parse(position(HistoryTable.TRADES)).number() + 1;
+        long last = exchange.archive(false).trade(100).purge().size();
+        HistoryGroup accepting = start(exchange.trade(100), first);
+        awaitTrades(exchange.trades().stream()
+                .filter(output -> output < first || output > last)
+                .toList());
+        accepting.stop().await();
+        assertThat(history().resolve("gaps").resolve(first + "-" + last)).exists();
+    }
+
+    private String position(HistoryTable table) throws IOException {
+        try (Journal journal = Journal.open(new HistoryFolder(history()), table)) {
+            return journal.position();
+        }
+    }
+
+    private void awaitTrades(List<Long> outputs) {
+        Eventually.equal(
+                outputs.stream().map(String::valueOf).toList(),
+                () -> query("SELECT number FROM trades ORDER BY number"));
+    }
+
+    @Test
     @DisplayName("has every tick of a new cluster, although the numbers of the batches begin again")
     void newCluster() {
         Instrument instrument = list();
@@ -333,12 +401,12 @@ class HistoryIT {
     }
 
     @Test
-    @DisplayName("answers queries of every user, and explains what is wrong with others")
+    @DisplayName("answers queries, and explains what is wrong with others")
     void queriesByRest() throws Exception {
         available = outputs.size();
         HistoryGroup group = start();
         Eventually.equal(List.of("" + trades.size()), () -> query("SELECT count(*) FROM trades"));
-        String token = "Bearer " + SESSIONS.token(Role.TRADER, "session");
+        String token = "Bearer " + SESSIONS.token(Role.OPERATOR, "session");
         String good = new JsonObject()
                 .put("sql", "SELECT number, price FROM trades ORDER BY number")
                 .put("limit", 2)
@@ -364,28 +432,75 @@ class HistoryIT {
                         .body())
                 .contains("the query needs more than 256 MB");
         assertThat(code(post(group, "{}", token))).isEqualTo("400 missing-field");
+        assertThat(SESSIONS.reads())
+                .contains("127.0.0.1 {\"call\":\"queryHistory\",\"parameters\":{\"sql\":\"DROP VIEW trades\"}}");
         group.stop().mapEmpty().await();
+    }
+
+    @Test
+    @DisplayName("answers a user while another one, and then a whole address, sends endless queries")
+    void sharesOfQueries() throws Exception {
+        HistoryGroup group = start();
+        assumeTrue(post(group, "{\"sql\": \"SELECT 1\"}", token("bob")).statusCode() != 403, "no confinement here");
+        List<CompletableFuture<HttpResponse<String>>> endless = new ArrayList<>();
+        HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        Function<String, CompletableFuture<HttpResponse<String>>> attack = user -> ask(
+                client,
+                request(group, "{\"sql\": \"SELECT sleep_ms(290000)\"}", token(user))
+                        .build());
+        try {
+            IntStream.range(0, 8).forEach(query -> endless.add(attack.apply("eve")));
+            Eventually.equal(Collections.nCopies(4, 429), () -> statuses(endless));
+            assertThat(post(group, "{\"sql\": \"SELECT 1\"}", token("bob")).statusCode())
+                    .isEqualTo(200);
+
+            IntStream.range(0, 20).forEach(user -> endless.add(attack.apply("eve" + user)));
+            Eventually.equal(Collections.nCopies(12, 429), () -> statuses(endless));
+            HttpRequest elsewhere = request(group, "{\"sql\": \"SELECT 1\"}", token("bob"))
+                    .header("X-Forwarded-For", "192.0.2.7")
+                    .build();
+            assertThat(ask(client, elsewhere).get().statusCode()).isEqualTo(200);
+        } finally {
+            client.shutdownNow();
+            group.stop().mapEmpty().await();
+        }
+    }
+
+    private static List<Integer> statuses(List<CompletableFuture<HttpResponse<String>>> calls) {
+        return calls.stream()
+                .filter(CompletableFuture::isDone)
+                .map(call -> call.join().statusCode())
+                .toList();
+    }
+
+    private static String token(String user) {
+        return "Bearer " + SESSIONS.token(user, Role.TRADER, user);
     }
 
     private static String code(HttpResponse<String> answer) {
         return answer.statusCode() + " " + new JsonObject(answer.body()).getString("code");
     }
 
-    private static HttpResponse<String> post(HistoryGroup group, String body, String authorization) throws Exception {
+    private static HttpRequest.Builder request(HistoryGroup group, String body, String authorization) {
         HttpRequest.Builder request = HttpRequest.newBuilder(
                         URI.create(group.origin().orElseThrow().text() + "/v1/history/query"))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body));
-        if (!authorization.isEmpty()) {
-            request.header("Authorization", authorization);
-        }
+        return authorization.isEmpty() ? request : request.header("Authorization", authorization);
+    }
+
+    private static HttpResponse<String> post(HistoryGroup group, String body, String authorization) throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<String> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            // On a busy machine, the list of ended sessions may be too old.
-            while (answer.statusCode() == 503) {
-                answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            }
-            return answer;
+            return ask(client, request(group, body, authorization).build()).get();
         }
+    }
+
+    /** On a busy machine, the list of ended sessions may be too old. Then the request is sent again. */
+    private static CompletableFuture<HttpResponse<String>> ask(HttpClient client, HttpRequest request) {
+        return client.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .thenCompose(answer -> answer.body().contains("sessions-unknown")
+                        ? ask(client, request)
+                        : CompletableFuture.completedFuture(answer));
     }
 }

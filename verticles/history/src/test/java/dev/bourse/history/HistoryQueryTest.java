@@ -288,6 +288,9 @@ class HistoryQueryTest {
         }
         assertRefused("SELECT * FROM read_blob('" + folder + "/snapshots/*')", "disabled");
         assertRefused("COPY (SELECT 1) TO '" + folder + "/x.csv'", "only one SELECT");
+        String copy = "WITH w AS (COPY (SELECT 1) TO '" + folder + "/ticks' (FORMAT parquet)) SELECT 1";
+        assertRefused(copy, "nothing in it may write");
+        assertRefused("FROM Query('" + copy.replace("'", "''") + "')", "nothing in it may write");
         assertRefused("SET enable_external_access = true", "only one SELECT");
         assertRefused("SELECT 1; DROP VIEW ticks", "only one SELECT");
         assertRefused("SELECT 1; SELECT 2", "only one SELECT is allowed, not 2");

@@ -88,8 +88,8 @@ public final class MarketDataGroup extends ServiceGroup {
 
     private MarketDataServer.Market open(Node node, Settings settings, MarketDataOptions options) {
         FollowedOutputs.Source outputs = source.open(settings, options);
-        ModelSnapshots snapshots = new ModelSnapshots(
-                NAME, MarketModel.LAYOUT, options.journal().isPresent() ? SnapshotOptions.none() : options.snapshots());
+        ModelSnapshots snapshots =
+                new ModelSnapshots(NAME, options.journal().isPresent() ? SnapshotOptions.none() : options.snapshots());
         OneToOneConcurrentArrayQueue<TradeBatch> trades = new OneToOneConcurrentArrayQueue<>(TRADE_BATCHES);
         LatestSnapshots latest = new LatestSnapshots(options.maxInstruments(), BookSnapshot.MAX_DEPTH, trades::offer);
         MarketLimits limits =

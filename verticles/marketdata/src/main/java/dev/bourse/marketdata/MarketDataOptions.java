@@ -9,7 +9,6 @@ import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.SessionSource;
-import dev.bourse.platform.http.TrustedProxies;
 import dev.bourse.platform.http.socket.SocketServer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +25,6 @@ import java.util.Optional;
  * @param pastLevels {@code marketdata.past-levels}: levels on each side of a past book
  * @param maxInstruments {@code marketdata.max-instruments}: instruments to publish, further ones are left out
  * @param clients limits for clients
- * @param proxies {@code http.trusted-proxies}: proxies whose {@code X-Forwarded-For} header counts
  * @param depthKeys {@code marketdata.depth-keys}: SHA-256 in hexadecimal of each key that allows more than 5 levels of
  *     a book
  * @param openDepth {@code marketdata.open-depth}: whether everybody may read all levels
@@ -41,7 +39,7 @@ public record MarketDataOptions(
         int pastLevels,
         int maxInstruments,
         ClientLimits clients,
-        TrustedProxies proxies,
+
         List<String> depthKeys,
         boolean openDepth,
         SessionSource.Options sessions,
@@ -81,7 +79,6 @@ public record MarketDataOptions(
                 settings.integer("marketdata.past-levels", MarketLimits.DEFAULTS.levels(), 1, BookSnapshot.MAX_DEPTH),
                 settings.integer("marketdata.max-instruments", 10_000, 1, 1_000_000),
                 clients(settings),
-                TrustedProxies.from(settings),
                 depthKeys(settings),
                 settings.flag("marketdata.open-depth", false),
                 SessionSource.Options.from(settings),

@@ -12,9 +12,13 @@ import dev.bourse.marketdata.socket.StreamEndpoint;
 import dev.bourse.marketdata.stream.ClientSessions;
 import dev.bourse.platform.access.SessionReader;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.ContractRouter;
 import dev.bourse.platform.http.RateLimitHeaders;
 import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.FairPool;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.socket.SocketServer;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -27,13 +31,25 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
+import org.jspecify.annotations.Nullable;
 
 /** Serves REST and WebSocket clients on one event loop, from immutable snapshots of the market. */
 final class MarketDataServer {
     private static final long CHECK_MILLIS = 500;
     /** Addresses whose request rates are tracked. */
     private static final int MAX_ADDRESSES = 10_000;
+
+    /** New access tokens a second of one address. The check of a signature costs more than most answers. */
+    private static final int TOKEN_CHECKS = 100;
+    /** Parties that it takes to fill the queue of the market's thread. */
+    private static final int PARTS = 16;
+
+    /** The history answers eight requests for candles at a time. */
+    private static final FairPool.Shares HISTORY = new FairPool.Shares(8, 2, 2);
+
+    private static final String PARTY = "party";
 
     private final MarketDataOptions options;
     private final Clock clock;
@@ -46,7 +62,10 @@ final class MarketDataServer {
     private final Entitlements entitlements;
     private final ClientSessions sessions;
     private final StreamEndpoint streamEndpoint;
-    private final TokenBuckets<Address> rateLimits;
+    private final SessionReader sessionReader;
+    private final TokenBuckets<Party> rateLimits;
+    private final TokenBuckets<Address> tokenChecks = new TokenBuckets<>(TOKEN_CHECKS, TOKEN_CHECKS, MAX_ADDRESSES);
+    private int generation;
 
     /**
      * The market, as its thread offers it.
@@ -62,6 +81,7 @@ final class MarketDataServer {
         this.vertx = vertx;
         this.options = options;
         this.market = market;
+        this.sessionReader = sessionReader;
         eventLoop = vertx.getOrCreateContext();
         clock = node.clock();
         telemetry = node.telemetry();
@@ -70,7 +90,7 @@ final class MarketDataServer {
         entitlements = new Entitlements(
                 options.depthKeys(), sessionReader, clock, BookSnapshot.MAX_DEPTH, options.openDepth());
         MarketDataOptions.ClientLimits clients = options.clients();
-        sessions = new ClientSessions(clock.nanos());
+        sessions = new ClientSessions(clock.micros() * 1_000);
         rateLimits = new TokenBuckets<>(clients.requests(), 2.0 * clients.requests(), MAX_ADDRESSES);
         streamEndpoint =
                 new StreamEndpoint(sessions, lookup, entitlements, clock, clients.subscriptions(), clients.messages());
@@ -79,14 +99,13 @@ final class MarketDataServer {
                 "marketdata.conflated", "updates of books and candles skipped for slow clients", sessions::conflations);
     }
 
-    /** Changes the requests a second from one address. Thread-safe. */
+    /** Changes the requests a second of one party. Thread-safe. */
     void changeRequests(int perSecond) {
         eventLoop.runOnContext(called -> rateLimits.change(perSecond, 2.0 * perSecond, MAX_ADDRESSES));
     }
 
     /** Starts to send updates, and returns the routes. */
     Future<Router> start() {
-        vertx.setPeriodic(Math.max(1, options.clients().interval().toMillis() / 2), timer -> tick());
         return Contract.read(vertx, MarketDataApi.GROUP).map(this::router);
     }
 
@@ -95,6 +114,7 @@ final class MarketDataServer {
         SocketServer<StreamEndpoint.Client> sockets = new SocketServer<>(
                 MarketDataApi.GROUP, contract, options.clients().sockets(), clock, telemetry, streamEndpoint);
         vertx.setPeriodic(CHECK_MILLIS, timer -> sockets.check());
+        vertx.setPeriodic(Math.max(1, options.clients().interval().toMillis() / 2), timer -> tick(sockets));
         Router router = Router.router(vertx);
         router.route().handler(this::admit);
         router.get("/v1/marketdata/orderBook/L2").handler(this::chargeForSize);
@@ -102,29 +122,63 @@ final class MarketDataServer {
                 .handler(context -> history.outage().ifPresentOrElse(context::fail, context::next))
                 .handler(context -> {
                     String authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
-                    sockets.accept(context.request(), connection -> streamEndpoint.open(connection, authorization));
+                    sockets.accept(
+                            context, party(context), connection -> streamEndpoint.open(connection, authorization));
                 });
-        router.route().subRouter(new MarketDataApi(lookup, history, entitlements).router(vertx, contract));
+        router.route()
+                .subRouter(ContractRouter.create(
+                        vertx,
+                        contract,
+                        shared(new MarketDataApi(lookup, history, entitlements).operations(contract))));
         return router;
     }
 
+    private static ContractRouter.Service shared(ContractRouter.Service api) {
+        FairPool.Shares waiting = FairPool.Shares.inParts(MarketReader.MAX_QUERIES, PARTS);
+        ContractRouter.Service queries =
+                ContractRouter.sharing(new FairPool("queries", waiting), MarketDataServer::party, api);
+        ContractRouter.Service candles = ContractRouter.sharing(
+                new FairPool("queries of candles", HISTORY, waiting), MarketDataServer::party, queries);
+        return (operation, context) -> (operation.equals("candles") ? candles : queries).answer(operation, context);
+    }
+
     private void admit(RoutingContext context) {
-        rateLimits.admit(
-                options.proxies().client(context.request()),
-                clock.nanos(),
-                quota -> RateLimitHeaders.report(quota, context.response()));
+
+        Party party =
+                identify(ConnectionGuard.of(context).client(), context.request().getHeader(HttpHeaders.AUTHORIZATION));
+        ConnectionGuard.usedBy(context, party);
+        context.put(PARTY, party);
+        rateLimits.admit(party, clock.monotonicNanos(), quota -> RateLimitHeaders.report(quota, context.response()));
         context.next();
+    }
+
+    private Party identify(Address from, @Nullable String authorization) {
+        boolean checked = authorization != null
+                && (sessionReader.hasChecked(authorization)
+                        || tokenChecks.take(from.counted(), clock.monotonicNanos()) == 0);
+        return checked
+                ? Entitlements.party(sessionReader.bearer(authorization, clock.millis()))
+                        .orElse(Party.of(from))
+                : Party.of(from);
+    }
+
+    private static Party party(RoutingContext context) {
+        return Objects.requireNonNull(context.<Party>get(PARTY));
     }
 
     /** Charges before the answer is built, so that parallel requests cannot all pass. */
     private void chargeForSize(RoutingContext context) {
-        Address client = options.proxies().client(context.request());
-        rateLimits.charge(client, MarketDataApi.extraRequests(context), clock.nanos());
-        RateLimitHeaders.report(rateLimits.quota(client, clock.nanos()), context.response());
+        Party client = party(context);
+        rateLimits.charge(client, MarketDataApi.extraRequests(context), clock.monotonicNanos());
+        RateLimitHeaders.report(rateLimits.quota(client, clock.monotonicNanos()), context.response());
         context.next();
     }
 
-    private void tick() {
+    private void tick(SocketServer<?> sockets) {
+        if (generation != lookup.generation()) {
+            generation = lookup.generation();
+            sockets.check();
+        }
         List<TradeBatch> fresh = new ArrayList<>();
         market.trades().drainTo(fresh, market.trades().capacity());
         sessions.tick(market.latest(), fresh);

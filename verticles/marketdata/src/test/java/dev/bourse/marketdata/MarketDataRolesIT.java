@@ -1,5 +1,6 @@
 package dev.bourse.marketdata;
 
+import static dev.bourse.platform.http.Strangers.head;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.output.ExchangeReplacedException;
@@ -11,6 +12,7 @@ import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.Strangers;
 import dev.bourse.platform.http.TestSessions;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -19,10 +21,12 @@ import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.math.BigInteger;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,6 +164,40 @@ class MarketDataRolesIT {
         Eventually.equal(true, () -> json(firstTwo).getBoolean("complete"));
         assertThat(json(firstTwo).getJsonArray("candles"))
                 .containsExactly(inMemory.copy().put("start", CoreOutputs.START), inMemory);
+    }
+
+    @Test
+    @DisplayName("strangers who use up the requests and WebSockets of an address take nothing from a user there")
+    void noisyNeighbour() throws Exception {
+        CoreOutputs outputs = new CoreOutputs();
+        outputs.buy(10, 9_990);
+        MarketDataGroup small = MarketDataGroup.quiet((settings, options) -> from -> outputs, sessions);
+        Settings settings = Settings.of(Map.of(
+                "marketdata.port", "0",
+                "marketdata.max-requests", "20",
+                "marketdata.max-connections-of-address", "2",
+                "marketdata.folder", folder.resolve("small").toString()));
+        small.deploy(Objects.requireNonNull(node).node(), settings).await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        String token = sessions.token(Role.TRADER, "ann");
+        WebSocketClient sockets = vertx.createWebSocketClient();
+        try (Strangers strangers = new Strangers(small.port())) {
+            StreamClient ann = new StreamClient(sockets, small.port());
+            ann.logIn(token);
+            List<Socket> held = strangers.open(1, head("GET /v1/marketdata/stream", Strangers.UPGRADE));
+            assertThat(Strangers.status(held.getFirst())).isEqualTo(101);
+            strangers.open(2, head("GET /v1/marketdata/stream", Strangers.UPGRADE));
+            Strangers.untilClosed(held.getFirst());
+            // A large book counts as many requests, and the debt lasts.
+            String large = "GET /v1/marketdata/orderBook/L2?symbol=ACME/USD&depth=50&limit=1000&startTime=0";
+            Eventually.equal(429, () -> strangers.status(head(large)));
+
+            assertThat(strangers.status(head("GET /v1/marketdata/instruments", "Authorization: Bearer " + token)))
+                    .isEqualTo(200);
+            assertThat(ann.logIn(token)).isEqualTo(50);
+        } finally {
+            sockets.close();
+            small.stop().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        }
     }
 
     private JsonObject json(String path) {

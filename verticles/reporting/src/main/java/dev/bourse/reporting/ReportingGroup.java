@@ -1,13 +1,15 @@
 package dev.bourse.reporting;
 
 import dev.bourse.database.Database;
+import dev.bourse.database.DatabaseOptions;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.LocalGateway;
+import dev.bourse.platform.http.ReadLog;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.launch.ServiceGroup;
 import dev.bourse.platform.telemetry.Health;
@@ -28,7 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 
 /**
  * The reporting group: two readers of the exchange's outputs behind one REST server. One reader writes the stored
@@ -44,16 +46,9 @@ public final class ReportingGroup extends ServiceGroup {
     private static final int MAX_QUERIES = 64;
 
     private final Function<Settings, FollowedOutputs.Source> sources;
-    private final Optional<Gateway> gateway;
+    private final Optional<LocalGateway> gateway;
     private final boolean stores;
-
-    /**
-     * A gateway in the same process.
-     *
-     * @param sessions the sessions that have ended
-     * @param origin its address, empty until it has started
-     */
-    public record Gateway(SessionSource sessions, Supplier<Optional<Origin>> origin) {}
+    private volatile LongSupplier needed = () -> 0;
 
     /** Follows the exchange and the gateway in the settings. */
     public ReportingGroup() {
@@ -64,13 +59,13 @@ public final class ReportingGroup extends ServiceGroup {
      * @param sources creates the source of outputs from the settings
      * @param gateway the gateway in this process, empty to use the gateway in the settings
      */
-    public ReportingGroup(Function<Settings, FollowedOutputs.Source> sources, Optional<Gateway> gateway) {
+    public ReportingGroup(Function<Settings, FollowedOutputs.Source> sources, Optional<LocalGateway> gateway) {
         this(sources, gateway, true);
     }
 
     private ReportingGroup(
-            Function<Settings, FollowedOutputs.Source> sources, Optional<Gateway> gateway, boolean stores) {
-        super(NAME, gateway.map(Gateway::sessions));
+            Function<Settings, FollowedOutputs.Source> sources, Optional<LocalGateway> gateway, boolean stores) {
+        super(NAME, gateway.map(LocalGateway::sessions));
         this.sources = sources;
         this.gateway = gateway;
         this.stores = stores;
@@ -78,7 +73,10 @@ public final class ReportingGroup extends ServiceGroup {
 
     /** Answers only the live reports and never opens a database, for an exchange that is restored from an archive. */
     public static ReportingGroup liveOnly(FollowedOutputs.Source outputs, SessionSource sessions) {
-        return new ReportingGroup(settings -> outputs, Optional.of(new Gateway(sessions, Optional::empty)), false);
+        return new ReportingGroup(
+                settings -> outputs,
+                Optional.of(new LocalGateway(sessions, Optional::empty, vertx -> ReadLog.NONE)),
+                false);
     }
 
     @Override
@@ -92,19 +90,22 @@ public final class ReportingGroup extends ServiceGroup {
         ReportingOptions options = ReportingOptions.from(settings, stores);
         FollowedOutputs.Source outputs = sources.apply(settings);
         Clock clock = node.clock();
-        ModelSnapshots snapshots = new ModelSnapshots(LIVE, Replica.LAYOUT, options.snapshots());
+        ModelSnapshots snapshots = new ModelSnapshots(LIVE, options.snapshots());
         ModelHost<Replica> replica = new ModelHost<>(outputs, snapshots, Replica::new, clock, MAX_QUERIES);
         closeOnStop(node, replica);
         Promise<Void> listening = Promise.promise();
         Optional<StoredReports> stored = options.database()
                 .map(database ->
                         store(node, vertx, options, Database.of(vertx, database), outputs, listening.future()));
+        ReadLog log = gateway.map(local -> local.reads().apply(vertx))
+                .orElseGet(() -> ReadLog.at(vertx, options.sessions()::gateway));
+        int connections = options.database().map(DatabaseOptions::connections).orElse(1);
         return listen(
                         vertx,
                         clock,
                         options.address(),
                         options.sessions(),
-                        sessions -> new ReportingApi(sessions, clock)
+                        sessions -> new ReportingApi(options.requests(), sessions, log, clock, connections)
                                 .router(vertx, new LiveReports(vertx, replica), stored))
                 .onSuccess(server -> {
                     replica.start();
@@ -122,19 +123,31 @@ public final class ReportingGroup extends ServiceGroup {
             FollowedOutputs.Source outputs,
             Future<Void> listening) {
         ReportWriter writer = new ReportWriter(vertx, database, options.retention());
-        ReportingReader reader = ReportingReader.of(outputs, writer, node.clock());
+        ReportingReader reader = ReportingReader.of(outputs, writer, node.clock(), options.acceptedGap());
+        Reports reports = new Reports(database.pool(), options.calendar());
+        Reconciliation reconciliation = new Reconciliation(vertx, outputs, reports);
+        RegularReconciliation regular = new RegularReconciliation(
+                reconciliation::compareInBackground, writer::isOpen, options.reconcileInterval(), System::nanoTime);
+        needed = writer::output;
         onStop(writer::stop);
         closeOnStop(node, reader);
         listening.onSuccess(bound -> {
             writer.start(reader::restart);
             reader.start();
             measure(node.telemetry(), reader, writer, node.clock());
+            regular.measure(node.telemetry());
+            long timer = vertx.setPeriodic(TimeUnit.SECONDS.toMillis(1), due -> regular.tick());
+            onStop(() -> Future.succeededFuture(vertx.cancelTimer(timer)));
         });
-        Reports reports = new Reports(database.pool(), options.calendar());
         return new StoredReports(
                 reports,
-                new Reconciliation(vertx, outputs, reports),
-                AccountSource.of(vertx, gateway.map(Gateway::origin).orElse(options.sessions()::gateway)));
+                reconciliation,
+                AccountSource.of(vertx, gateway.map(LocalGateway::origin).orElse(options.sessions()::gateway)));
+    }
+
+    /** Returns the first output that the stored reports would read again after a restart. Thread-safe. */
+    public long firstNeededOutput() {
+        return needed.getAsLong();
     }
 
     @Override

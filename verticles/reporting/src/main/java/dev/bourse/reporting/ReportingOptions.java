@@ -6,6 +6,7 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.ReadAdmission;
 import dev.bourse.platform.http.SessionSource;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,9 @@ import java.util.Optional;
  * @param retention {@code reporting.retention}: age after which days are deleted
  * @param calendar {@code calendar}: the trading days, for settlement
  * @param snapshots {@code reporting.snapshot-folder}, {@code -interval}, {@code -outputs}: those of the live reports
+ * @param requests {@code reporting.max-requests}: calls per second of a user
+ * @param acceptedGap {@code reporting.accept-gap}: the first output of a gap that the reports may have, 0 for none
+ * @param reconcileInterval {@code reporting.reconcile-interval}: time between two reconciliations
  */
 record ReportingOptions(
         HostPort address,
@@ -28,7 +32,10 @@ record ReportingOptions(
         Optional<DatabaseOptions> database,
         Duration retention,
         TradingCalendar calendar,
-        SnapshotOptions snapshots) {
+        SnapshotOptions snapshots,
+        int requests,
+        long acceptedGap,
+        Duration reconcileInterval) {
     private static final int DEFAULT_PORT = 8_093;
     private static final Duration SEVEN_YEARS = Duration.ofDays(2_557);
     private static final Duration SHORTEST = Duration.ofDays(30);
@@ -39,12 +46,15 @@ record ReportingOptions(
         return new ReportingOptions(
                 settings.listener("reporting.host", "reporting.port", DEFAULT_PORT),
                 SessionSource.Options.from(settings),
-                stores ? Optional.of(DatabaseOptions.from(settings)) : Optional.empty(),
+                stores ? Optional.of(DatabaseOptions.from(settings, "reporting")) : Optional.empty(),
                 settings.duration("reporting.retention", SEVEN_YEARS, SHORTEST, LONGEST),
                 CalendarOptions.from(settings).calendar(),
                 SnapshotOptions.from(
                         settings,
                         "reporting",
-                        settings.path("reporting.snapshot-folder", Path.of("data", "reporting", "snapshots"))));
+                        settings.path("reporting.snapshot-folder", Path.of("data", "reporting", "snapshots"))),
+                ReadAdmission.maxRequests(settings, "reporting"),
+                settings.number("reporting.accept-gap", 0, 0, Long.MAX_VALUE),
+                settings.duration("reporting.reconcile-interval", "15m", "1s", "1d"));
     }
 }

@@ -4,19 +4,25 @@ import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.ModelStart;
 import dev.bourse.exchange.follow.SnapshotOptions;
+import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.exchange.output.OutputsPurgedException;
+import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.reporting.model.ReportingModel;
+import dev.bourse.reporting.model.Rewind;
 import dev.bourse.reporting.model.StoredState;
 import dev.bourse.reporting.storage.ReportWriter;
 import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the outputs of the exchange for the writer. Batches are written while the next one is collected. If the next
  * one is full, the reader waits, and the exchange keeps the outputs.
  */
-final class ReportingReader extends ModelHost<ReportingModel> {
+public final class ReportingReader extends ModelHost<ReportingModel> {
     private static final String NAME = "reporting";
     private static final int MAX_ROWS = 100_000;
     /** Time between two transactions, unless there are many rows. */
@@ -24,10 +30,12 @@ final class ReportingReader extends ModelHost<ReportingModel> {
 
     private static final int MANY_ROWS = 2_000;
 
+    private final FollowedOutputs.Source outputs;
     private final ReportWriter writer;
+    private final long acceptedGap;
     private final Start start;
     private @Nullable ReportingModel current;
-    private long writtenAt = System.nanoTime();
+    private long writtenAt;
     private volatile boolean catchesUp = true;
 
     /** The state from which the next model continues. Used by the model's thread. */
@@ -35,37 +43,118 @@ final class ReportingReader extends ModelHost<ReportingModel> {
         private StoredState stored = StoredState.EMPTY;
     }
 
-    private ReportingReader(FollowedOutputs.Source outputs, ReportWriter writer, Clock clock, Start start) {
+    private ReportingReader(
+            FollowedOutputs.Source outputs, ReportWriter writer, Clock clock, long acceptedGap, Start start) {
         super(
                 outputs,
-                new ModelSnapshots(NAME, ReportingModel.LAYOUT, SnapshotOptions.none()),
+                new ModelSnapshots(NAME, SnapshotOptions.none()),
                 () -> new ReportingModel(start.stored),
                 clock,
                 1);
+        this.outputs = outputs;
         this.writer = writer;
+        this.acceptedGap = acceptedGap;
         this.start = start;
+        writtenAt = nanoTime();
     }
 
-    static ReportingReader of(FollowedOutputs.Source outputs, ReportWriter writer, Clock clock) {
-        return new ReportingReader(outputs, writer, clock, new Start());
+    /** Creates a reader that is not started. The writer must restart it for each new connection. */
+    public static ReportingReader of(FollowedOutputs.Source outputs, ReportWriter writer, Clock clock) {
+        return of(outputs, writer, clock, 0);
+    }
+
+    /** @param acceptedGap the first output of a gap that the reports may have, 0 for none */
+    public static ReportingReader of(
+            FollowedOutputs.Source outputs, ReportWriter writer, Clock clock, long acceptedGap) {
+        return new ReportingReader(outputs, writer, clock, acceptedGap, new Start());
     }
 
     /** Whether all outputs that the exchange has sent are in the database. */
-    boolean isUpToDate() {
+    public boolean isUpToDate() {
         return writer.isOpen() && !catchesUp && writer.output() >= number();
     }
 
     @Override
     protected ModelStart first() {
+        return new ModelStart(ModelStart.Kind.SNAPSHOT, ReportingModel.start(start.stored), 0, model -> {});
+    }
+
+    @Override
+    protected boolean keepsRecords() {
+        return true;
+    }
+
+    @Override
+    protected long resume(Timelines exchange) {
         StoredState stored = writer.stored();
-        start.stored = stored;
-        return new ModelStart(ModelStart.Kind.SNAPSHOT, ReportingModel.start(stored), 0, model -> {});
+        if (!isCurrent(stored)) {
+            throw new IllegalStateException("the reports are loaded again");
+        }
+        String both = "the database has the reports of " + stored.timelines().describe() + ", and the nodes have "
+                + exchange.describe();
+        switch (exchange.locate(stored.timelines(), stored.output())) {
+            case Timelines.OnHistory _ -> start.stored = stored;
+            case Timelines.Abandoned(long fork) -> {
+                writer.rewind(new Rewind(stored, fork, stateBefore(stored, fork)));
+                throw new IllegalStateException("a restore has abandoned outputs " + (fork + 1) + " to "
+                        + stored.output() + ", whose rows are being moved to the table reporting.abandoned");
+            }
+            case Timelines.Later _ ->
+                throw new IllegalStateException(both + ". Start the nodes of the latest restore, or restore again");
+            case Timelines.Foreign _ ->
+                throw new ExchangeReplacedException(both + ". Use another database, or drop the schema reporting");
+        }
+        return stored.output();
+    }
+
+    /** A model that has run has changed the database, so the next one needs its state afresh. */
+    private boolean isCurrent(StoredState stored) {
+        if (!writer.isIdle()) {
+            return false;
+        }
+        if (writer.output() != stored.output()) {
+            writer.reload(stored);
+            return false;
+        }
+        return true;
+    }
+
+    /** Returns a state at the fork or before it. One inside a gap has orders that the reports never had. */
+    private ExchangeState stateBefore(StoredState stored, long fork) {
+        try {
+            ExchangeState state = outputs.stateBefore(fork);
+            for (StoredState.Gap gap : stored.gaps().reversed()) {
+                if (gap.first() <= state.number() && state.number() < gap.last()) {
+                    state = outputs.stateBefore(gap.first() - 1);
+                }
+            }
+            return state;
+        } catch (OutputsPurgedException none) {
+            throw new IllegalStateException(
+                    "the reports must go back to output " + fork + " after a restore, and " + none.getMessage()
+                            + ". Give the nodes their archive with exchange.archive",
+                    none);
+        }
+    }
+
+    @Override
+    protected boolean acceptsGap(long firstMissing) {
+        return firstMissing == acceptedGap && isCurrent(start.stored);
     }
 
     @Override
     protected void begin(ReportingModel fresh) {
         current = fresh;
         catchesUp = true;
+    }
+
+    @Override
+    protected void apply(long output, DirectBuffer buffer, int offset, int length) {
+        if (current != null && current.isContradictedBy(buffer, offset, length)) {
+            throw new ExchangeReplacedException("the database has the reports of another exchange: output " + output
+                    + " differs. Use another database, or drop the schema reporting");
+        }
+        super.apply(output, buffer, offset, length);
     }
 
     @Override
@@ -77,7 +166,7 @@ final class ReportingReader extends ModelHost<ReportingModel> {
     @Override
     protected void update(ReportingModel model, boolean history) {
         catchesUp = history;
-        long now = System.nanoTime();
+        long now = nanoTime();
         // Large batches cost less for each row, so only a full one begins beside another.
         boolean due = writer.isIdle()
                 ? model.rows() >= MANY_ROWS || now - writtenAt >= INTERVAL_NANOS

@@ -50,7 +50,9 @@ class ExactlyOnceIT {
     void start(Vertx vertx) {
         this.vertx = vertx;
         server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
-        database = Database.of(vertx, DatabaseOptions.from(Settings.of(Map.of("database.url", server.url()))))
+        database = Database.of(
+                        vertx,
+                        DatabaseOptions.from(Settings.of(Map.of("database.url", server.url("reporting"))), "reporting"))
                 .pool();
     }
 
@@ -63,7 +65,7 @@ class ExactlyOnceIT {
     @DisplayName("after crashes of PostgreSQL while it writes")
     void databaseKilled() {
         RecordedExchange exchange = new RecordedExchange(1).trade(COMMANDS);
-        try (ReportingReader reader = WriterProcess.start(vertx, exchange, server.url())) {
+        try (ReportingReader reader = WriterProcess.start(vertx, exchange, server.url("reporting"))) {
             for (int crash = 1; crash <= 3; crash++) {
                 awaitOutput(crash * exchange.size() / 5);
                 server.kill();
@@ -159,19 +161,20 @@ class ExactlyOnceIT {
     }
 
     @Test
-    @DisplayName("and continue from the state of the exchange if outputs were deleted before")
+    @DisplayName("and continue from the state of the exchange after a gap that an operator has accepted")
     void outputsDeleted() {
         RecordedExchange exchange = new RecordedExchange(4).trade(3_000);
         Vertx early = Vertx.vertx();
-        try (ReportingReader reader = WriterProcess.start(early, exchange, server.url())) {
+        try (ReportingReader reader = WriterProcess.start(early, exchange, server.url("reporting"))) {
             awaitOutput(exchange.size());
             assertThat(reader.failure()).isEmpty();
         }
         early.close().await();
+        long gap = exchange.size() + 1;
         exchange.trade(5_000).deleteOutputs();
-        exchange.trade(1);
+        exchange.trade(2_001);
 
-        try (ReportingReader late = WriterProcess.start(vertx, exchange.trade(2_000), server.url())) {
+        try (ReportingReader late = WriterProcess.start(vertx, exchange, server.url("reporting"), gap)) {
             awaitOutput(exchange.size());
 
             assertThat(Totals.balances(database, "reporting.balances").await())
@@ -191,7 +194,7 @@ class ExactlyOnceIT {
         RecordedExchange exchange =
                 new RecordedExchange(5).trade(1_000).pause(Duration.ofDays(1)).trade(1_000);
         Vertx early = Vertx.vertx();
-        try (ReportingReader reader = WriterProcess.start(early, exchange, server.url())) {
+        try (ReportingReader reader = WriterProcess.start(early, exchange, server.url("reporting"))) {
             awaitOutput(exchange.size());
             assertThat(reader.failure()).isEmpty();
         }
@@ -200,7 +203,7 @@ class ExactlyOnceIT {
         assertThat(texts(days)).containsExactly("reporting.executions_20260105", "reporting.executions_20260106");
 
         exchange.pause(WriterProcess.RETENTION).trade(100);
-        try (ReportingReader late = WriterProcess.start(vertx, exchange, server.url())) {
+        try (ReportingReader late = WriterProcess.start(vertx, exchange, server.url("reporting"))) {
             awaitOutput(exchange.size());
 
             Eventually.equal(
@@ -218,7 +221,7 @@ class ExactlyOnceIT {
     }
 
     private ReportWriter openWriter() {
-        ReportWriter writer = WriterProcess.writer(vertx, server.url());
+        ReportWriter writer = WriterProcess.writer(vertx, server.url("reporting"));
         writer.start(() -> {});
         Eventually.equal(true, writer::isOpen);
         return writer;
@@ -266,7 +269,7 @@ class ExactlyOnceIT {
 
     private Process writer(long seed) throws IOException {
         List<String> command = JavaCommand.of(WriterProcess.class, JavaCommand.quick("-Xmx512m"));
-        command.addAll(List.of(String.valueOf(seed), String.valueOf(COMMANDS), server.url()));
+        command.addAll(List.of(String.valueOf(seed), String.valueOf(COMMANDS), server.url("reporting")));
         return ChildProcess.start(
                         new ProcessBuilder(command), Files.createTempFile(folder, "writer", ".log"), line -> {})
                 .process();

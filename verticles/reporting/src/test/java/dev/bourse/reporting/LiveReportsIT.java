@@ -48,8 +48,8 @@ class LiveReportsIT {
     private static final AtomicInteger FAILURES = new AtomicInteger(2);
     private static Vertx vertx;
     private static HttpClientAgent http;
-    private static final ReportingGroup GROUP = new ReportingGroup(
-            settings -> Recorded::new, Optional.of(new ReportingGroup.Gateway(SESSIONS, Optional::empty)));
+    private static final ReportingGroup GROUP =
+            new ReportingGroup(settings -> Recorded::new, Optional.of(SESSIONS.local(Optional::empty)));
     private static final TestNode NODE = TestNode.alone();
 
     @TempDir

@@ -2,6 +2,8 @@ package dev.bourse.reporting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.database.Database;
+import dev.bourse.database.DatabaseOptions;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
@@ -15,12 +17,14 @@ import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.reporting.rest.ReportingApi;
 import dev.bourse.servers.EmbeddedPostgres;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -28,7 +32,11 @@ import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,8 +73,8 @@ class ReportsIT {
     private static @Nullable EmbeddedPostgres server;
     private static @Nullable HttpServer gateway;
 
-    private static final ReportingGroup GROUP = new ReportingGroup(
-            settings -> MARKET.exchange, Optional.of(new ReportingGroup.Gateway(SESSIONS, ReportsIT::gatewayOrigin)));
+    private static final ReportingGroup GROUP =
+            new ReportingGroup(settings -> MARKET.exchange, Optional.of(SESSIONS.local(ReportsIT::gatewayOrigin)));
 
     @TempDir
     private static Path folder = Path.of("");
@@ -89,13 +97,13 @@ class ReportsIT {
     @BeforeAll
     static void start(Vertx started) {
         vertx = started;
-        http = vertx.createHttpClient();
+        http = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(32));
         server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
         // The gateway says that each trader has account 1.
         gateway = vertx.createHttpServer()
                 .requestHandler(request -> request.response()
                         .setStatusCode(request.getParam("account", "1").equals("1") ? 200 : 403)
-                        .end("{\"account\":1,\"detail\":\"The own account is 1\"}"))
+                        .end("{\"account\":1,\"legalName\":\"Ada Example\",\"detail\":\"The own account is 1\"}"))
                 .listen(0, "127.0.0.1")
                 .await();
         Settings settings = settings();
@@ -115,10 +123,12 @@ class ReportsIT {
     }
 
     private static Settings settings() {
-        String url = Objects.requireNonNull(server).url();
+        String url = Objects.requireNonNull(server).url("reporting");
         return Settings.of(Map.of(
                 "reporting.port",
                 "0",
+                "reporting.max-requests",
+                "10000",
                 "reporting.snapshot-interval",
                 "0s",
                 "database.url",
@@ -145,6 +155,10 @@ class ReportsIT {
     }
 
     private static Answer get(ReportingGroup group, String report, String authorization) {
+        return send(group, report, authorization).await();
+    }
+
+    private static Future<Answer> send(ReportingGroup group, String report, String authorization) {
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.GET)
                 .setHost("127.0.0.1")
@@ -160,7 +174,29 @@ class ReportsIT {
                         .map(body -> new Answer(
                                 response.statusCode(), String.valueOf(response.getHeader("Content-Type")), body)))
                 .onComplete(answered));
-        return answered.future().await();
+        return answered.future();
+    }
+
+    @Test
+    @DisplayName("a user whose reports hang takes only a share of the database, and others get theirs")
+    void sharesOfTheDatabase() throws SQLException {
+        String eve = "Bearer " + SESSIONS.token("eve", Role.TRADER, "eve");
+        Database database = Database.of(vertx, DatabaseOptions.from(settings(), "reporting"));
+        List<Future<Answer>> hanging;
+        try (Connection connection = database.connectBlocking();
+                Statement lock = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            lock.execute("LOCK reporting.orders");
+            hanging =
+                    Stream.generate(() -> send(GROUP, "orders", eve)).limit(20).toList();
+            Eventually.equal(
+                    12L, () -> hanging.stream().filter(Future::isComplete).count());
+
+            assertThat(get("trades", token(Role.TRADER)).rows()).isNotEmpty();
+            assertThat(get("live/turnover", token(Role.AUDITOR)).status()).isEqualTo(200);
+        }
+        assertThat(hanging).map(answer -> answer.await().status()).containsOnly(200, 429);
+        database.close().await();
     }
 
     @Test
@@ -286,8 +322,8 @@ class ReportsIT {
     @Test
     @DisplayName("a process that waits to replace the writer has the same live and stored reports")
     void standby() {
-        ReportingGroup standby = new ReportingGroup(
-                settings -> MARKET.exchange, Optional.of(new ReportingGroup.Gateway(SESSIONS, Optional::empty)));
+        ReportingGroup standby =
+                new ReportingGroup(settings -> MARKET.exchange, Optional.of(SESSIONS.local(Optional::empty)));
         standby.deploy(NODE.node(), settings()).await();
         try {
             awaitLive(standby);
@@ -349,7 +385,7 @@ class ReportsIT {
         JsonObject document = Contract.read(vertx, ReportingApi.GROUP).await().document();
         for (ContractCalls.Made made : ContractCalls.all(document)) {
             String target = made.target() + (made.operation().equals("taxReport") ? "?account=1" : "");
-            for (Role role : Role.values()) {
+            for (Role role : EnumSet.range(Role.PUBLIC, Role.AUDITOR)) {
                 Answer answer = get(target, role == Role.PUBLIC ? "" : token(role));
                 answered.put(made + " " + role, answer.status);
                 expected.put(

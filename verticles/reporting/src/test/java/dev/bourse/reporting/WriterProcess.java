@@ -24,8 +24,13 @@ public final class WriterProcess {
 
     /** Starts a writer and its reader. */
     static ReportingReader start(Vertx vertx, RecordedExchange exchange, String url) {
+        return start(vertx, exchange, url, 0);
+    }
+
+    /** @param acceptedGap as {@code reporting.accept-gap} */
+    static ReportingReader start(Vertx vertx, RecordedExchange exchange, String url, long acceptedGap) {
         ReportWriter writer = writer(vertx, url);
-        ReportingReader reader = ReportingReader.of(exchange, writer, Clock.SYSTEM);
+        ReportingReader reader = ReportingReader.of(exchange, writer, Clock.SYSTEM, acceptedGap);
         writer.start(reader::restart);
         reader.start();
         return reader;
@@ -33,6 +38,6 @@ public final class WriterProcess {
 
     static ReportWriter writer(Vertx vertx, String url) {
         Settings settings = Settings.of(Map.of("database.url", url));
-        return new ReportWriter(vertx, Database.of(vertx, DatabaseOptions.from(settings)), RETENTION);
+        return new ReportWriter(vertx, Database.of(vertx, DatabaseOptions.from(settings, "reporting")), RETENTION);
     }
 }

@@ -8,6 +8,7 @@ import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.log.Checkpoint;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.platform.time.Jitter;
 import dev.bourse.state.checkpoint.CheckpointSchedule;
 import dev.bourse.state.checkpoint.StateCheckpoint;
 import io.vertx.core.Context;
@@ -16,7 +17,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +33,10 @@ final class StateCheckpointer {
 
     private static final long TIMEOUT_MILLIS = 10_000;
 
-    private final Backoff pauses =
-            new Backoff(Duration.ofMillis(500), Duration.ofSeconds(1), ThreadLocalRandom.current());
+    /** Data sends a batch each second, so a longer silence can mean that the log is full. */
+    private static final long SILENCE_MILLIS = 2_000;
+
+    private final Backoff pauses = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(1), Jitter.random());
     private final Vertx vertx;
     private final Context context;
     private final int partition;
@@ -53,6 +55,8 @@ final class StateCheckpointer {
     private boolean writing;
     private boolean inProgress;
     private boolean stopped;
+    private long lastApplied;
+    private long appliedAtLastCheck;
 
     /** Callbacks of the partition. */
     interface Actions {
@@ -87,14 +91,16 @@ final class StateCheckpointer {
         this.clock = node.clock();
         this.metrics = metrics;
         this.actions = actions;
-        this.schedule = new CheckpointSchedule(intervalMillis, ticks.maxBytes(), clock.millis());
+        this.schedule = new CheckpointSchedule(intervalMillis, ticks.maxBytes(), clock.monotonicMillis());
+        vertx.setPeriodic(SILENCE_MILLIS, timer -> checkSilence());
     }
 
     /** Continues after a restored checkpoint. Classification may not have confirmed it yet. */
     void restored(Checkpoint checkpoint) {
-        schedule.taken(checkpoint.bytes().length, clock.millis());
+        schedule.taken(checkpoint.bytes().length, clock.monotonicMillis());
         inProgress = true;
         confirmed = checkpoint.sequence();
+        lastApplied = confirmed;
         requestConfirmation(checkpoint.sequence());
     }
 
@@ -105,12 +111,35 @@ final class StateCheckpointer {
 
     /** A batch was applied, and its states were sent. */
     void applied(TickBatch batch) {
+        lastApplied = batch.header().sequence();
         schedule.applied(batch.size());
-        if (!inProgress && schedule.due(clock.millis())) {
-            inProgress = true;
-            writing = true;
-            step(actions.begin(), batch.header().sequence(), clock.nanos());
+        if (!inProgress && schedule.due(clock.monotonicMillis())) {
+            begin();
         }
+    }
+
+    /**
+     * Makes room in the log if no batch comes. Otherwise a full log would wait for a checkpoint, and the checkpoint for
+     * the next batch.
+     */
+    private void checkSilence() {
+        boolean silent = lastApplied == appliedAtLastCheck;
+        appliedAtLastCheck = lastApplied;
+        if (!silent || stopped || inProgress) {
+            return;
+        }
+        if (lastApplied > confirmed) {
+            begin();
+        } else if (confirmed > 0 && trimming.isComplete()) {
+            trim(confirmed);
+        }
+    }
+
+    private void begin() {
+        assert !inProgress && lastApplied > confirmed : "a checkpoint follows the confirmation of the one before";
+        inProgress = true;
+        writing = true;
+        step(actions.begin(), lastApplied, clock.monotonicNanos());
     }
 
     /** Stores no further checkpoint. Completes when no write is in flight. */
@@ -128,7 +157,7 @@ final class StateCheckpointer {
             return;
         }
         byte[] bytes = checkpoint.bytes();
-        schedule.taken(bytes.length, clock.millis());
+        schedule.taken(bytes.length, clock.monotonicMillis());
         writing = false;
         store(new Checkpoint(sequence, bytes), startedNanos);
         context.runOnContext(next -> actions.written());
@@ -141,7 +170,7 @@ final class StateCheckpointer {
                 .compose(stored -> stored)
                 .onComplete(
                         stored -> {
-                            metrics.checkpointed(checkpoint.bytes().length, clock.nanos() - startedNanos);
+                            metrics.checkpointed(checkpoint.bytes().length, clock.monotonicNanos() - startedNanos);
                             requestConfirmation(checkpoint.sequence());
                         },
                         failure -> failed(failure, "checkpoint not stored", () -> store(checkpoint, startedNanos)));
@@ -172,9 +201,10 @@ final class StateCheckpointer {
     }
 
     private void trim(long sequence) {
+        assert sequence <= confirmed : "the log drops only ticks that both checkpoints include";
         trimming = ticks.trim(partition, sequence)
-                .onFailure(failure -> LOG.warn(
-                        "state: partition {}: log not trimmed, the next checkpoint retries it", partition, failure));
+                .onFailure(failure ->
+                        LOG.warn("state: partition {}: log not trimmed, retrying later", partition, failure));
     }
 
     private void failed(Throwable failure, String what, Runnable retry) {

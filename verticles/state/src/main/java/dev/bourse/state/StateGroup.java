@@ -9,6 +9,7 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.telemetry.Health;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -17,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -113,7 +113,7 @@ public final class StateGroup implements Group {
                     new StateTerm(
                             epoch,
                             limit,
-                            node.clock().nanos(),
+                            node.clock().monotonicNanos(),
                             (requester, applied) -> rewind(partition, requester, applied)));
             return node.vertx()
                     .deployVerticle(verticle)
@@ -150,7 +150,7 @@ public final class StateGroup implements Group {
                                 partition,
                                 requester.epoch(),
                                 applied,
-                                new Backoff(FIRST_PAUSE, LONGEST_PAUSE, ThreadLocalRandom.current())));
+                                new Backoff(FIRST_PAUSE, LONGEST_PAUSE, Jitter.random())));
             }));
         }
 

@@ -2,6 +2,7 @@ package dev.bourse.state;
 
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.TickBatch;
+import dev.bourse.market.snapshot.VersionException;
 import dev.bourse.platform.bus.BatchSource;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.replay.CheckpointStore;
@@ -113,6 +114,9 @@ final class StateHistory {
                 try {
                     long watermark = StateCheckpoint.restore(checkpoint.bytes(), restored);
                     return new Restored(restored, watermark, Optional.of(checkpoint), checkpoint.sequence());
+                } catch (VersionException newer) {
+                    // To begin again would overwrite it.
+                    throw newer;
                 } catch (IllegalArgumentException unreadable) {
                     // Usually the settings have changed. New states need no earlier ticks, so none count as lost.
                     beginAfter = head.first() - 1;

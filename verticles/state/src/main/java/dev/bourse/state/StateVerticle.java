@@ -251,6 +251,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         if (checkpointer != null && header.sequence() > sender.nextSequence()) {
             sender.skipTo(header.sequence());
         }
+        assert checkpointer == null || header.sequence() == sender.nextSequence() : "a batch of ticks is applied once";
         partition.closes().interval(topics.get().intervalMillis());
         StatePartition.Applied applied = partition.apply(ticks, sender.nextSequence());
         watermark = Math.max(watermark, header.watermark());
@@ -295,6 +296,6 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         }
         failoverRecorded = true;
         endpoint.announce();
-        metrics.recordFailover(node.clock().nanos() - term.startedNanos());
+        metrics.recordFailover(node.clock().monotonicNanos() - term.startedNanos());
     }
 }

@@ -4,11 +4,11 @@ import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.time.Jitter;
 import dev.bourse.state.derived.DerivedTopics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,8 +16,7 @@ import org.slf4j.LoggerFactory;
 final class TopicInstruments {
     private static final Logger LOG = LoggerFactory.getLogger(TopicInstruments.class);
 
-    private final Backoff pauses =
-            new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10), ThreadLocalRandom.current());
+    private final Backoff pauses = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10), Jitter.random());
     private final Node node;
     private volatile DerivedTopics topics;
     private boolean adding;

@@ -1,5 +1,6 @@
 package dev.bourse.web;
 
+import dev.bourse.database.DatabaseOptions;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.DedicatedVertx;
@@ -9,6 +10,7 @@ import dev.bourse.web.market.ConflatingBuffer;
 import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.MarketObserver;
 import dev.bourse.web.proxy.Upstreams;
+import dev.bourse.web.storage.StorageVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -45,6 +47,7 @@ public final class WebGroup implements Group {
         WebOptions.from(settings);
         NewsService.Options.from(settings);
         ChatService.Options.from(settings);
+        DatabaseOptions.ifSet(settings, name());
     }
 
     @Override
@@ -58,18 +61,29 @@ public final class WebGroup implements Group {
                 updates,
                 node.clock(),
                 node.telemetry().flow(),
-                node.logs().signals());
+                node.logs().signals(),
+                node.name());
         NewsService news = new NewsService(node, NewsService.Options.from(settings));
         WebServer server = new WebServer(
                 node, options, localUpstreams, updates, news, ChatService.Options.from(settings), observer::refresh);
         node.telemetry().health().ready("web", observer::readiness);
-        return vertx.deployVerticle(server)
+        return store(node, settings)
+                .compose(loaded -> vertx.deployVerticle(server))
                 .compose(deployed -> node.vertx().deployVerticle(observer))
                 .onSuccess(deployed -> {
                     port = server.port();
                     address = "http://" + options.address().withPort(port) + "/";
                     LOG.info("browsers are served at {}", address);
                 });
+    }
+
+    private Future<?> store(Node node, Settings settings) {
+        Optional<DatabaseOptions> database = DatabaseOptions.ifSet(settings, name());
+        if (database.isEmpty()) {
+            LOG.info("chat and news are in no backup, because web.database-url is not set");
+            return Future.succeededFuture();
+        }
+        return node.vertx().deployVerticle(new StorageVerticle(node, database.get()));
     }
 
     /** The port of the server, valid after deployment. */

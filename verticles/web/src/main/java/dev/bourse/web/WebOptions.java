@@ -1,15 +1,16 @@
 package dev.bourse.web;
 
 import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.ConnectionGuard;
+import dev.bourse.platform.http.HttpOptions;
 import dev.bourse.platform.http.Origin;
-import dev.bourse.platform.http.TrustedProxies;
 import dev.bourse.web.bridge.Bridge;
 import dev.bourse.web.observe.OwnerQueries;
 import dev.bourse.web.proxy.Upstream;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,11 +18,10 @@ import java.util.Optional;
  * The options of the web group.
  *
  * @param address {@code web.host}, {@code web.port}: address to listen on
- * @param allowedHosts {@code web.allowed-hosts}: host names without ports that requests may use, {@code *} for any.
- *     Otherwise a foreign page could reach a server on loopback by a host name of its own
+ * @param http the options of all HTTP servers
  * @param upstreams {@code web.gateway}, {@code web.marketdata}, {@code web.reporting}, {@code web.history}: addresses
  *     of the groups to which API calls are forwarded, such as {@code http://127.0.0.1:8090}
- * @param proxies {@code http.trusted-proxies}: proxies whose {@code X-Forwarded-For} header counts
+ * @param maxConnections {@code web.max-connections}: HTTP connections of all clients
  * @param sockets {@code web.max-sockets}, {@code web.max-connections-of-address}, {@code web.max-messages}: limits for
  *     browsers
  * @param maxCharts {@code web.max-charts}: different charts of all browsers
@@ -31,22 +31,24 @@ import java.util.Optional;
  * @param clientTimeout {@code web.silence}: time after which a browser that does not acknowledge a frame is
  *     disconnected
  * @param queries {@code web.query-timeout}, {@code web.max-queries}: limits of queries to owners of states and signals
+ * @param simulated {@code market.simulated}: whether the page offers what only a simulated market has
  */
 public record WebOptions(
         HostPort address,
-        List<String> allowedHosts,
+        HttpOptions http,
         Map<Upstream, Origin> upstreams,
-        TrustedProxies proxies,
+        int maxConnections,
         Bridge.Limits sockets,
         int maxCharts,
         Duration frameInterval,
         Duration sortInterval,
         Duration chartInterval,
         Duration clientTimeout,
-        OwnerQueries.Limits queries) {
+        OwnerQueries.Limits queries,
+        boolean simulated) {
 
     public WebOptions {
-        allowedHosts = List.copyOf(allowedHosts);
+
         upstreams = Map.copyOf(upstreams);
     }
 
@@ -54,12 +56,12 @@ public record WebOptions(
     public static WebOptions from(Settings settings) {
         return new WebOptions(
                 settings.listener("web.host", "web.port", 8080),
-                settings.list("web.allowed-hosts", List.of("localhost", "127.0.0.1", "[::1]")),
+                HttpOptions.from(settings),
                 upstreams(settings),
-                TrustedProxies.from(settings),
+                settings.integer("web.max-connections", ConnectionGuard.Limits.CONNECTIONS, 1, 1_000_000),
                 new Bridge.Limits(
                         settings.integer("web.max-sockets", 5_000, 1, 100_000),
-                        settings.integer("web.max-connections-of-address", 1_000, 1, 1_000_000),
+                        settings.integer("web.max-connections-of-address", ConnectionGuard.Limits.SHARE, 1, 1_000_000),
                         settings.integer("web.max-messages", 50, 10, 10_000)),
                 settings.integer("web.max-charts", 1_000, 1, 100_000),
                 millis(settings, "web.frame-interval", 100, 20, 5_000),
@@ -68,7 +70,8 @@ public record WebOptions(
                 millis(settings, "web.silence", 30_000, 1_000, 600_000),
                 new OwnerQueries.Limits(
                         millis(settings, "web.query-timeout", 2_000, 100, 60_000),
-                        settings.integer("web.max-queries", 256, 1, 100_000)));
+                        settings.integer("web.max-queries", 256, 1, 100_000)),
+                MarketOptions.from(settings).simulated());
     }
 
     private static Map<Upstream, Origin> upstreams(Settings settings) {

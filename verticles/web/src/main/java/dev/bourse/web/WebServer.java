@@ -6,7 +6,10 @@ import dev.bourse.market.instrument.Universe;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpListener;
+import dev.bourse.platform.http.Places;
 import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.http.limit.FairPool;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.web.bridge.Bridge;
 import dev.bourse.web.chart.Chart;
@@ -56,6 +59,8 @@ public final class WebServer extends VerticleBase {
     private static final long HEARTBEAT_MILLIS = 1_000;
     private static final long STALE_MILLIS = 5_000;
     private static final long CHART_CHECK_MILLIS = 50;
+    /** Charts that ask the history at a time. It has few places, and calls need the others. */
+    private static final int MAX_WARM_UPS = 3;
 
     private final Node node;
     private final WebOptions options;
@@ -72,6 +77,7 @@ public final class WebServer extends VerticleBase {
     private final BrowserClients clients;
     private final AnalysisStream stream;
     private final ConnectionGuard guard;
+    private final FairPool warmUps;
     private volatile int port;
 
     /**
@@ -95,17 +101,23 @@ public final class WebServer extends VerticleBase {
         this.onInstrumentsAdded = onInstrumentsAdded;
         this.sortedRowsCache =
                 new SortedRowsCache(market, options.sortInterval().toMillis());
-        this.charts = new Charts(market, options.chartInterval().toMillis(), options.maxCharts());
+        this.charts = new Charts(market, options.chartInterval().toMillis());
+        this.warmUps = new FairPool(
+                "charts",
+                FairPool.Shares.inParts(MAX_WARM_UPS, 1),
+                FairPool.Shares.inParts(Math.max(MAX_WARM_UPS, options.maxCharts()), 1));
         BrowserClients.Timing timing = new BrowserClients.Timing(
                 options.frameInterval().toMillis(),
                 HEARTBEAT_MILLIS,
                 options.clientTimeout().toMillis(),
                 STALE_MILLIS);
-        this.clients = new BrowserClients(market, signals, sortedRowsCache, charts, timing);
-        Counter cut =
-                node.telemetry().counter("web.cut", "sockets closed by the server", "reason", "too-many-of-address");
+        this.clients = new BrowserClients(market, signals, sortedRowsCache, charts, options.maxCharts(), timing);
+        Counter cut = node.telemetry().counter("web.cut", "sockets closed by the server", "reason", "evicted");
         this.guard = new ConnectionGuard(
-                ConnectionGuard.Limits.ofAddress(options.sockets().connectionsOfAddress(), options.proxies()),
+                ConnectionGuard.Limits.of(
+                        options.http().proxies(),
+                        options.maxConnections(),
+                        options.sockets().connectionsOfAddress()),
                 node.clock(),
                 reason -> cut.increment());
         this.stream = new AnalysisStream(
@@ -113,6 +125,7 @@ public final class WebServer extends VerticleBase {
                 signals,
                 new AnalysisStream.Limits(
                         options.sockets().sockets(),
+                        options.sockets().connectionsOfAddress(),
                         options.sockets().messages(),
                         options.clientTimeout(),
                         options.frameInterval()),
@@ -127,8 +140,9 @@ public final class WebServer extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        OwnerQueries owners =
-                new OwnerQueries(node.vertx(), context, node.partitions(), options.queries(), node.telemetry());
+        // Charts have queries of their own, so that they and the calls cannot crowd each other out.
+        OwnerQueries owners = ownerQueries();
+        OwnerQueries ofCharts = ownerQueries();
         measure();
         // In this order, so that the next update handles changes that occur during the first one.
         node.instruments().onChange((change, universe) -> changed.set(universe));
@@ -140,13 +154,20 @@ public final class WebServer extends VerticleBase {
         vertx.setPeriodic(Math.max(1, options.frameInterval().toMillis() / BrowserClients.TURNS), timer -> update());
         vertx.setPeriodic(
                 CHART_CHECK_MILLIS,
-                timer -> charts.due(node.clock().millis()).forEach(request -> refresh(request, owners, history)));
+                timer -> charts.due(node.clock().monotonicMillis())
+                        .forEach(request -> refresh(request, ofCharts, history)));
         news.onItem(item -> stream.sendNews(item.symbols(), item.toJson()));
         ChatService chat = new ChatService(node, context, chatOptions, sessions());
         return Future.all(news.start(context), chat.start())
                 .compose(
                         loaded -> vertx.executeBlocking(() -> StaticFileHandler.load(WebServer.class.getClassLoader())))
-                .compose(files -> rest.router(vertx, stream, chat).compose(api -> listen(router(files, api, bridge))));
+                .compose(files -> rest.router(
+                                vertx, stream, chat, options.queries().maxInFlight(), node.clock())
+                        .compose(api -> listen(router(files, api, bridge))));
+    }
+
+    private OwnerQueries ownerQueries() {
+        return new OwnerQueries(node.vertx(), context, node.partitions(), options.queries(), node.telemetry());
     }
 
     private SessionSource sessions() {
@@ -172,20 +193,20 @@ public final class WebServer extends VerticleBase {
 
     private Router router(StaticFileHandler site, Router api, Bridge bridge) {
         Router router = Router.router(vertx);
-        router.route().handler(new SecurityHandler(options.allowedHosts()));
-        router.route().handler(context -> guard.forwarded(context, "web.max-connections-of-address"));
+        router.route().handler(new SecurityHandler());
+
         router.get("/config.json").handler(this::sendConfiguration);
-        router.get("/eventbus/websocket").handler(context -> bridge.upgrade(context.request()));
+        router.get("/eventbus/websocket").handler(bridge::upgrade);
         router.post("/eventbus/*").handler(BodyHandler.create(false).setBodyLimit(MAX_MESSAGE_BYTES));
         SockJSHandlerOptions sockJs = new SockJSHandlerOptions()
                 .addDisabledTransport(Transport.EVENT_SOURCE.toString())
                 .addDisabledTransport(Transport.HTML_FILE.toString())
                 .addDisabledTransport(Transport.JSON_P.toString());
         router.route("/eventbus/*")
-                .subRouter(SockJSHandler.create(vertx, sockJs).socketHandler(guard.sessions(bridge::accept)));
+                .subRouter(SockJSHandler.create(vertx, sockJs).socketHandler(bridge::accept));
         router.route().subRouter(api);
         router.route(AnalysisApi.PREFIX + "/*").handler(context -> context.fail(404));
-        new ApiProxy(vertx, upstreams, options.proxies(), options.sockets().sockets()).mount(router);
+        new ApiProxy(vertx, upstreams, options.maxConnections()).mount(router);
         // A route also matches a path with a slash at the end.
         router.get("/docs").handler(context -> {
             if (context.request().path().equals("/docs")) {
@@ -200,15 +221,18 @@ public final class WebServer extends VerticleBase {
 
     /** Sends the configuration that the page reads at its start. */
     private void sendConfiguration(RoutingContext context) {
+        boolean play = options.simulated() && upstreams.has(Upstream.GATEWAY);
         JsonObject configuration = new JsonObject()
                 .put("trading", upstreams.has(Upstream.GATEWAY))
                 .put("orderBooks", upstreams.has(Upstream.MARKETDATA))
-                .put("demo", upstreams.hasDemo());
+                .put("demo", play && ConnectionGuard.of(context).client().isLoopback());
+        if (play) {
+            configuration.put("simulated", true);
+        }
         upstreams
                 .simulation()
-                .ifPresent(simulation -> configuration
-                        .put("simulated", true)
-                        .put("featured", simulation.companies().getFirst().symbol()));
+                .ifPresent(simulation -> configuration.put(
+                        "featured", simulation.companies().getFirst().symbol()));
         upstreams.notice().ifPresent(notice -> configuration.put("notice", notice));
         context.response()
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
@@ -218,14 +242,10 @@ public final class WebServer extends VerticleBase {
 
     private Future<HttpServer> listen(Router router) {
         HttpServerOptions http = HttpListener.bounded(options.address())
-                // Otherwise a connection is not reported, and not counted, before its first request.
-                .setHttp2ClearTextEnabled(false)
                 .setMaxWebSocketMessageSize(MAX_MESSAGE_BYTES)
-                .setMaxWebSocketFrameSize(MAX_FRAME_BYTES)
-                .setPerMessageWebSocketCompressionSupported(false)
-                .setPerFrameWebSocketCompressionSupported(false);
-        return new HttpListener(vertx, "web", http)
-                .connections(guard::connected)
+                .setMaxWebSocketFrameSize(MAX_FRAME_BYTES);
+        return new HttpListener(vertx, "web", http, options.http())
+                .guard(guard)
                 .start(router)
                 .onSuccess(server -> port = server.actualPort());
     }
@@ -236,7 +256,7 @@ public final class WebServer extends VerticleBase {
             setInstruments(universe);
         }
         updates.drainTo(market, signals);
-        clients.tick(node.clock().millis());
+        clients.tick(node.clock().monotonicMillis(), node.clock().millis());
         stream.sendSignals();
     }
 
@@ -257,9 +277,16 @@ public final class WebServer extends VerticleBase {
     }
 
     private Future<List<Bar>> warmUp(Chart chart, OwnerQueries owners, HistoryQueries history) {
-        return new CandleLookup(vertx, owners, history, upstreams.simulation())
-                .before(chart.instrument(), chart.period(), Chart.BARS + Indicator.WARM_UP_BARS, CandleLookup.NOW)
-                .map(CandleLookup.Found::all);
+        return Places.during(
+                warmUps,
+                Party.of("charts"),
+                () -> new CandleLookup(vertx, owners, history, upstreams.simulation())
+                        .before(
+                                chart.instrument(),
+                                chart.period(),
+                                Chart.BARS + Indicator.WARM_UP_BARS,
+                                CandleLookup.NOW)
+                        .map(CandleLookup.Found::all));
     }
 
     private void setInstruments(Universe universe) {

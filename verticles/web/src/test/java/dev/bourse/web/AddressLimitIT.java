@@ -1,33 +1,30 @@
 package dev.bourse.web;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static dev.bourse.platform.http.Strangers.UPGRADE;
+import static dev.bourse.platform.http.Strangers.head;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Strangers;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server that allows an address one connection. */
+/** A server that allows an address one connection and one socket. */
 @ExtendWith(VertxExtension.class)
 class AddressLimitIT {
     private static final String BRIDGE = "GET /eventbus/websocket";
-    private static final String UPGRADE = "Upgrade: websocket\r\nConnection: Upgrade\r\n"
-            + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13";
 
     private FakeCluster cluster;
     private final WebGroup web = new WebGroup();
-    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void start(Vertx vertx) {
@@ -35,61 +32,70 @@ class AddressLimitIT {
     }
 
     @AfterEach
-    void stop() throws IOException {
-        closeSockets();
+    void stop() {
         web.stop().await();
     }
 
     @Test
-    void aSecondConnectionIsClosedWhateverAddressItClaimsUntilTheFirstOneEnds() throws Exception {
-        startBehind("192.0.2.1");
+    void aSecondSocketEndsTheFirstOneWhateverAddressItClaims() {
+        try (Strangers clients = startBehind("192.0.2.1")) {
+            Socket first = open(clients, BRIDGE, "198.51.100.1");
+            open(clients, BRIDGE, "198.51.100.2");
 
-        assertThat(status(BRIDGE, UPGRADE, "198.51.100.1")).isEqualTo("101");
-        assertThat(status(BRIDGE, UPGRADE, "198.51.100.2")).isEmpty();
-
-        closeSockets();
-        Eventually.equal("101", () -> status(BRIDGE, UPGRADE, "198.51.100.2"));
-    }
-
-    @Test
-    void behindATrustedProxyTheOpenWebSocketsAndSessionsOfEachClientCount() throws Exception {
-        startBehind("127.0.0.1");
-
-        assertThat(status("GET /nowhere", UPGRADE, "198.51.100.1")).isEqualTo("404");
-        assertThat(status(BRIDGE, UPGRADE, "198.51.100.1")).isEqualTo("101");
-        assertThat(status(BRIDGE, UPGRADE, "198.51.100.1")).isEqualTo("429");
-        assertThat(status("POST /eventbus/1/a/xhr_streaming", "Content-Length: 0", "198.51.100.2"))
-                .isEqualTo("200");
-        assertThat(status(BRIDGE, UPGRADE, "198.51.100.2")).isEqualTo("429");
-
-        closeSockets();
-        Eventually.equal("101", () -> status(BRIDGE, UPGRADE, "198.51.100.1"));
-        Eventually.equal("101", () -> status(BRIDGE, UPGRADE, "198.51.100.2"));
-    }
-
-    private void startBehind(String proxy) {
-        Map<String, String> settings =
-                Map.of("web.port", "0", "web.max-connections-of-address", "1", "http.trusted-proxies", proxy);
-        web.deploy(cluster.node(), Settings.of(settings)).await();
-    }
-
-    /** Sends a request on a new connection, which stays open. The status is empty if the server closes it. */
-    private String status(String request, String headers, String client) {
-        try {
-            Socket socket = new Socket(InetAddress.getLoopbackAddress(), web.port());
-            sockets.add(socket);
-            String head = String.join(
-                    "\r\n", request + " HTTP/1.1", "Host: localhost", "X-Forwarded-For: " + client, headers, "\r\n");
-            socket.getOutputStream().write(head.getBytes(US_ASCII));
-            return new String(socket.getInputStream().readNBytes(12), US_ASCII).replace("HTTP/1.1 ", "");
-        } catch (IOException closed) {
-            return "";
+            Strangers.untilClosed(first);
         }
     }
 
-    private void closeSockets() throws IOException {
-        for (Socket socket : sockets) {
-            socket.close();
+    @ParameterizedTest
+    @ValueSource(strings = {BRIDGE, "GET /eventbus/1/SESSION/websocket", "GET /v1/analysis/stream"})
+    void behindATrustedProxyAClientEndsOnlyItsOwnSockets(String request) throws IOException {
+        try (Strangers clients = startBehind("127.0.0.1")) {
+            Socket other = open(clients, request.replace("SESSION", "a"), "198.51.100.2");
+            Socket first = open(clients, request.replace("SESSION", "b"), "198.51.100.1");
+            open(clients, request.replace("SESSION", "c"), "198.51.100.1");
+
+            Strangers.untilClosed(first);
+            assertAnswersAPing(other);
+        }
+    }
+
+    @Test
+    void aSessionOfSockJsCountsAsASocket() {
+        try (Strangers clients = startBehind("127.0.0.1")) {
+            Socket first = open(clients, BRIDGE, "198.51.100.1");
+            assertThat(clients.status(
+                            head("POST /eventbus/1/a/xhr", "X-Forwarded-For: 198.51.100.1", "Content-Length: 0")))
+                    .isEqualTo(200);
+
+            Strangers.untilClosed(first);
+        }
+    }
+
+    private Strangers startBehind(String proxy) {
+        Map<String, String> settings = Map.of(
+                "web.port",
+                "0",
+                "web.max-connections-of-address",
+                "1",
+                "http.trusted-proxies",
+                proxy,
+                "web.silence",
+                "10m");
+        web.deploy(cluster.node(), Settings.of(settings)).await();
+        return new Strangers(web.port());
+    }
+
+    private static Socket open(Strangers clients, String request, String client) {
+        Socket socket = clients.open(head(request, "X-Forwarded-For: " + client, UPGRADE));
+        assertThat(Strangers.status(socket)).isEqualTo(101);
+        return socket;
+    }
+
+    private static void assertAnswersAPing(Socket socket) throws IOException {
+        socket.getOutputStream().write(new byte[] {(byte) 0x89, (byte) 0x80, 0, 0, 0, 0});
+        int pong = 0x8a;
+        for (int read = 0; read != pong; read = socket.getInputStream().read()) {
+            assertThat(read).as("the end of the connection").isNotNegative();
         }
     }
 }

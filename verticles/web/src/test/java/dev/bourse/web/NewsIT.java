@@ -2,15 +2,21 @@ package dev.bourse.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.database.Database;
+import dev.bourse.database.DatabaseOptions;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.servers.EmbeddedPostgres;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,6 +29,8 @@ class NewsIT {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final WebGroup web = new WebGroup();
+    private final Map<String, String> settings =
+            new HashMap<>(Map.of("web.port", "0", "news.tokens", "acme=secret,wire=other", "news.kept", "2"));
 
     @Test
     void itemsOfVendorsAreStoredOnceAndSurviveARestart(@TempDir Path folder) {
@@ -46,13 +54,37 @@ class NewsIT {
         });
     }
 
+    @Test
+    void aClusterThatHasLostItsDisksGetsTheItemsFromPostgreSql(@TempDir Path folder) {
+        try (EmbeddedPostgres server =
+                EmbeddedPostgres.at(folder.resolve("postgres"), FreePorts.tcp()).start()) {
+            settings.put("web.database-url", server.url("web"));
+            run(folder.resolve("lost"), () -> {
+                assertThat(send("secret", item(1, "A"))).isEqualTo(200);
+                Eventually.equal(1, () -> rowsIn(server));
+            });
+            run(folder.resolve("new"), () -> Eventually.equal(List.of("acme 1"), () -> list("")));
+        }
+    }
+
+    private static int rowsIn(EmbeddedPostgres server) {
+        Vertx vertx = Vertx.vertx();
+        try {
+            return Database.of(vertx, new DatabaseOptions(server.url("web"), 1))
+                    .pool()
+                    .query("SELECT FROM web.texts")
+                    .execute()
+                    .map(rows -> rows.rowCount())
+                    .otherwise(0)
+                    .await();
+        } finally {
+            vertx.close().await();
+        }
+    }
+
     private void run(Path folder, Runnable calls) {
         try (TestNode node = TestNode.stored(folder)) {
-            web.deploy(
-                            node.node(),
-                            Settings.of(
-                                    Map.of("web.port", "0", "news.tokens", "acme=secret,wire=other", "news.kept", "2")))
-                    .await();
+            web.deploy(node.node(), Settings.of(settings)).await();
             calls.run();
         } finally {
             web.stop().await();

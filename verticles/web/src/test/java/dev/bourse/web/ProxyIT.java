@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.Strangers;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -21,6 +22,11 @@ import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,6 +51,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(VertxExtension.class)
 class ProxyIT {
     private static final int TEXTS = 2_000;
+    private static final int WAITING = 300;
+    private static final BlockingQueue<HttpServerRequest> UNANSWERED = new LinkedBlockingQueue<>();
     private static final String TEXT = "x".repeat(32 * 1024);
 
     private static FakeCluster cluster;
@@ -117,11 +125,22 @@ class ProxyIT {
     @DisplayName("A group receives method, body and credentials, and the client address from a trusted proxy")
     void headers() throws Exception {
         Map<String, String> sent = Map.of(
-                "Authorization", "Bearer token",
-                "Origin", "http://127.0.0.1:" + WEB.port(),
-                "X-Forwarded-For", "203.0.113.7",
-                "X-Real-IP", "203.0.113.7",
-                "Forwarded", "for=203.0.113.7");
+                "Authorization",
+                "Bearer token",
+                "Origin",
+                "http://127.0.0.1:" + WEB.port(),
+                "X-Forwarded-For",
+                "203.0.113.7",
+                "X-Real-IP",
+                "203.0.113.7",
+                "X-Forwarded-Host",
+                "evil.example",
+                "X-Forwarded-Proto",
+                "https",
+                "Connection",
+                "X-Forwarded-For",
+                "Forwarded",
+                "for=203.0.113.7");
         Answer answer = call(WEB, HttpMethod.POST, "/v1/order", sent, "{\"quantity\":\"1\"}");
         assertThat(answer.status()).isEqualTo(201);
         assertThat(answer.body().getString("method")).isEqualTo("POST");
@@ -129,7 +148,7 @@ class ProxyIT {
         assertThat(answer.body().getJsonObject("headers").getMap())
                 .containsEntry("authorization", "Bearer token")
                 .containsEntry("x-forwarded-for", "203.0.113.7")
-                .doesNotContainKeys("origin", "x-real-ip", "forwarded");
+                .doesNotContainKeys("origin", "x-real-ip", "forwarded", "x-forwarded-host", "x-forwarded-proto");
     }
 
     @Test
@@ -215,6 +234,43 @@ class ProxyIT {
     }
 
     @Test
+    @DisplayName(
+            "A cancel passes calls with unfinished bodies and calls that wait for their group, from its own address")
+    void cancelPasses() throws Exception {
+        try (Strangers strangers = new Strangers(WEB.port())) {
+            strangers.open(WAITING, Strangers.unfinished("POST /v1/waiting"));
+            strangers.open(WAITING, Strangers.head("GET /v1/waiting"));
+            Eventually.equal(WAITING, UNANSWERED::size);
+
+            assertThat(call(WEB, HttpMethod.DELETE, "/v1/orders/7", Map.of(), "")
+                            .status())
+                    .isEqualTo(200);
+            assertThat(UNANSWERED)
+                    .as("unfinished bodies do not reach the group")
+                    .hasSize(WAITING);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16384, 201", "16385, 413"})
+    @DisplayName("A body in chunks is forwarded as a whole, up to a limit")
+    void chunks(int bytes, int status) throws Exception {
+        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), WEB.port())) {
+            String request = "POST /v1/order HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n"
+                    + "Expect: 100-continue\r\n\r\n%x\r\n%s\r\n0\r\n\r\n".formatted(bytes, "x".repeat(bytes));
+            client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII))
+                            .lines()
+                            .filter(line -> line.startsWith("HTTP/1.1 "))
+                            .limit(2)
+                            .map(line -> Integer.valueOf(line.split(" ", -1)[1]))
+                            .toList())
+                    .containsExactly(100, status);
+        }
+    }
+
+    @Test
     @DisplayName("The configuration of the page contains the available groups")
     void configuration() throws Exception {
         assertThat(call(WEB, HttpMethod.GET, "/config.json", Map.of(), "").body())
@@ -282,6 +338,10 @@ class ProxyIT {
     private static void answer(String name, HttpServerRequest request) {
         if (request.path().equals("/v1/refused")) {
             request.response().setStatusCode(503).end("{\"code\":\"too-many-sockets\"}");
+            return;
+        }
+        if (request.path().equals("/v1/waiting")) {
+            UNANSWERED.add(request);
             return;
         }
         if (request.path().endsWith("/stream")) {

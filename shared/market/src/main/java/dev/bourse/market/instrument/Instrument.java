@@ -45,9 +45,7 @@ public record Instrument(
         check(referencePrice >= 0 && referencePrice <= MAX_PRICE, "referencePrice", referencePrice, "0 to 9 * 10^18");
     }
 
-    /**
-     * Whether a text has {@link #SYMBOL_FORM}, such as {@code BTC/USDT:USDT}. A symbol needs no escapes in CSV or JSON.
-     */
+    /** Whether a text has {@link #SYMBOL_FORM}, such as {@code BTC/USDT:USDT}. A symbol needs no escapes in JSON. */
     public static boolean isSymbol(String text) {
         return !text.isEmpty()
                 && text.length() <= LONGEST_SYMBOL

@@ -1,6 +1,7 @@
 package dev.bourse.market.message;
 
 import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.snapshot.DataVersion;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -14,9 +15,6 @@ import java.util.List;
  * header, then the columns. docs/reference/protocol/batches.md describes it.
  */
 public final class BatchCodec {
-    /** The only version that is written and read. */
-    public static final byte VERSION = 2;
-
     private static final byte TICKS = 1;
     private static final byte STATES = 2;
     private static final byte SIGNALS = 3;
@@ -44,10 +42,7 @@ public final class BatchCodec {
             throw new IllegalArgumentException(in.remaining() + " bytes are too few for a batch");
         }
         byte kind = in.get();
-        byte version = in.get();
-        if (version != VERSION) {
-            throw new IllegalArgumentException("batch version " + version + " is not known, known is " + VERSION);
-        }
+        DataVersion.require("the batch", in.get());
         BatchHeader header =
                 new BatchHeader(in.getInt(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
         int size = in.getInt();
@@ -72,7 +67,7 @@ public final class BatchCodec {
         return ByteBuffer.allocate(HEADER_BYTES + bodyBytes)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .put(kind)
-                .put(VERSION)
+                .put((byte) DataVersion.ofCluster())
                 .putInt(header.partition())
                 .putLong(header.epoch())
                 .putLong(header.sequence())

@@ -27,21 +27,18 @@ public final class ByteSnapshot extends Snapshot {
         return new ByteSnapshot(true, bytes, order);
     }
 
-    /** Returns the version of a format in one byte, followed by a value in big-endian order. */
-    public static byte[] save(String name, byte version, Object value) {
+    /** Returns the version of the cluster in one byte, followed by a value in big-endian order. */
+    public static byte[] save(String name, Object value) {
         ByteSnapshot snapshot = saving(ByteOrder.BIG_ENDIAN);
-        snapshot.bytes.put(version);
+        snapshot.bytes.put((byte) snapshot.useVersion(name, DataVersion.ofCluster()));
         snapshot.value(name, value);
         return snapshot.toByteArray();
     }
 
-    /** Loads the result of {@link #save}, which must have this version. */
-    public static <T> T load(String name, byte version, Class<T> type, byte[] bytes) {
+    /** Loads the result of {@link #save}. */
+    public static <T> T load(String name, Class<T> type, byte[] bytes) {
         ByteSnapshot snapshot = loading(bytes, ByteOrder.BIG_ENDIAN);
-        byte found = snapshot.room(name, 1).get();
-        if (found != version) {
-            throw new SnapshotException("the version of " + name + " is " + found + ", it must be " + version);
-        }
+        snapshot.useVersion(name, snapshot.room(name, 1).get());
         T value = snapshot.value(name, type, null);
         snapshot.finish();
         return value;

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * argument and returns what was stored. Only the order of the calls identifies a field: names are not stored, and serve
  * the message of the {@link SnapshotException} that every method throws if it cannot load its field.
  *
+ * <p>A snapshot begins with its {@link #version}. A field that a later version adds is transferred {@code if
+ * (snapshot.since(3))}, and a component of a record is marked {@link Since}.
+ *
  * <p>A subclass only has to encode {@link #number}. Not thread-safe.
  */
 public abstract class Snapshot {
@@ -33,6 +36,7 @@ public abstract class Snapshot {
 
     private final boolean loading;
     private final Map<Class<?>, ValueFormat> asNumbers = new HashMap<>();
+    private int version = DataVersion.ofBuild();
 
     protected Snapshot(boolean loading) {
         this.loading = loading;
@@ -41,6 +45,28 @@ public abstract class Snapshot {
     /** Returns true while loading, when an owner also has to rebuild what it derives from its fields. */
     public final boolean isLoading() {
         return loading;
+    }
+
+    /**
+     * Transfers the {@link DataVersion} of all that follows.
+     *
+     * @param what names the data in a message, such as "the checkpoint"
+     * @param written the version to save, which all its readers must know
+     * @throws VersionException if this build cannot load the stored version
+     */
+    public final int version(String what, int written) {
+        return useVersion(what, integer("version", written));
+    }
+
+    /** Like {@link #version}, for a version that is stored elsewhere. */
+    public final int useVersion(String what, int stored) {
+        version = DataVersion.require(what, stored);
+        return version;
+    }
+
+    /** Returns whether the snapshot has the fields that a version has added. */
+    public final boolean since(int first) {
+        return version >= first;
     }
 
     /** Transfers a number of 64 bits. */
@@ -110,7 +136,7 @@ public abstract class Snapshot {
      * Transfers an immutable value: a number, boolean, text, {@code BigInteger}, enum, array of bytes or longs, or a
      * record of such values and of lists and maps of them.
      *
-     * <p>A record is stored as its components in their order, so changing them changes the format. An enum is stored as
+     * <p>A record is stored as its components in their order, so a new one needs {@link Since}. An enum is stored as
      * the result of its method {@code value()}, which the enums of SBE have, and otherwise by its name. A record of a
      * sealed interface follows its position among the names of its siblings.
      *

@@ -1,6 +1,6 @@
 package dev.bourse.market.snapshot;
 
-/** Thrown if a snapshot is truncated or damaged, or has another version or origin. The message describes the error. */
+/** Thrown if a snapshot is truncated or damaged, or has another origin. The message describes the error. */
 public final class SnapshotException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

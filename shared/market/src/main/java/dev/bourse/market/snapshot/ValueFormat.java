@@ -1,5 +1,6 @@
 package dev.bourse.market.snapshot;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -72,6 +73,9 @@ interface ValueFormat {
 
     private static Object bigInteger(Snapshot snapshot, String name, @Nullable Object value) {
         byte[] bytes = bytes(snapshot, name, value == null ? null : ((BigInteger) value).toByteArray());
+        if (bytes.length == 0) {
+            return BigInteger.ZERO;
+        }
         return value == null || snapshot.isLoading() ? new BigInteger(bytes) : value;
     }
 
@@ -99,10 +103,14 @@ interface ValueFormat {
     }
 
     private static ValueFormat ofSealed(List<Class<?>> permitted) {
-        List<Class<?>> kinds =
-                permitted.stream().sorted(Comparator.comparing(Class::getName)).toList();
+        List<Class<?>> kinds = permitted.stream()
+                .sorted(Comparator.<Class<?>>comparingInt(ValueFormat::since).thenComparing(Class::getName))
+                .toList();
         return (snapshot, name, value) -> {
             int kind = snapshot.integer(name, value == null ? 0 : kinds.indexOf(value.getClass()), 0, kinds.size() - 1);
+            if (!snapshot.since(since(kinds.get(kind)))) {
+                throw new SnapshotException(name + " is a " + kinds.get(kind).getSimpleName() + " before its version");
+            }
             return of(kinds.get(kind)).transfer(snapshot, name, value);
         };
     }
@@ -141,6 +149,28 @@ interface ValueFormat {
         };
     }
 
+    private static int since(AnnotatedElement added) {
+        Since since = added.getAnnotation(Since.class);
+        return since == null ? 0 : since.value();
+    }
+
+    /** The value of a component that an older version does not have. */
+    private static Object absent(Class<?> type, ValueFormat format, String name) {
+        return type.isEnum() ? type.getEnumConstants()[0] : format.transfer(new Zeros(), name, null);
+    }
+
+    /** Loads 0 for every number. */
+    final class Zeros extends Snapshot {
+        private Zeros() {
+            super(true);
+        }
+
+        @Override
+        public long number(String name, long value) {
+            return 0;
+        }
+    }
+
     private static Object call(Method getter, Object owner) {
         try {
             return Objects.requireNonNull(getter.invoke(owner), getter::getName);
@@ -153,6 +183,7 @@ interface ValueFormat {
     final class OfRecord implements ValueFormat {
         private final Method[] getters;
         private final ValueFormat[] formats;
+        private final int[] versions;
         private final Constructor<?> constructor;
 
         private OfRecord(Class<?> type) {
@@ -162,6 +193,7 @@ interface ValueFormat {
             formats = Arrays.stream(components)
                     .map(component -> ofComponent(component.getGenericType()))
                     .toArray(ValueFormat[]::new);
+            versions = Arrays.stream(components).mapToInt(ValueFormat::since).toArray();
             try {
                 constructor = type.getDeclaredConstructor(
                         Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
@@ -179,14 +211,20 @@ interface ValueFormat {
             }
             Objects.requireNonNull(value, name);
             for (int i = 0; i < getters.length; i++) {
-                formats[i].transfer(snapshot, getters[i].getName(), call(getters[i], value));
+                if (snapshot.since(versions[i])) {
+                    formats[i].transfer(snapshot, getters[i].getName(), call(getters[i], value));
+                }
             }
             return value;
         }
 
         private Object load(Snapshot snapshot, String name) {
             Object[] components = new Object[getters.length];
-            Arrays.setAll(components, i -> formats[i].transfer(snapshot, getters[i].getName(), null));
+            Arrays.setAll(
+                    components,
+                    i -> snapshot.since(versions[i]) && !(snapshot instanceof Zeros)
+                            ? formats[i].transfer(snapshot, getters[i].getName(), null)
+                            : absent(getters[i].getReturnType(), formats[i], getters[i].getName()));
             try {
                 return constructor.newInstance(components);
             } catch (InvocationTargetException rejected) {

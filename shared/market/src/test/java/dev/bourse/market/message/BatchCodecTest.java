@@ -53,11 +53,11 @@ class BatchCodecTest {
     @Test
     void anUnknownVersionAndAnUnknownKindAreRejected() {
         byte[] version = BatchCodec.encode(new SignalBatch(HEADER, List.of()));
-        version[1] = 1;
+        version[1] = 99;
         byte[] kind = BatchCodec.encode(new SignalBatch(HEADER, List.of()));
         kind[0] = 9;
         assertThatThrownBy(() -> BatchCodec.decode(ByteBuffer.wrap(version)))
-                .hasMessage("batch version 1 is not known, known is 2");
+                .hasMessageContaining("A newer release wrote it");
         assertThatThrownBy(() -> BatchCodec.decode(ByteBuffer.wrap(kind)))
                 .hasMessage("batch kind 9 is not known, known are 1, 2, 3");
     }

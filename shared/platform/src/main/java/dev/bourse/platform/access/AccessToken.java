@@ -43,6 +43,14 @@ public record AccessToken(
         return FORM.isLike(text);
     }
 
+    /** The session that a text claims to belong to. This does not check the signature, which takes far longer. */
+    public static Optional<String> claimedSession(String text) {
+        return FORM.unverified(text)
+                .map(CLAIMS::matcher)
+                .filter(Matcher::matches)
+                .map(claims -> claims.group(4));
+    }
+
     /** Reads a token. Empty if its signature is wrong or it has expired. */
     public static Optional<AccessToken> read(String text, VerifyingKey key, long nowSeconds) {
         Matcher matcher = FORM.read(text, key).map(CLAIMS::matcher).orElse(null);

@@ -12,7 +12,16 @@ public enum Role {
     /** Manages accounts, deposits and instruments. Cannot trade. */
     OPERATOR,
     /** Can read everything and change nothing. */
-    AUDITOR;
+    AUDITOR,
+    /** The bank, which can only answer payments. No user has this role. */
+    BANK,
+    /** The identity service, which can only read and answer open identity checks. No user has this role. */
+    IDENTITY;
+
+    /** Whether this is a service outside of the exchange, which has a key from the settings and no user. */
+    public boolean isService() {
+        return this == BANK || this == IDENTITY;
+    }
 
     /** The role's name in the protocol, such as {@code trader}. */
     public String word() {
@@ -22,7 +31,7 @@ public enum Role {
     /** The role with this name in the protocol. Empty if a user cannot have it. */
     public static Optional<Role> ofUser(String word) {
         for (Role role : values()) {
-            if (role != PUBLIC && role.word().equals(word)) {
+            if (role != PUBLIC && !role.isService() && role.word().equals(word)) {
                 return Optional.of(role);
             }
         }

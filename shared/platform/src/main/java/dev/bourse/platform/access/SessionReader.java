@@ -92,6 +92,10 @@ public final class SessionReader {
             throw new IllegalArgumentException("the list of ended sessions is " + ageMillis
                     + " ms old: the clocks differ, or an old list was sent again");
         }
+        if (nowMillis < receivedMillis) {
+            // The clock was set back, so the next lists are older than the last one.
+            listMillis = 0;
+        }
         boolean same = list.issuer().equals(issuer);
         if (same && list.timeMillis() < listMillis) {
             throw new IllegalArgumentException("the list of ended sessions is older than the previous one");
@@ -117,6 +121,11 @@ public final class SessionReader {
         return authorization != null && authorization.startsWith(BEARER)
                 ? token(authorization.substring(BEARER.length()), nowMillis)
                 : new Nobody();
+    }
+
+    /** Returns true if the token in an {@code Authorization} header was checked before, so that it is cheap now. */
+    public boolean hasChecked(String authorization) {
+        return authorization.startsWith(BEARER) && verified.containsKey(authorization.substring(BEARER.length()));
     }
 
     /** Checks a token. */
@@ -149,7 +158,7 @@ public final class SessionReader {
 
     /** Whether the newest list is recent enough to check tokens. */
     public boolean isCurrent(long nowMillis) {
-        return receivedMillis != Long.MIN_VALUE && nowMillis - receivedMillis <= MAX_AGE.toMillis();
+        return receivedMillis != Long.MIN_VALUE && Math.abs(nowMillis - receivedMillis) <= MAX_AGE.toMillis();
     }
 
     private void removeExpired(long nowMillis) {

@@ -23,6 +23,18 @@ final class SignedText {
         return text.length() <= maxLength && text.startsWith(header);
     }
 
+    /** The content that a text claims to have, whoever has written it. */
+    Optional<String> unverified(String text) {
+        int signature = text.lastIndexOf('.');
+        try {
+            return isLike(text) && signature > header.length()
+                    ? Optional.of(decode(text.substring(header.length(), signature)))
+                    : Optional.empty();
+        } catch (IllegalArgumentException notBase64) {
+            return Optional.empty();
+        }
+    }
+
     String write(String content, SigningKey key) {
         String signed = header + encode(content);
         return signed + "." + key.sign(signed);
@@ -38,8 +50,11 @@ final class SignedText {
             return Optional.empty();
         }
         // The signature is valid, so the content is valid base64url.
-        byte[] content = Base64.getUrlDecoder().decode(signed.substring(header.length()));
-        return Optional.of(new String(content, StandardCharsets.UTF_8));
+        return Optional.of(decode(signed.substring(header.length())));
+    }
+
+    private static String decode(String text) {
+        return new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
     }
 
     private static String encode(String text) {

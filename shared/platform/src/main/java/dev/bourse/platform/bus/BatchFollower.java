@@ -8,24 +8,42 @@ import java.util.function.Consumer;
 
 /**
  * Follows the batches of one partition as an observer and delivers each once and in order. It reads the stage's log
- * first, then receives live batches. After a gap it reads the log again. Batches that the log dropped before they were
- * read count as lost, except those from before the start. All calls and handlers run on the context that created it.
+ * first, then receives live batches. After a gap it reads the log again, where its slot keeps the batches. Batches that
+ * the log dropped before they were read count as lost, except those from before the start. All calls and handlers run
+ * on the context that created it.
  */
 public final class BatchFollower<B extends Batch> {
+    private static final long HOLD_MILLIS = 2_000;
+
+    /** Rows after which the slot moves early, so that a burst does not fill the log with batches that were read. */
+    private static final int HOLD_ROWS = 1_024;
+
+    private static final long RELEASE_MILLIS = 1_000;
+
+    private final Vertx vertx;
+    private final BatchSource<B> log;
+    private final long timer;
     private final Stage stage;
     private final FlowCounters counters;
     private final Consumer<B> handler;
     private final InboundSequence sequence = new InboundSequence();
     private final CatchUp<B> catchUp;
     private final Observation<B> observation;
+    private Future<Void> holding = Future.succeededFuture();
+    private long held;
+    private int rows;
 
     /** Starts with the oldest batch in the log. */
     public BatchFollower(
             Vertx vertx, Stage stage, int partition, BatchSource<B> log, FlowCounters counters, Consumer<B> handler) {
+        this.vertx = vertx;
+        this.log = log;
         this.stage = stage;
         this.counters = counters;
         this.handler = handler;
         this.catchUp = new CatchUp<>(vertx, stage, partition, log, sequence, counters, this::take);
+        // A live batch can arrive, and cause the first reading, before the registration is confirmed.
+        catchUp.startFromOldest();
         this.observation = new Observation<>(vertx, stage, partition, counters, new Observation.Listener<>() {
             @Override
             public void batch(B batch, long since) {
@@ -44,7 +62,9 @@ public final class BatchFollower<B extends Batch> {
                 catchUp.readToEnd();
             }
         });
-        registered().onSuccess(done -> catchUp.startFromOldest());
+        this.timer = vertx.setPeriodic(HOLD_MILLIS, due -> hold());
+        catchUp.handler(this::hold);
+        registered().onSuccess(done -> catchUp.readToEnd());
     }
 
     /** Completes when this follower can receive batches from all members. */
@@ -60,12 +80,31 @@ public final class BatchFollower<B extends Batch> {
     /** Stops following. */
     public Future<Void> close() {
         catchUp.close();
-        return observation.close();
+        vertx.cancelTimer(timer);
+        held = Long.MAX_VALUE;
+        Future<Void> unobserved = observation.close();
+        Future<Void> released = holding.transform(last -> log.hold(Long.MAX_VALUE));
+        // Without an answer, the slot ends like that of a dead reader.
+        return Future.any(released.otherwiseEmpty(), vertx.timer(RELEASE_MILLIS))
+                .transform(either -> unobserved);
+    }
+
+    /** Tells the log how far this follower has come, unless it is still behind. */
+    private void hold() {
+        long applied = sequence.applied();
+        if (applied > held && catchUp.done() && holding.isComplete()) {
+            rows = 0;
+            holding = log.hold(applied).onSuccess(kept -> held = Math.max(held, applied));
+        }
     }
 
     private void take(B batch) {
         handler.accept(batch);
         catchUp.processed(batch.header().sequence());
+        rows += batch.size();
+        if (rows >= HOLD_ROWS) {
+            hold();
+        }
     }
 
     private void onBatch(B batch) {

@@ -71,6 +71,7 @@ public final class BatchPublisher<B extends Batch> {
 
     /** Publishes a batch from {@link #number}, in the order of the sequences. */
     public void publish(B batch) {
+        assert batch.header().sequence() == published + 1 : "batches are published in their order";
         published = batch.header().sequence();
         newest = batch;
         bus.publish(stage.address(partition), batch);

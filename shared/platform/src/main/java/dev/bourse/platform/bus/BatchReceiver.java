@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * and handlers run on the context that created it.
  */
 public final class BatchReceiver<B extends Batch> {
+    private static final long REPEAT_MILLIS = 1_000;
+
     private final Vertx vertx;
     private final Stage stage;
     private final int partition;
@@ -32,6 +34,7 @@ public final class BatchReceiver<B extends Batch> {
     private boolean senderAnswered;
     private long announcedEpoch;
     private long attachedEpoch;
+    private long repeatTimer = -1;
     private volatile long acknowledgedSequence;
     private volatile long newest;
     private volatile long lostBatches;
@@ -95,6 +98,8 @@ public final class BatchReceiver<B extends Batch> {
 
     /** Confirms that a batch and all before it were processed. The sender may drop them. */
     public void acknowledge(B batch) {
+        assert batch.header().sequence() <= sequence.applied() : "only a received batch is acknowledged";
+        assert batch.header().sequence() >= acknowledgedSequence : "batches are acknowledged in their order";
         acknowledgedSequence = batch.header().sequence();
         progress.acknowledged(stage, partition, acknowledgedSequence);
         sendAcknowledgement();
@@ -131,6 +136,7 @@ public final class BatchReceiver<B extends Batch> {
     /** Stops receiving. */
     public Future<Void> close() {
         attachment.close();
+        vertx.cancelTimer(repeatTimer);
         progress.forget(stage, partition);
         if (catchUp != null) {
             catchUp.close();
@@ -224,12 +230,32 @@ public final class BatchReceiver<B extends Batch> {
                 lostBatches = all;
                 counters.lost(stage, lost);
             }
+            expect(sender.getLong("last", 0L));
         }
         if (acknowledgedSequence > 0) {
             // The acknowledgement may have gone to an earlier owner, or was lost.
             sendAcknowledgement();
         }
         return senderAnswered;
+    }
+
+    /**
+     * Attaches again if the batches that the sender repeats do not arrive. The sender does not watch them if an earlier
+     * receiver has acknowledged them, and it may have no further batch that would show the gap.
+     */
+    private void expect(long last) {
+        vertx.cancelTimer(repeatTimer);
+        long before = sequence.applied();
+        if (before < last) {
+            repeatTimer = vertx.setTimer(REPEAT_MILLIS, due -> {
+                if (sequence.applied() > before) {
+                    expect(last);
+                } else {
+                    senderAnswered = false;
+                    attach();
+                }
+            });
+        }
     }
 
     /** Uses the newest owner's epoch. That owner sends its predecessor's batches again with the same sequences. */

@@ -174,7 +174,8 @@ public final class BatchSender<B extends Batch> {
                 return;
             }
             attached = true;
-            message.reply(new JsonObject().put("epoch", window.epoch()).put("first", window.firstHeld()));
+            message.reply(JsonObject.of(
+                    "epoch", window.epoch(), "first", window.firstHeld(), "last", window.nextSequence() - 1));
             for (B batch : window.from(sequence + 1)) {
                 bus.publish(stage.address(partition), batch);
             }

@@ -12,6 +12,11 @@ public interface BatchSource<B extends Batch> {
      */
     Future<Slice<B>> read(long after);
 
+    /** Asks the source to keep the batches after a sequence, or none after {@link Long#MAX_VALUE}. */
+    default Future<Void> hold(long after) {
+        return Future.succeededFuture();
+    }
+
     /**
      * Consecutive batches of a source.
      *

@@ -4,9 +4,9 @@ import dev.bourse.market.message.Batch;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.flow.InboundSequence;
 import dev.bourse.platform.flow.InboundSequence.Verdict;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,8 +18,7 @@ import org.slf4j.LoggerFactory;
 final class CatchUp<B extends Batch> {
     private static final Logger LOG = LoggerFactory.getLogger(CatchUp.class);
 
-    private final Backoff pauses =
-            new Backoff(Duration.ofMillis(200), Duration.ofMillis(500), ThreadLocalRandom.current());
+    private final Backoff pauses = new Backoff(Duration.ofMillis(200), Duration.ofMillis(500), Jitter.random());
     private final Vertx vertx;
     private final Stage stage;
     private final int partition;
@@ -83,10 +82,9 @@ final class CatchUp<B extends Batch> {
         }
     }
 
-    /** Starts with the oldest batch in the log. Earlier batches do not count as lost. */
+    /** Lets the first reading begin with the oldest batch in the log. Earlier batches do not count as lost. */
     void startFromOldest() {
         fromOldest = true;
-        readToEnd();
     }
 
     /** Reads the log until this batch. */

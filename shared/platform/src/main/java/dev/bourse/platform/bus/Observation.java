@@ -1,13 +1,13 @@
 package dev.bourse.platform.bus;
 
 import dev.bourse.market.message.Batch;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * The observer's side of {@link Observers}. It requests the batches of a partition from its owner and acknowledges
@@ -73,8 +73,8 @@ public final class Observation<B extends Batch> {
                 vertx, stage.query(partition), this::observe, this::answered, () -> counters.senderAbsent(stage));
         this.consumer = vertx.eventBus().consumer(address, this::received);
         this.owners = vertx.eventBus().consumer(stage.sender(partition), this::announced);
-        this.timer = vertx.setPeriodic(
-                CHECK_MILLIS + ThreadLocalRandom.current().nextLong(CHECK_MILLIS / 4), late -> checkActivity());
+        this.timer =
+                vertx.setPeriodic(CHECK_MILLIS + Jitter.random().nextLong(CHECK_MILLIS / 4), late -> checkActivity());
         registered().onSuccess(registered -> request.ask());
     }
 

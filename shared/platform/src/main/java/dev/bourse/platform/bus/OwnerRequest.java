@@ -1,13 +1,13 @@
 package dev.bourse.platform.bus;
 
 import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -39,7 +39,7 @@ public final class OwnerRequest<T> {
     private final Supplier<JsonObject> body;
     private final Predicate<T> answered;
     private final Runnable absent;
-    private final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE, ThreadLocalRandom.current());
+    private final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE, Jitter.random());
     private final long firstTimeoutMillis;
     private long timeoutMillis;
     /** Number of the newest request. Answers to earlier ones are ignored. */

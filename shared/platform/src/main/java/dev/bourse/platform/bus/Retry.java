@@ -1,14 +1,17 @@
 package dev.bourse.platform.bus;
 
 import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.time.Jitter;
+import io.vertx.core.Completable;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Repeats calls after temporary failures, with the pauses of a {@link Backoff}.
@@ -25,19 +28,58 @@ public record Retry(Duration first, Duration max, int attempts) {
 
     /** @param timer returns a future that completes after that many milliseconds */
     <T> Future<T> call(LongFunction<Future<Void>> timer, Predicate<Throwable> temporary, Supplier<Future<T>> call) {
-        return attempt(attempts, new Backoff(first, max, ThreadLocalRandom.current()), timer, temporary, call);
+        // Each attempt completes the one promise. A chain of futures would overflow the stack after a long wait.
+        return call.get()
+                .recover(failure -> Future.future(
+                        result -> new Attempts<>(this, timer, temporary, call, result).complete(null, failure)));
     }
 
-    private static <T> Future<T> attempt(
-            int left,
-            Backoff pauses,
-            LongFunction<Future<Void>> timer,
-            Predicate<Throwable> temporary,
-            Supplier<Future<T>> call) {
-        return call.get()
-                .recover(failure -> left > 1 && temporary.test(failure)
-                        ? timer.apply(pauses.nextMillis())
-                                .compose(due -> attempt(left - 1, pauses, timer, temporary, call))
-                        : Future.failedFuture(failure));
+    /** Asks a question with pauses until its answer is yes, however long that takes. Fails if the question fails. */
+    public static Future<Void> until(Vertx vertx, Duration pause, Supplier<Future<Boolean>> question) {
+        Throwable notYet = new IllegalStateException("not yet");
+        return new Retry(pause, pause, Integer.MAX_VALUE)
+                .call(
+                        vertx,
+                        notYet::equals,
+                        () -> question.get()
+                                .compose(yes -> yes ? Future.succeededFuture() : Future.failedFuture(notYet)));
+    }
+
+    /** Receives the outcome of each attempt. */
+    private static final class Attempts<T> implements Completable<T> {
+        private final Backoff pauses;
+        private final LongFunction<Future<Void>> timer;
+        private final Predicate<Throwable> temporary;
+        private final Supplier<Future<T>> call;
+        private final Promise<T> result;
+        private int left;
+
+        Attempts(
+                Retry retry,
+                LongFunction<Future<Void>> timer,
+                Predicate<Throwable> temporary,
+                Supplier<Future<T>> call,
+                Promise<T> result) {
+            this.pauses = new Backoff(retry.first, retry.max, Jitter.random());
+            this.left = retry.attempts;
+            this.timer = timer;
+            this.temporary = temporary;
+            this.call = call;
+            this.result = result;
+        }
+
+        @Override
+        public void complete(@Nullable T value, @Nullable Throwable failure) {
+            if (failure == null || --left <= 0 || !temporary.test(failure)) {
+                result.complete(value, failure);
+                return;
+            }
+            // The timer fails if Vert.x is closed, and then no later attempt can work.
+            Future.succeededFuture()
+                    .compose(now -> timer.apply(pauses.nextMillis()))
+                    .onFailure(result::fail)
+                    .onSuccess(due ->
+                            Future.succeededFuture().compose(now -> call.get()).onComplete(this));
+        }
     }
 }

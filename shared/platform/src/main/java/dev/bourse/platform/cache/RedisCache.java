@@ -87,10 +87,10 @@ public final class RedisCache implements Shareable {
 
     /** Sends an update. Returns the position of the partition's copy afterwards. */
     Future<String> write(Request request) {
-        long began = clock.nanos();
+        long began = clock.monotonicNanos();
         return link.send(request)
                 .map(String::valueOf)
-                .onSuccess(position -> flush.record(clock.nanos() - began))
+                .onSuccess(position -> flush.record(clock.monotonicNanos() - began))
                 .onFailure(failure -> failures.increment());
     }
 

@@ -16,7 +16,6 @@ import java.util.Optional;
 
 /** Builds the parts of the answer to {@code GET /v1/cluster}. docs/operate/operations.md describes the fields. */
 final class ClusterDocument {
-    private static final List<String> GROUPS = List.of("data", "state", "classification");
 
     private ClusterDocument() {}
 
@@ -56,7 +55,7 @@ final class ClusterDocument {
         JsonArray partitions = new JsonArray();
         for (int partition = 0; partition < heads.size(); partition++) {
             JsonObject one = new JsonObject().put("partition", partition);
-            for (String group : GROUPS) {
+            for (String group : ClusterNames.STAGES) {
                 Lease lease = leases.get(GroupOwnership.key(group, partition));
                 if (lease != null) {
                     one.put(
@@ -118,14 +117,14 @@ final class ClusterDocument {
 
     /** Whether a member runs a group that owns partitions. */
     static boolean ownsPartitions(Member member) {
-        return Arrays.stream(attribute(member, ClusterNames.GROUPS).split(",")).anyMatch(GROUPS::contains);
+        return Arrays.stream(attribute(member, ClusterNames.GROUPS).split(",")).anyMatch(ClusterNames.STAGES::contains);
     }
 
     /** The owners and failovers in a whole document, for the console. */
     static ProcessReport.Analysis analysis(JsonObject view) {
         List<ProcessReport.Owner> owners = new ArrayList<>();
         List<ProcessReport.LastFailover> failovers = new ArrayList<>();
-        for (String group : GROUPS) {
+        for (String group : ClusterNames.STAGES) {
             view.getJsonArray("partitions").forEach(partition -> owners.add(owner(group, (JsonObject) partition)));
             JsonObject last = view.getJsonObject("failovers").getJsonObject(group);
             if (last != null) {

@@ -1,5 +1,6 @@
 package dev.bourse.platform.cluster;
 
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.cluster.replay.LogOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.partition.Partitions;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param quorum the members that are needed to work
  * @param backups the copies of all data in the cluster
  * @param hazelcast the configuration of Hazelcast
+ * @param maxVersion the highest version of rules and formats that this process agrees to
  */
 public record ClusterOptions(
         boolean join,
@@ -28,8 +30,10 @@ public record ClusterOptions(
         LogOptions logs,
         QuorumOptions quorum,
         Backups backups,
-        HazelcastOptions hazelcast) {
+        HazelcastOptions hazelcast,
+        int maxVersion) {
     private static final int MAX_MEMBERS = 10_000;
+    private static final int MAX_VERSION = 127;
 
     /**
      * The members that are needed to work.
@@ -94,7 +98,19 @@ public record ClusterOptions(
                 new Backups(
                         settings.integer("cluster.backups", 1, 0, 6),
                         settings.choice("cluster.backup-apart", BackupApart.MEMBER)),
-                hazelcast(settings));
+                hazelcast(settings),
+                maxVersion(settings));
+    }
+
+    /** Reads the highest version of rules and formats that this process agrees to. */
+    public static int maxVersion(Settings settings) {
+        int most = settings.integer("cluster.max-version", 0, 0, MAX_VERSION);
+        if (most != 0 && most < DataVersion.OLDEST) {
+            settings.fault(
+                    "cluster.max-version",
+                    "is " + most + ", allowed is 0 for any, or " + DataVersion.OLDEST + " and more");
+        }
+        return most < DataVersion.OLDEST ? DataVersion.NEWEST : Math.min(most, DataVersion.NEWEST);
     }
 
     /** Without a cluster, the process works alone. */

@@ -1,8 +1,11 @@
 package dev.bourse.platform.cluster;
 
 import com.hazelcast.map.IMap;
+import dev.bourse.platform.bus.Retry;
 import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.cluster.member.ClusterRetry;
+import dev.bourse.platform.cluster.ownership.GroupOwnership;
+import dev.bourse.platform.cluster.ownership.Lease;
 import dev.bourse.platform.cluster.registry.DiskMap;
 import dev.bourse.platform.cluster.replay.CheckpointFile;
 import dev.bourse.platform.cluster.replay.DiskCopies;
@@ -11,6 +14,8 @@ import dev.bourse.platform.cluster.replay.HazelcastCheckpointStore;
 import dev.bourse.platform.cluster.replay.HazelcastReplayLog;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.PrivateFiles;
+import dev.bourse.platform.log.Checkpoints;
+import dev.bourse.platform.log.PartitionLog;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -18,10 +23,13 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,25 +68,30 @@ final class ColdStart {
 
     /** Completes when the cluster has the newest files of all folders. Needs a quorum, and may be repeated. */
     Future<Void> load() {
-        return node.vertx()
-                .executeBlocking(() -> ClusterRetry.blocking(again -> hasEnded() || (hasData && contribute())), false)
-                .compose(ended -> ended
-                        ? Future.succeededFuture()
-                        : node.vertx().timer(POLL_MILLIS).compose(later -> load()));
+        Callable<Boolean> ended = () -> ClusterRetry.blocking(again -> hasEnded() || (hasData && contribute()));
+        return Retry.until(
+                node.vertx(), Duration.ofMillis(POLL_MILLIS), () -> node.vertx().executeBlocking(ended, false));
     }
 
-    /** Starts to copy the small maps for the next cluster. Logs and checkpoints are copied by their writers. */
-    Future<Void> copyMaps() {
+    /**
+     * Starts to copy the small maps for the next cluster. Logs and checkpoints are copied by their writers.
+     *
+     * @param behind gets each file for as long as it lacks a change
+     */
+    Future<Void> copyMaps(Set<Path> behind) {
         return hasData
-                ? Future.all(DiskMap.NAMES.stream().map(this::copyMap).toList()).mapEmpty()
+                ? Future.all(DiskMap.NAMES.stream()
+                                .map(name -> copyMap(name, behind))
+                                .toList())
+                        .mapEmpty()
                 : Future.succeededFuture();
     }
 
-    private Future<Void> copyMap(String name) {
+    private Future<Void> copyMap(String name, Set<Path> behind) {
         Path own = folder.resolve(name).resolve(URLEncoder.encode(node.name(), StandardCharsets.UTF_8));
         return node.vertx()
                 .executeBlocking(() -> DiskCopies.files(folder.resolve(name)), false)
-                .compose(before -> CopiedMap.start(node, name, own)
+                .compose(before -> CopiedMap.start(node, name, own, behind)
                         .compose(copied -> node.vertx().executeBlocking(() -> deleteOfFormerMembers(before), false)));
     }
 
@@ -122,6 +135,7 @@ final class ColdStart {
                         folders);
             }
             if (loaded >= folders) {
+                continueEpochs();
                 progress.set(ENDED, node.clock().millis());
             }
             return loaded >= folders;
@@ -133,6 +147,27 @@ final class ColdStart {
         } finally {
             // A repeated attempt may hold the lock twice.
             progress.forceUnlock(ENDED);
+        }
+    }
+
+    /**
+     * Epochs begin at the time of day. If the last cluster's clock was ahead, its files would outrank all new ones, and
+     * the next cluster would load them again.
+     */
+    private void continueEpochs() {
+        long last = progress.entrySet().stream()
+                .filter(loaded -> loaded.getKey().startsWith(HazelcastReplayLog.MAPS)
+                        || loaded.getKey().startsWith(HazelcastCheckpointStore.MAPS))
+                .mapToLong(Map.Entry::getValue)
+                .max()
+                .orElse(0);
+        if (last >= node.clock().millis()) {
+            IMap<String, Lease> leases = node.hazelcast().getMap(ClusterNames.LEASES);
+            for (String group : ClusterNames.STAGES) {
+                for (int partition = 0; partition < node.partitions().count(); partition++) {
+                    leases.putIfAbsent(GroupOwnership.key(group, partition), Lease.released(last));
+                }
+            }
         }
     }
 
@@ -153,13 +188,24 @@ final class ColdStart {
         for (DiskCopies.Copy copy : copies.newestFirst()) {
             String key = map + "/" + copy.partition();
             if (copy.epoch() > progress.getOrDefault(key, 0L)) {
-                Object content = map.startsWith(HazelcastReplayLog.MAPS)
-                        ? DiskLog.load(copy.path())
-                        : CheckpointFile.read(copy.path());
-                node.hazelcast().getMap(map).set(copy.partition(), content);
+                node.hazelcast().getMap(map).set(copy.partition(), read(map, copy));
                 progress.set(key, copy.epoch());
             }
         }
+    }
+
+    /**
+     * The content refuses epochs below that of its file. A file of such an owner would count as the older one at the
+     * next start.
+     */
+    private static Object read(String map, DiskCopies.Copy copy) throws IOException {
+        if (!map.startsWith(HazelcastReplayLog.MAPS)) {
+            return new Checkpoints(
+                    copy.epoch(), CheckpointFile.read(copy.path()).newestFirst());
+        }
+        PartitionLog log = DiskLog.load(copy.path());
+        log.open(copy.epoch());
+        return log;
     }
 
     /** All members had the same entries, so the file with the last change is the newest. */
@@ -176,6 +222,10 @@ final class ColdStart {
     }
 
     private static long changed(Path file) {
-        return file.toFile().lastModified();
+        try {
+            return Files.getLastModifiedTime(file).toMillis();
+        } catch (IOException deletedMeanwhile) {
+            return 0;
+        }
     }
 }

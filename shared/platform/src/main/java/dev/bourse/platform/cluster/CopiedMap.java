@@ -8,7 +8,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,18 +20,27 @@ import org.slf4j.LoggerFactory;
 final class CopiedMap {
     private static final Logger LOG = LoggerFactory.getLogger(CopiedMap.class);
 
+    private static final long RETRY_MILLIS = 1_000;
+
+    private final Vertx vertx;
+    private final Set<Path> behind;
     private final MapMirror<Object, Object> mirror;
     private final Path path;
     private @Nullable DiskMap file;
 
-    private CopiedMap(Vertx vertx, IMap<Object, Object> map, Path path) {
+    /** A time before the first change that the file lacks. */
+    private @Nullable FileTime completeUntil;
+
+    private CopiedMap(Vertx vertx, IMap<Object, Object> map, Path path, Set<Path> behind) {
+        this.vertx = vertx;
+        this.behind = behind;
         this.path = path;
         mirror = new MapMirror<>(vertx, map, (key, before, after) -> changed(key, after));
     }
 
     /** Completes when the file has the whole map. Until then, it stays as it was. */
-    static Future<Void> start(Node node, String name, Path path) {
-        CopiedMap copy = new CopiedMap(node.vertx(), node.hazelcast().getMap(name), path);
+    static Future<Void> start(Node node, String name, Path path, Set<Path> behind) {
+        CopiedMap copy = new CopiedMap(node.vertx(), node.hazelcast().getMap(name), path, behind);
         node.hazelcast().getLifecycleService().addLifecycleListener(event -> {
             if (event.getState() == LifecycleEvent.LifecycleState.MERGED) {
                 copy.mirror
@@ -62,7 +74,38 @@ final class CopiedMap {
                 file.store(key, value);
             }
         } catch (UncheckedIOException failure) {
-            LOG.error("cannot write to {}, retrying with the next change", path, failure);
+            if (behind.add(path)) {
+                LOG.error("cannot write to {}, retrying", path, failure);
+                retryLater(file);
+            }
         }
+        if (behind.contains(path)) {
+            backdate();
+        }
+    }
+
+    /** The next cluster loads the file with the last change, which must not be one that lacks changes. */
+    private void backdate() {
+        try {
+            if (completeUntil == null) {
+                completeUntil =
+                        FileTime.fromMillis(Files.getLastModifiedTime(path).toMillis() - RETRY_MILLIS);
+            }
+            Files.setLastModifiedTime(path, completeUntil);
+        } catch (IOException failure) {
+            LOG.warn("cannot mark {} as incomplete: {}", path, failure.toString());
+        }
+    }
+
+    private void retryLater(DiskMap incomplete) {
+        vertx.timer(RETRY_MILLIS)
+                .onSuccess(due -> vertx.executeBlocking(() -> rewrite(incomplete), false)
+                        .onFailure(still -> retryLater(incomplete)));
+    }
+
+    private synchronized boolean rewrite(DiskMap incomplete) throws IOException {
+        incomplete.rewrite();
+        completeUntil = null;
+        return behind.remove(path);
     }
 }

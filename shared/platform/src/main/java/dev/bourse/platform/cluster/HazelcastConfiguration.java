@@ -78,6 +78,7 @@ final class HazelcastConfiguration {
                 .setAttribute(ClusterNames.NODE, identity.node())
                 .setAttribute(ClusterNames.NAME, identity.name())
                 .setAttribute(ClusterNames.VERSION, identity.version())
+                .setAttribute(ClusterNames.DATA_VERSION, String.valueOf(options.maxVersion()))
                 .setAttribute(
                         ClusterNames.PROCESS,
                         String.valueOf(ProcessHandle.current().pid()))
@@ -170,11 +171,11 @@ final class HazelcastConfiguration {
             pauseDetector.heartbeatTimeout(
                     new HazelcastProperties(config).getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS));
             // Hazelcast requires a number of 2 or more, but ignores it if there is a function.
-            config.addSplitBrainProtectionConfig(
-                    new SplitBrainProtectionConfig(ClusterNames.QUORUM, true, Math.max(2, quorumCheck.minimum()))
-                            .setFunctionImplementation(members -> pauseDetector.isActive(Quorum.now())
-                                    && quorumCheck.isMet(Quorum.countedMembers(members), Quorum.now()))
-                            .setProtectOn(SplitBrainProtectionOn.WRITE));
+            config.addSplitBrainProtectionConfig(new SplitBrainProtectionConfig(
+                            ClusterNames.QUORUM, true, Math.max(2, quorumCheck.minimum()))
+                    .setFunctionImplementation(members -> pauseDetector.isActive(Clock.SYSTEM.monotonicMillis())
+                            && quorumCheck.isMet(Quorum.countedMembers(members), Clock.SYSTEM.monotonicMillis()))
+                    .setProtectOn(SplitBrainProtectionOn.WRITE));
             config.getMapConfigs().values().stream()
                     .filter(map -> map.getName().startsWith(PREFIX))
                     .forEach(map -> map.setSplitBrainProtectionName(ClusterNames.QUORUM));

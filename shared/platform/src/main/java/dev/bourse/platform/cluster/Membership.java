@@ -1,5 +1,9 @@
 package dev.bourse.platform.cluster;
 
+import com.hazelcast.cluster.Cluster;
+import com.hazelcast.cluster.Member;
+import com.hazelcast.cluster.MembershipAdapter;
+import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
@@ -21,6 +25,7 @@ import dev.bourse.platform.cluster.registry.HazelcastTexts;
 import dev.bourse.platform.cluster.replay.LogOptions;
 import dev.bourse.platform.cluster.replay.Logs;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.VersionFile;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -30,10 +35,15 @@ import io.vertx.core.VertxBuilder;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.internal.VertxInternal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -89,9 +99,17 @@ public final class Membership {
         QuorumCheck quorumCheck =
                 new QuorumCheck(options.quorum().minimum(), options.quorum().size());
         PauseDetector pauseDetector = new PauseDetector();
+        options.logs().folder().ifPresent(VersionFile::require);
         HazelcastInstance hazelcast = start(options, identity, quorumCheck, pauseDetector);
+        awaitAMemberWithData(hazelcast);
+        try {
+            ClusterVersion.follow(hazelcast.getCluster(), options.logs().folder());
+        } catch (StartFailure refused) {
+            hazelcast.shutdown();
+            throw refused;
+        }
         MigrationDelay.in(hazelcast);
-        Quorum quorum = new Quorum(hazelcast, quorumCheck, pauseDetector, identity.node());
+        Quorum quorum = new Quorum(hazelcast, quorumCheck, pauseDetector, identity.node(), Clock.SYSTEM);
         Promise<Membership> joined = Promise.promise();
         VertxBuilder builder = vertx.apply(Vertx.builder().with(vertxOptions(hazelcast)));
         // Without a cluster, the event bus needs no port.
@@ -101,7 +119,8 @@ public final class Membership {
                         : Future.succeededFuture(builder.build()))
                 .onFailure(failure -> end(Optional.empty(), hazelcast::shutdown, () -> joined.fail(failure)))
                 .onSuccess(started -> Future.succeededFuture(started)
-                        .compose(running -> assemble(options, identity, telemetry, quorum, hazelcast, running))
+                        .compose(running -> assemble(
+                                options, options.logs(), identity, telemetry, quorum, hazelcast, running, Clock.SYSTEM))
                         .onSuccess(joined::complete)
                         .onFailure(
                                 failure -> end(Optional.of(started), hazelcast::shutdown, () -> joined.fail(failure))));
@@ -143,16 +162,7 @@ public final class Membership {
     /** Announces that this process leaves, hands over all partitions, then stops Vert.x and the Hazelcast member. */
     public Future<Void> leave() {
         Promise<Void> ended = Promise.promise();
-        node.vertx()
-                .executeBlocking(
-                        () -> {
-                            quorum.leave();
-                            return null;
-                        },
-                        false)
-                .timeout(ANNOUNCE_SECONDS, TimeUnit.SECONDS)
-                .onFailure(failure -> LOG.warn("cannot announce that this process leaves the cluster", failure))
-                .transform(announced -> ownership.leave())
+        handOver()
                 .onComplete(left -> end(Optional.of(node.vertx()), node.hazelcast()::shutdown, () -> {
                     if (left.succeeded()) {
                         ended.complete();
@@ -161,6 +171,20 @@ public final class Membership {
                     }
                 }));
         return ended.future();
+    }
+
+    /** The first part of {@link #leave}. Completes when the last lease is returned. */
+    public Future<Void> handOver() {
+        return node.vertx()
+                .executeBlocking(
+                        () -> {
+                            quorum.leave();
+                            return null;
+                        },
+                        false)
+                .timeout(ANNOUNCE_SECONDS, TimeUnit.SECONDS)
+                .onFailure(failure -> LOG.warn("cannot announce that this process leaves the cluster", failure))
+                .transform(announced -> ownership.leave());
     }
 
     /**
@@ -177,6 +201,23 @@ public final class Membership {
                 .onComplete(stopped -> end(
                         Optional.of(node.vertx()), node.hazelcast().getLifecycleService()::terminate, ended::complete));
         return ended.future();
+    }
+
+    /** A lite member stores nothing, so it cannot even register with the event bus while it is alone. */
+    private static void awaitAMemberWithData(HazelcastInstance hazelcast) {
+        Cluster cluster = hazelcast.getCluster();
+        Semaphore joined = new Semaphore(0);
+        UUID listener = cluster.addMembershipListener(new MembershipAdapter() {
+            @Override
+            public void memberAdded(MembershipEvent event) {
+                joined.release();
+            }
+        });
+        while (cluster.getMembers().stream().allMatch(Member::isLiteMember)) {
+            LOG.info("waiting for a member of the cluster that stores data");
+            joined.acquireUninterruptibly();
+        }
+        cluster.removeMembershipListener(listener);
     }
 
     private static HazelcastInstance start(
@@ -207,37 +248,37 @@ public final class Membership {
                         .setClusterPingReplyInterval(PING_REPLY_MILLIS));
     }
 
-    private static Future<Membership> assemble(
+    /**
+     * Starts the services of a node on a member and a Vert.x that are running. They reach time, network and the cluster
+     * only through these arguments, so a simulation passes its own.
+     */
+    public static Future<Membership> assemble(
             ClusterOptions options,
+            LogOptions logs,
             ProcessIdentity identity,
             Telemetry telemetry,
             Quorum quorum,
             HazelcastInstance hazelcast,
-            Vertx vertx) {
+            Vertx vertx,
+            Clock clock) {
         BatchMessageCodec.register(vertx.eventBus());
         // Messages are texts, buffers, JSON and batches. No other class may be created from network data.
         vertx.eventBus().serializableChecker(name -> false).clusterSerializableChecker(name -> false);
         HazelcastInstruments instruments = new HazelcastInstruments(vertx, hazelcast);
         HazelcastOwnership ownership = new HazelcastOwnership(
-                vertx,
-                hazelcast,
-                identity.node(),
-                options.partitions(),
-                options.release(),
-                quorum,
-                telemetry,
-                Clock.SYSTEM);
+                vertx, hazelcast, identity.node(), options.partitions(), options.release(), quorum, telemetry, clock);
+        Set<Path> behind = ConcurrentHashMap.newKeySet();
         Node node = new Node(
                 identity.name(),
                 vertx,
                 hazelcast,
                 ownership,
-                Logs.of(vertx, hazelcast, options.logs()),
+                Logs.of(vertx, hazelcast, logs, clock, behind::isEmpty),
                 new HazelcastTexts(vertx, hazelcast.getMap("bourse.news")),
                 new HazelcastTexts(vertx, hazelcast.getMap("bourse.chat")),
                 instruments,
                 telemetry,
-                Clock.SYSTEM);
+                clock);
         telemetry.gauge(
                 "cluster.members",
                 "Members that this process sees",
@@ -257,15 +298,15 @@ public final class Membership {
                 .compose(started -> ownership.start())
                 .compose(started -> registry.start())
                 .map(started -> new Membership(
-                        node, ownership, quorum, registry, () -> resume(node, options.logs(), instruments)));
+                        node, ownership, quorum, registry, () -> resume(node, logs, instruments, behind)));
     }
 
-    private static Future<Void> resume(Node node, LogOptions logs, HazelcastInstruments instruments) {
+    private static Future<Void> resume(Node node, LogOptions logs, HazelcastInstruments instruments, Set<Path> behind) {
         if (!logs.keeps() || logs.folder().isEmpty()) {
             return Future.succeededFuture();
         }
         ColdStart start = new ColdStart(node, logs.folder().get(), logs.folders());
-        return start.load().compose(loaded -> instruments.reload()).compose(known -> start.copyMaps());
+        return start.load().compose(loaded -> instruments.reload()).compose(known -> start.copyMaps(behind));
     }
 
     /** Runs on a separate thread, because Vert.x's threads end here, and Hazelcast blocks while it moves its data. */

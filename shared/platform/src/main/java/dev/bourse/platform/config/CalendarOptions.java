@@ -4,37 +4,60 @@ import dev.bourse.market.calendar.TradingCalendar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The trading calendar, which is the same for all processes.
  *
- * @param calendar {@code calendar}: {@code continuous}, {@code us-equities}, {@code us-futures} or a file
+ * @param calendar {@code calendar}, as a setting or in the market file: {@code continuous}, {@code us-equities},
+ *     {@code us-futures} or a file. The market file can also have the lines of a calendar file
  */
 public record CalendarOptions(TradingCalendar calendar) {
+    private static final String KEY = "calendar";
+
     /** Reads the option. An invalid value becomes a fault of the settings. */
     public static CalendarOptions from(Settings settings) {
-        String text = settings.text("calendar", TradingCalendar.CONTINUOUS);
-        try {
-            return new CalendarOptions(of(text));
-        } catch (IOException unreadable) {
-            settings.fault(
-                    "calendar",
-                    "'" + text
-                            + "' is not allowed, allowed are continuous, us-equities, us-futures or a readable file");
-        } catch (IllegalArgumentException notAllowed) {
-            settings.fault("calendar", String.valueOf(notAllowed.getMessage()));
+        Optional<MarketFile> market =
+                MarketFile.from(settings).filter(file -> file.sections().containsKey(KEY));
+        if (market.isPresent() && settings.text(KEY).isPresent()) {
+            settings.fault(KEY, "is not allowed, because the market file has the calendar. Give it once");
         }
-        return new CalendarOptions(TradingCalendar.of(TradingCalendar.CONTINUOUS));
+        String text = settings.text(KEY, TradingCalendar.CONTINUOUS);
+        return new CalendarOptions(market.map(file -> of(file, settings))
+                .orElseGet(() -> of(text, Path.of(""), fault -> settings.fault(KEY, fault))));
     }
 
-    private static TradingCalendar of(String text) throws IOException {
-        return switch (text) {
-            case TradingCalendar.CONTINUOUS, TradingCalendar.US_EQUITIES, TradingCalendar.US_FUTURES ->
-                TradingCalendar.of(text);
-            default -> {
-                Path file = Path.of(text);
-                yield TradingCalendar.parse(String.valueOf(file.getFileName()), Files.readString(file));
-            }
-        };
+    private static TradingCalendar of(MarketFile file, Settings settings) {
+        MarketFile.Entry entry = file.sections().getOrDefault(KEY, new MarketFile.Entry(1, null));
+        Consumer<String> faults = fault -> settings.fault(MarketOptions.FILE, file.at(entry.line()) + fault);
+        if (entry.value() instanceof String text) {
+            return of(text, Path.of(file.name()), faults);
+        }
+        faults.accept(
+                "calendar is not a text, allowed is the name of a calendar, a file, or | and the lines of a file");
+        return TradingCalendar.of(TradingCalendar.CONTINUOUS);
+    }
+
+    /** @param source the file that has the text, and beside which a calendar file lies. Empty for a setting */
+    private static TradingCalendar of(String text, Path source, Consumer<String> faults) {
+        try {
+            return switch (text) {
+                case TradingCalendar.CONTINUOUS, TradingCalendar.US_EQUITIES, TradingCalendar.US_FUTURES ->
+                    TradingCalendar.of(text);
+                default -> {
+                    boolean inline = text.contains("\n");
+                    Path file = inline ? source : source.resolveSibling(text);
+                    yield TradingCalendar.parse(
+                            String.valueOf(file.getFileName()), inline ? text : Files.readString(file));
+                }
+            };
+        } catch (IOException unreadable) {
+            faults.accept("'" + text
+                    + "' is not allowed, allowed are continuous, us-equities, us-futures or a readable file");
+        } catch (IllegalArgumentException notAllowed) {
+            faults.accept(String.valueOf(notAllowed.getMessage()));
+        }
+        return TradingCalendar.of(TradingCalendar.CONTINUOUS);
     }
 }

@@ -17,11 +17,17 @@ import java.util.Set;
  * @param allowed the allowed values
  */
 public record Setting(String key, String fallback, String allowed) {
+    private static final String SHARED = "[shared] ";
     private static final Properties MEANINGS = meanings();
 
     /** The description in {@code settings.properties}. Empty for the settings of other projects. */
     public String meaning() {
-        return MEANINGS.getProperty(key, "");
+        return MEANINGS.getProperty(key, "").replace(SHARED, "");
+    }
+
+    /** Whether {@code settings.properties} allows this key in the configuration that the processes share. */
+    public static boolean isShared(String key) {
+        return MEANINGS.getProperty(key, "").startsWith(SHARED);
     }
 
     /** The keys of all settings of all processes. */

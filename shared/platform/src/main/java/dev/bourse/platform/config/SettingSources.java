@@ -101,13 +101,13 @@ public final class SettingSources {
 
     /**
      * The same sources with another shared configuration. Keys that must be local are left out, see
-     * {@link LocalSettings}. Unknown keys are ignored, because they may belong to other processes or releases.
+     * {@link SharedSettings}. Unknown keys are ignored, because they may belong to other processes or releases.
      */
     public SettingSources withShared(Map<String, String> configuration) {
         SettingSources sources = copy();
         sources.shared.clear();
         configuration.forEach((key, value) -> {
-            if (LocalSettings.refusal(key, value).isEmpty()) {
+            if (SharedSettings.refusal(key, value).isEmpty()) {
                 sources.shared.put(key, value);
             }
         });
@@ -218,7 +218,8 @@ public final class SettingSources {
                 .orElse("");
     }
 
-    private static String variable(String key) {
+    /** The environment variable of a setting. */
+    public static String variable(String key) {
         return PREFIX + key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
     }
 

@@ -62,6 +62,11 @@ public final class Settings {
         sources.provide(key, value);
     }
 
+    /** The settings file, if there is one. */
+    public Optional<String> configFile() {
+        return sources.configFile();
+    }
+
     /** A text. */
     public String text(String key, String fallback) {
         return read(key, fallback, false, Function.identity(), "any text");
@@ -187,6 +192,13 @@ public final class Settings {
     /** A secret, which is never printed. It has no default. */
     public Optional<String> secret(String key) {
         return optional(key, true, "a secret");
+    }
+
+    /** Reads a key that has no effect in this process. It is a fault if an option, a variable or a file gives it. */
+    public void refuse(String key, String reason) {
+        if (text(key).isPresent() && sources.localSource(key).isPresent()) {
+            fault(key, "is not allowed, " + reason);
+        }
     }
 
     /** Adds a fault that a component has found, such as two options that exclude each other. */

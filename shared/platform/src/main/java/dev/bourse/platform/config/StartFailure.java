@@ -26,7 +26,7 @@ public final class StartFailure extends RuntimeException {
         if (!String.valueOf(cause.getMessage()).contains("in use")) {
             return new StartFailure(
                     "cannot listen on port " + port + " of " + host + ": " + cause.getMessage() + ", check " + setting
-                            + " and its host, also in './bourse config get'",
+                            + " and its host",
                     cause);
         }
         return new StartFailure(

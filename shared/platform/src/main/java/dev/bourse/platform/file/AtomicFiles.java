@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.util.Objects;
 
 /**
@@ -38,13 +39,31 @@ public final class AtomicFiles {
         return target;
     }
 
+    /**
+     * Creates a folder and its missing parents so that they survive a loss of power. A file that is on the disk is lost
+     * all the same if the name of one of its folders is not.
+     *
+     * @return the folder
+     */
+    public static Path createDurably(Path folder, FileAttribute<?>... attributes) throws IOException {
+        Path existing = folder.toAbsolutePath();
+        while (!Files.exists(existing)) {
+            existing = Objects.requireNonNull(existing.getParent());
+        }
+        Files.createDirectories(folder, attributes);
+        for (Path each = folder.toAbsolutePath(); each != null && !each.equals(existing); each = each.getParent()) {
+            forceName(each);
+        }
+        return folder;
+    }
+
     /** Writes the name of a file to the disk. It is part of the folder, not of the file. */
     static void forceName(Path file) throws IOException {
         force(Objects.requireNonNull(file.toAbsolutePath().getParent()));
     }
 
     /** Writes the content of a file or folder to the disk. */
-    static void force(Path path) throws IOException {
+    public static void force(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }

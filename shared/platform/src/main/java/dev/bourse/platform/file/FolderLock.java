@@ -71,6 +71,22 @@ public final class FolderLock implements Closeable {
         }
     }
 
+    /** Returns whether a process has the lock of a folder. It needs no right to write. */
+    public static boolean isHeld(Path folder) throws IOException {
+        if (!Files.exists(folder.resolve(FILE))) {
+            return false;
+        }
+        Path file = folder.toRealPath().resolve(FILE);
+        synchronized (HELD) {
+            if (HELD.containsKey(file)) {
+                return true;
+            }
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+                return channel.tryLock(0, Long.MAX_VALUE, true) == null;
+            }
+        }
+    }
+
     /** Releases the lock. A second call has no effect. */
     @Override
     public void close() throws IOException {

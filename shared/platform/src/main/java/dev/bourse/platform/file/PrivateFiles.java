@@ -28,7 +28,7 @@ public final class PrivateFiles {
      */
     public static Path folder(Path path) throws IOException {
         if (!Files.isDirectory(path)) {
-            Files.createDirectories(path, PosixFilePermissions.asFileAttribute(FOLDER));
+            AtomicFiles.createDurably(path, PosixFilePermissions.asFileAttribute(FOLDER));
         }
         if (!Files.getPosixFilePermissions(path).equals(FOLDER)) {
             try {

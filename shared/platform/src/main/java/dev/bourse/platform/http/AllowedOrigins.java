@@ -1,7 +1,5 @@
 package dev.bourse.platform.http;
 
-import dev.bourse.platform.http.problem.ErrorCode;
-import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -17,7 +15,7 @@ import java.util.function.Supplier;
  */
 public final class AllowedOrigins {
     private static final String METHODS = "GET, POST, PUT, DELETE";
-    private static final String HEADERS = "Authorization, Content-Type, X-Request-Id";
+    private static final String HEADERS = "Authorization, Bourse-Code, Content-Type, X-Request-Id";
     private static final String EXPOSED = "Retry-After, X-Request-Id, " + RateLimitHeaders.NAMES;
     /** Seconds for which a browser may cache the answer to a preflight request. */
     private static final String MAX_AGE = "600";
@@ -34,7 +32,7 @@ public final class AllowedOrigins {
      * error. The server's own origin is always allowed. Its pages, pages behind the same Ingress, and WebSocket
      * libraries of programs send it.
      */
-    public boolean admits(HttpServerRequest request) {
+    boolean admits(HttpServerRequest request) {
         String origin = request.getHeader(HttpHeaders.ORIGIN);
         HttpServerResponse response = request.response().putHeader(HttpHeaders.VARY, HttpHeaders.ORIGIN);
         if (origin == null || isOwn(origin, request)) {
@@ -46,11 +44,6 @@ public final class AllowedOrigins {
         response.putHeader(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, origin)
                 .putHeader(HttpHeaders.ACCESS_CONTROL_EXPOSE_HEADERS, EXPOSED);
         return true;
-    }
-
-    /** The error for a page that may not use the server. */
-    public static Problem refusal() {
-        return Problem.of(ErrorCode.FOREIGN_ORIGIN).field("Origin");
     }
 
     /** Returns true if the request is a CORS preflight request, which needs no authentication. */

@@ -3,45 +3,46 @@ package dev.bourse.platform.http;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.AddressRules;
 import dev.bourse.platform.http.limit.Connections;
-import dev.bourse.platform.http.problem.ErrorCode;
-import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.time.Clock;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
-import io.vertx.core.Handler;
+import io.netty.channel.ChannelHandlerContext;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.sockjs.SockJSSocket;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Limits the open connections of a server, so that neither one address nor slow clients can take them all. It closes
- * connections from blocked addresses, connections above the limits, and connections that are too slow. Used on the
- * server's context.
+ * Limits the open connections of a server, so that neither one {@link Party} nor slow clients can take them all. It
+ * closes connections from blocked addresses, those that {@link Connections} evicts, and those that are too slow. A
+ * connection counts for its address until the server learns whose it is. Used on the server's context.
  */
 public final class ConnectionGuard {
-    private static final int SWITCHING_PROTOCOLS = 101;
+    /** A header of responses to a proxy, with the user whose share the proxy's client may use from now on. */
+    public static final String USER = "Bourse-User";
+
+    private static final String KEY = Guarded.class.getName();
 
     private final Limits limits;
     private final Clock clock;
-    private final Connections connections;
-    private final Map<HttpConnection, ConnectionState> states = new HashMap<>();
+    private final Connections<Guarded> connections;
+    private final Map<HttpConnection, Guarded> http = new HashMap<>();
     private final Consumer<Reason> closing;
 
     /** Why a connection is closed. */
     public enum Reason {
         BLOCKED,
         TOO_MANY,
-        TOO_MANY_OF_ADDRESS,
+        ABOVE_SHARE,
         SLOW;
 
         /** The label in metrics, such as {@code too-many}. */
@@ -54,9 +55,9 @@ public final class ConnectionGuard {
      * Limits of connections.
      *
      * @param rules addresses that may connect
-     * @param proxies trusted proxies. Only the total limits their connections
+     * @param proxies trusted proxies. While they forward a request, their connection counts for its client
      * @param connections maximum number of connections
-     * @param connectionsOfAddress maximum number of connections of one address
+     * @param share maximum number of connections of one party
      * @param headTimeout time for the next request to arrive with all its headers
      * @param requestTimeout time for a request's body and answer
      */
@@ -64,175 +65,171 @@ public final class ConnectionGuard {
             AddressRules rules,
             TrustedProxies proxies,
             int connections,
-            int connectionsOfAddress,
+            int share,
             Duration headTimeout,
             Duration requestTimeout) {
-        private static final AddressRules ANY_ADDRESS = new AddressRules(List.of(), List.of());
+        /** The default of the connections of a server. */
+        public static final int CONNECTIONS = 20_000;
+        /** The default of the connections of a party. */
+        public static final int SHARE = 1_000;
 
-        /** Limits the connections of all addresses together, and the time of each step of a request. */
-        public static Limits inTotal(int connections, Duration timeout) {
-            return new Limits(ANY_ADDRESS, new TrustedProxies(List.of()), connections, connections, timeout, timeout);
+        /** Limits for a server that any address may use, with one timeout for each step of a request. */
+        public static Limits of(TrustedProxies proxies, int connections, int share, Duration timeout) {
+            return new Limits(new AddressRules(List.of(), List.of()), proxies, connections, share, timeout, timeout);
         }
 
-        /** Only limits the connections of each address, for a server whose answers can last for hours. */
-        public static Limits ofAddress(int connections, TrustedProxies proxies) {
-            Duration never = Duration.ofNanos(Long.MAX_VALUE);
-            return new Limits(ANY_ADDRESS, proxies, Integer.MAX_VALUE, connections, never, never);
-        }
-    }
-
-    private static final class ConnectionState {
-        long sinceNanos;
-        int requests;
-        boolean upgraded;
-
-        ConnectionState(long sinceNanos) {
-            this.sinceNanos = sinceNanos;
+        /** Limits for a server that any address may use, and whose answers can last for hours. */
+        public static Limits of(TrustedProxies proxies, int connections, int share) {
+            return of(proxies, connections, share, Duration.ofNanos(Long.MAX_VALUE));
         }
     }
 
-    /** @param closing is told of each connection that the guard closes or refuses */
+    /** A connection that the guard has admitted. */
+    public final class Guarded {
+        private final ChannelHandlerContext channel;
+        private final Address peer;
+        private Address client;
+        private long sinceNanos = clock.monotonicNanos();
+        private int requests;
+
+        private Guarded(ChannelHandlerContext channel, Address peer) {
+            this.channel = channel;
+            this.peer = peer;
+            client = peer;
+        }
+
+        /** The address of the client, also behind trusted proxies. With a proxy, it changes with each request. */
+        public Address client() {
+            return client;
+        }
+
+        /** Counts the connection for a user who has just used it. A later anonymous request does not take it away. */
+        public void usedBy(Party party) {
+            if (party instanceof Party.Named && connections.contains(this)) {
+                connections.put(this, party);
+            }
+        }
+
+        /** Ends the guard's limits for a connection that has become a WebSocket, which has limits of its own. */
+        public void upgraded() {
+            connections.remove(this);
+        }
+
+        /** Closes at once. Vert.x would wait for a client that does not read. */
+        public void abort() {
+            var _ = channel.close();
+        }
+    }
+
+    /** @param closing is told of each connection that the guard closes */
     public ConnectionGuard(Limits limits, Clock clock, Consumer<Reason> closing) {
         this.limits = limits;
         this.clock = clock;
         this.closing = closing;
-        connections = new Connections(limits.connections(), limits.connectionsOfAddress(), limits.proxies()::contains);
+        connections = new Connections<>(
+                limits.connections(),
+                limits.share(),
+                (evicted, limit) ->
+                        close(evicted, limit == Connections.Limit.SHARE ? Reason.ABOVE_SHARE : Reason.TOO_MANY));
     }
 
-    /** The number of open connections. */
+    /** The connection of a request to a {@link HttpListener}. */
+    public static Guarded of(RoutingContext context) {
+        return Objects.requireNonNull(context.<Guarded>get(KEY));
+    }
+
+    /** Counts the connection of a request for a party, see {@link Guarded#usedBy}, and tells a proxy to do the same. */
+    public static void usedBy(RoutingContext context, Party party) {
+        of(context).usedBy(party);
+        if (party instanceof Party.Named(String user)
+                && context.request().headers().contains(TrustedProxies.FORWARDED_FOR)) {
+            context.response().putHeader(USER, user);
+        }
+    }
+
+    /** The number of open connections, without WebSockets. */
     public int count() {
-        return connections.open();
+        return connections.size();
     }
 
-    /** Counts a new connection, or closes it. */
-    public void connected(HttpConnection connection) {
-        Address address = Address.find(connection.remoteAddress().hostAddress()).orElse(Address.UNKNOWN);
-        if (!open(address)) {
-            connection.close();
+    /** Admits a new TCP connection, or closes it. */
+    public Optional<Guarded> connected(NetSocket socket) {
+        return admit(((NetSocketInternal) socket).channelHandlerContext(), socket.remoteAddress());
+    }
+
+    /** Admits a new HTTP connection, or closes it. */
+    void connected(HttpConnection connection) {
+        admit(((ConnectionBase) connection).channelHandlerContext(), connection.remoteAddress())
+                .ifPresent(admitted -> {
+                    http.put(connection, admitted);
+                    var _ = admitted.channel.channel().closeFuture().addListener(closed -> http.remove(connection));
+                });
+    }
+
+    /** Handles a request that has arrived with all its headers, before all other handlers. */
+    void begin(RoutingContext context) {
+        Guarded connection = http.get(context.request().connection());
+        if (connection == null || !connections.contains(connection)) {
+            context.request().connection().close();
             return;
         }
-        states.put(connection, new ConnectionState(clock.nanos()));
-        var _ = endOf(connection).addListener(closed -> {
-            states.remove(connection);
-            close(address);
-        });
-    }
-
-    /**
-     * Counts a WebSocket that a trusted proxy forwards for its client, or rejects it.
-     *
-     * @param setting the name of the limit of an address, for the answer
-     */
-    public void forwarded(RoutingContext context, String setting) {
-        HttpServerRequest request = context.request();
-        if (request.headers().contains(HttpHeaders.UPGRADE) && limits.proxies().contains(Requests.address(request))) {
-            Address client = address(request);
-            if (!open(client)) {
-                throw Problem.of(
-                                ErrorCode.TOO_MANY_REQUESTS,
-                                "%s has %d connections, and no more are allowed (%s)"
-                                        .formatted(client, limits.connectionsOfAddress(), setting))
-                        .retryAfter(1);
-            }
-            ChannelFutureListener release = closed -> close(client);
-            ChannelFuture end = endOf(request.connection()).addListener(release);
-            context.addBodyEndHandler(answered -> {
-                // After a failed handshake, the proxy uses its connection for other clients.
-                if (context.response().getStatusCode() != SWITCHING_PROTOCOLS && !end.isDone()) {
-                    var _ = end.removeListener(release);
-                    close(client);
-                }
-            });
+        connection.client = limits.proxies().client(context.request());
+        if (!admits(connection.client)) {
+            close(connection, Reason.BLOCKED);
+            return;
         }
+        boolean forwarded = !connection.client.equals(connection.peer);
+        if (forwarded) {
+            connections.put(connection, Party.of(connection.client));
+        } else {
+            connections.touch(connection);
+        }
+        connection.requests++;
+        connection.sinceNanos = clock.monotonicNanos();
+        context.put(KEY, connection).addEndHandler(ended -> end(connection, forwarded));
         context.next();
     }
 
-    /** Counts each session of SockJS as a connection, because one connection can open any number of them. */
-    public Handler<SockJSSocket> sessions(Handler<SockJSSocket> admitted) {
-        return session -> {
-            Address client = address(session.routingContext().request());
-            if (open(client)) {
-                admitted.handle(session.endHandler(ended -> close(client)));
-            } else {
-                session.close();
-            }
-        };
-    }
-
-    /** Counts a new connection of any protocol. Returns false if the caller must close it. */
-    public boolean open(Address address) {
-        if (!admits(address)) {
-            closing.accept(Reason.BLOCKED);
-            return false;
-        }
-        switch (connections.open(address)) {
-            case TOO_MANY -> closing.accept(Reason.TOO_MANY);
-            case TOO_MANY_OF_ADDRESS -> closing.accept(Reason.TOO_MANY_OF_ADDRESS);
-            case OPENED -> {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Counts the end of a connection that {@link #open} has admitted. */
-    public void close(Address address) {
-        connections.close(address);
-    }
-
-    /** Called when a request has arrived with all its headers. Returns false if its connection must be closed. */
-    public boolean begin(HttpServerRequest request) {
-        ConnectionState state = states.get(request.connection());
-        if (state == null) {
-            return false;
-        }
-        state.requests++;
-        state.sinceNanos = clock.nanos();
-        request.response().endHandler(ended -> end(state)).exceptionHandler(failed -> {});
-        return true;
-    }
-
-    /** The connection has become a WebSocket, which has its own limits. */
-    public void upgraded(HttpServerRequest request) {
-        ConnectionState state = states.get(request.connection());
-        if (state != null) {
-            state.upgraded = true;
-        }
-    }
-
-    /** Closes the connections that have exceeded their timeout. */
+    /** Closes the HTTP connections that have exceeded their timeout. */
     public void closeSlow() {
-        long now = clock.nanos();
-        List<HttpConnection> tooSlow = new ArrayList<>();
-        states.forEach((connection, state) -> {
-            Duration timeout = state.requests == 0 ? limits.headTimeout() : limits.requestTimeout();
-            if (!state.upgraded && now - state.sinceNanos > timeout.toNanos()) {
-                tooSlow.add(connection);
-            }
-        });
-        for (HttpConnection connection : tooSlow) {
-            closing.accept(Reason.SLOW);
-            connection.close();
+        long now = clock.monotonicNanos();
+        http.values().stream()
+                .filter(connection -> {
+                    Duration timeout = connection.requests == 0 ? limits.headTimeout() : limits.requestTimeout();
+                    return now - connection.sinceNanos > timeout.toNanos() && connections.contains(connection);
+                })
+                .toList()
+                .forEach(connection -> close(connection, Reason.SLOW));
+    }
+
+    private Optional<Guarded> admit(ChannelHandlerContext channel, SocketAddress from) {
+        Guarded connection =
+                new Guarded(channel, Address.find(from.hostAddress()).orElse(Address.UNKNOWN));
+        if (!admits(connection.peer)) {
+            close(connection, Reason.BLOCKED);
+            return Optional.empty();
         }
+        connections.put(connection, Party.of(connection.peer));
+        var _ = channel.channel().closeFuture().addListener(closed -> connections.remove(connection));
+        return Optional.of(connection);
     }
 
-    /** The address of the client that sent a request, also behind trusted proxies. */
-    public Address address(HttpServerRequest request) {
-        return limits.proxies().client(request);
-    }
-
-    /** Returns true if an address may connect. Trusted proxies always may. */
-    public boolean admits(Address address) {
+    /** Trusted proxies may always connect. */
+    private boolean admits(Address address) {
         return limits.proxies().contains(address) || limits.rules().admit(address);
     }
 
-    private void end(ConnectionState state) {
-        state.requests--;
-        state.sinceNanos = clock.nanos();
+    private void end(Guarded connection, boolean forwarded) {
+        connection.requests--;
+        connection.sinceNanos = clock.monotonicNanos();
+        if (forwarded && connection.requests == 0 && connections.contains(connection)) {
+            // The proxy uses the connection for other clients.
+            connections.put(connection, Party.of(connection.peer));
+        }
     }
 
-    /** The channel outlives the upgrade to a WebSocket. */
-    private static ChannelFuture endOf(HttpConnection connection) {
-        return ((ConnectionBase) connection).channel().closeFuture();
+    private void close(Guarded connection, Reason reason) {
+        closing.accept(reason);
+        connection.abort();
     }
 }

@@ -8,14 +8,20 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -28,6 +34,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
  */
 public final class Contract {
     private static final String JSON = "application/json";
+    private static final Pattern SEGMENT = Pattern.compile("(?:[\\w.~-]|%\\p{XDigit}{2})+");
 
     /** The groups of a process share it, because YAML is slow to read. */
     private static @Nullable JsonObject parsed;
@@ -48,6 +55,7 @@ public final class Contract {
      * @param required names of the required parameters
      * @param body schema of the body, null if the operation takes none
      * @param bodyRequired whether the operation needs a body
+     * @param asksForCode whether it has {@code x-second-factor: true}
      */
     record Operation(
             String id,
@@ -56,7 +64,8 @@ public final class Contract {
             Map<String, Schema> parameters,
             Set<String> required,
             @Nullable Schema body,
-            boolean bodyRequired) {}
+            boolean bodyRequired,
+            boolean asksForCode) {}
 
     /** The contract of an API without a WebSocket. */
     public Contract(JsonObject document) {
@@ -88,10 +97,11 @@ public final class Contract {
 
     /** Reads the contract of all groups as JSON. Callers must not change it. */
     public static Future<JsonObject> readAll(Vertx vertx) {
-        return vertx.executeBlocking(Contract::parse, false);
+        return vertx.executeBlocking(Contract::readAll, false);
     }
 
-    private static synchronized JsonObject parse() throws IOException {
+    /** As {@link #readAll(Vertx)}, and blocks the first time. */
+    public static synchronized JsonObject readAll() {
         if (parsed == null) {
             JsonObject calls = readYaml("/api/openapi.yaml");
             sockets = new AsyncApi(readYaml("/api/asyncapi.yaml"), calls);
@@ -100,13 +110,15 @@ public final class Contract {
         return parsed;
     }
 
-    private static JsonObject readYaml(String resource) throws IOException {
+    private static JsonObject readYaml(String resource) {
         try (InputStream in = Contract.class.getResourceAsStream(resource)) {
             if (in == null) {
                 throw new IOException(resource + " is missing from the class path");
             }
             Map<String, Object> fields = new Yaml(new SafeConstructor(new LoaderOptions())).load(in);
             return new JsonObject(new JsonObject(fields).encode());
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
     }
 
@@ -137,6 +149,45 @@ public final class Contract {
     /** The ids of all operations. */
     public Set<String> ids() {
         return operations.keySet();
+    }
+
+    /**
+     * What a method and a path stand for.
+     *
+     * @param parameters the decoded parameters of the path, in a map that {@link #check} can change
+     */
+    public record Target(String operation, Map<String, @Nullable Object> parameters) {}
+
+    /** Finds the operation for a method in upper case and a path without a query. Empty if there is none. */
+    public Optional<Target> target(String method, String path) {
+        return operations.values().stream()
+                .filter(operation -> operation.method().equalsIgnoreCase(method))
+                .flatMap(operation -> target(operation, path.split("/", -1)).stream())
+                // A fixed word wins over a parameter.
+                .min(Comparator.comparingInt(found -> found.parameters().size()));
+    }
+
+    private static Optional<Target> target(Operation operation, String[] segments) {
+        String[] pattern = operation.path().split("/", -1);
+        if (pattern.length != segments.length) {
+            return Optional.empty();
+        }
+        Map<String, @Nullable Object> parameters = new LinkedHashMap<>();
+        for (int i = 0; i < pattern.length; i++) {
+            if (pattern[i].startsWith("{") && SEGMENT.matcher(segments[i]).matches()) {
+                String name = pattern[i].substring(1, pattern[i].length() - 1);
+                parameters.put(name, URLDecoder.decode(segments[i], StandardCharsets.UTF_8));
+            } else if (pattern[i].startsWith("{") || !pattern[i].equals(segments[i])) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(new Target(operation.id(), parameters));
+    }
+
+    /** Whether an operation asks for a code of the caller's second factor. */
+    public boolean asksForCode(String id) {
+        Operation operation = operations.get(id);
+        return operation != null && operation.asksForCode();
     }
 
     Collection<Operation> operations() {
@@ -242,7 +293,8 @@ public final class Contract {
                 parameters,
                 required,
                 schema,
-                body != null && body.getBoolean("required", false));
+                body != null && body.getBoolean("required", false),
+                described.getBoolean("x-second-factor", false));
     }
 
     private JsonObject resolved(JsonObject parameter) {

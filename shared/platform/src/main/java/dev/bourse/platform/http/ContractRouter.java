@@ -1,5 +1,7 @@
 package dev.bourse.platform.http;
 
+import dev.bourse.platform.http.limit.FairPool;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -40,6 +43,16 @@ public final class ContractRouter {
         Future<Reply> answer(String operation, RoutingContext context);
     }
 
+    /**
+     * A service whose calls each take a place in a pool until they are answered.
+     *
+     * @param party whose share a call uses
+     */
+    public static Service sharing(FairPool pool, Function<RoutingContext, Party> party, Service service) {
+        return (operation, context) ->
+                Places.during(pool, party.apply(context), () -> service.answer(operation, context));
+    }
+
     /** Creates a router for all operations of a contract. */
     public static Router create(Vertx vertx, Contract contract, Service service) {
         Router router = Router.router(vertx);
@@ -55,7 +68,7 @@ public final class ContractRouter {
             router.route(HttpMethod.valueOf(operation.method()), path)
                     .handler(context -> answer(context, operation.id(), service));
         }
-        router.get("/openapi.json").handler(context -> Responses.send(context, Reply.ok(contract.document())));
+        router.get("/openapi.json").handler(Responses.constant(contract.document()));
         methods.forEach((path, allowed) ->
                 router.route(path).handler(context -> rejectMethod(context, String.join(", ", allowed))));
         return router;

@@ -63,15 +63,11 @@ public final class Requests {
     /**
      * Checks that a request can be upgraded to a WebSocket.
      *
-     * @param room whether the server accepts another connection
-     * @throws Problem if the request is no handshake, or if there is no room
+     * @throws Problem if the request is no handshake
      */
-    public static void checkHandshake(HttpServerRequest request, boolean room) {
+    public static void checkHandshake(HttpServerRequest request) {
         if (!request.canUpgradeToWebSocket()) {
             throw Problem.of(ErrorCode.UPGRADE_REQUIRED);
-        }
-        if (!room) {
-            throw Problem.of(ErrorCode.TOO_MANY_CONNECTIONS).retryAfter(1);
         }
     }
 

@@ -3,13 +3,16 @@ package dev.bourse.platform.http;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.http.HttpVersion;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,7 +24,14 @@ import org.slf4j.LoggerFactory;
 public final class Responses {
     private static final Logger LOG = LoggerFactory.getLogger(Responses.class);
 
+    private static final String AFTER_WRITING = "after-writing";
+
     private Responses() {}
+
+    /** Sets what runs when the socket has taken the last byte of the response, or has been closed. */
+    static void afterWriting(RoutingContext context, Runnable action) {
+        context.put(AFTER_WRITING, action);
+    }
 
     /** Sends a reply. */
     public static void send(RoutingContext context, Reply reply) {
@@ -35,6 +45,16 @@ public final class Responses {
                     type,
                     reply.csv().map(Buffer::buffer).orElseGet(() -> reply.body().toBuffer()));
         }
+    }
+
+    /** Answers with a document that never changes. It is encoded once, because anybody may ask for it. */
+    public static Handler<RoutingContext> constant(JsonObject document) {
+        AtomicReference<@Nullable Buffer> encoded = new AtomicReference<>();
+        return context -> end(
+                context,
+                200,
+                "application/json",
+                Objects.requireNonNull(encoded.updateAndGet(known -> known == null ? document.toBuffer() : known)));
     }
 
     /** Sends the problem details of a failed request. This is the failure handler of every router. */
@@ -58,8 +78,8 @@ public final class Responses {
         if (problem.code().status() == 401) {
             response.putHeader("WWW-Authenticate", "Bearer realm=\"bourse\"");
         }
-        // HTTP/2 has no header Upgrade.
-        if (problem.code().status() == 426 && context.request().version() == HttpVersion.HTTP_1_1) {
+
+        if (problem.code().status() == 426) {
             response.putHeader(HttpHeaders.UPGRADE, "websocket");
         }
         end(
@@ -119,11 +139,15 @@ public final class Responses {
     }
 
     private static void end(RoutingContext context, int status, String type, Buffer body) {
-        context.response()
+        Runnable afterwards = context.get(AFTER_WRITING);
+        Future<Void> written = context.response()
                 .setStatusCode(status)
                 .putHeader(HttpHeaders.CONTENT_TYPE, type)
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
                 .putHeader("X-Content-Type-Options", "nosniff")
                 .end(body);
+        if (afterwards != null) {
+            written.onComplete(done -> afterwards.run());
+        }
     }
 }

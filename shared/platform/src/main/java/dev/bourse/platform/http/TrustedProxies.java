@@ -7,6 +7,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +18,9 @@ import org.slf4j.LoggerFactory;
 public final class TrustedProxies {
     private static final Logger LOG = LoggerFactory.getLogger(TrustedProxies.class);
     private static final String SETTING = "http.trusted-proxies";
-    private static final String FORWARDED_FOR = "X-Forwarded-For";
+    static final String FORWARDED_FOR = "X-Forwarded-For";
+    /** Some load balancers add the client's port. */
+    private static final Pattern PORT = Pattern.compile("^([0-9.]+|\\[.*]):\\d{1,5}$");
 
     private final List<Network> networks;
     private final AtomicBoolean warned = new AtomicBoolean();
@@ -40,16 +43,21 @@ public final class TrustedProxies {
      * The address of the client that sent a request. Behind trusted proxies, it is the last address in
      * {@code X-Forwarded-For} that does not belong to one of them.
      */
-    public Address client(HttpServerRequest request) {
+    Address client(HttpServerRequest request) {
         Address address = Requests.address(request);
         if (!contains(address)) {
             warn(request, address);
             return address;
         }
-        String forwarded = request.getHeader(FORWARDED_FOR);
-        String[] hops = forwarded == null ? new String[0] : forwarded.split(",");
+        if (!request.headers().contains(FORWARDED_FOR)) {
+            return address;
+        }
+        // A proxy may add a line of its own behind those of the client. RFC 9110 reads them as one list.
+        String[] hops =
+                String.join(",", request.headers().getAll(FORWARDED_FOR)).split(",", -1);
         for (int hop = hops.length - 1; hop >= 0 && contains(address); hop--) {
-            Optional<Address> hopAddress = Address.find(hops[hop].strip());
+            Optional<Address> hopAddress =
+                    Address.find(PORT.matcher(hops[hop].strip()).replaceFirst("$1"));
             if (hopAddress.isEmpty()) {
                 return address;
             }

@@ -1,5 +1,6 @@
 package dev.bourse.platform.launch;
 
+import dev.bourse.platform.cluster.HazelcastClock;
 import dev.bourse.platform.config.Setting;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
@@ -27,11 +28,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs a process. It reads the settings, starts the groups, and stops them in order after SIGINT or SIGTERM. If the
- * process cannot start, it prints each fault as one line to standard error and exits with code 1.
+ * process cannot start, it prints each fault as one line to standard error and exits with code 1. If it cannot go on
+ * later, it says why and exits with code 3.
  */
 public final class Application {
     /** What {@link #start} returns in place of an exit code if the process has started. */
     public static final int RUNNING = -1;
+
+    /** The exit code of a process that has started and cannot go on. */
+    public static final int CANNOT_GO_ON = 3;
 
     private static final String ROOT = "bourse.root";
 
@@ -77,6 +82,7 @@ public final class Application {
         }
         System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.SLF4JLogDelegateFactory");
         System.setProperty("hazelcast.logging.type", "slf4j");
+        HazelcastClock.install();
     }
 
     /** The folder of the script {@code bourse}, which it names in a system property, or else the working folder. */
@@ -88,11 +94,12 @@ public final class Application {
     public static String help(Group... groups) {
         StringBuilder help = new StringBuilder(
                 "Set these as --key=value, as BOURSE_KEY=value in the environment, in a file (--config FILE), or"
-                        + " for all processes with './bourse config set'.\n");
+                        + " the shared ones for all processes with './bourse config set'.\n");
         for (Setting setting : settings(List.of(), Map.of(), groups).declared()) {
             help.append("\n--" + setting.key() + "=" + setting.fallback() + "\n");
             help.append(setting.meaning().isEmpty() ? "" : "    " + setting.meaning() + "\n");
             help.append("    allowed: " + setting.allowed() + "\n");
+            help.append(Setting.isShared(setting.key()) ? "    can be shared\n" : "");
         }
         return help.toString();
     }
@@ -179,6 +186,7 @@ public final class Application {
                 settings.effective().stream().map(line -> "\n  " + line).collect(Collectors.joining()));
         configuration.ifPresent(shared -> log.info("configuration: {}", shared.source()));
         RunningProcess process = new RunningProcess(options, settings, groups);
+        Watchdog.watchThreads(process.health());
         Optional<Supervision> supervision = options.supervised() ? Optional.of(supervise()) : Optional.empty();
         try {
             process.start().toCompletionStage().toCompletableFuture().get();
@@ -192,6 +200,7 @@ public final class Application {
                         () -> stop(
                                 process, supervision.map(Application::allStop).orElse(false), log),
                         "stop"));
+        Watchdog.start(process.health(), why -> cannotGoOn(why, log));
         settings.follow(LogLevels::from, Logging::set);
         configuration.ifPresent(shared -> {
             shared.follow(settings.live(), process.name(), next -> check(next, groups));
@@ -212,6 +221,12 @@ public final class Application {
                     .ifPresent(file -> out.println("Settings, ports and logs are in " + file.toAbsolutePath()));
         }
         return RUNNING;
+    }
+
+    private void cannotGoOn(String why, Logger log) {
+        log.error("this process cannot go on: {}", why);
+        err.println("bourse: this process cannot go on: " + why);
+        System.exit(CANNOT_GO_ON);
     }
 
     /** The message for the user. Only unexpected failures are logged with a stack trace. */

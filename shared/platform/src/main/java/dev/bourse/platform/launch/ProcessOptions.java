@@ -1,6 +1,7 @@
 package dev.bourse.platform.launch;
 
 import dev.bourse.platform.cluster.ClusterOptions;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.store.ConfigurationOptions;
 import dev.bourse.platform.management.ManagementOptions;
@@ -28,6 +29,8 @@ record ProcessOptions(
      */
     static ProcessOptions from(Settings settings, Group... groups) {
         boolean standalone = groups.length > 1;
+        // All processes of a market can have the same settings for it, whichever groups they run.
+        MarketOptions.from(settings);
         return new ProcessOptions(
                 ClusterOptions.from(settings, !standalone),
                 ManagementOptions.from(settings, standalone ? "standalone" : groups[0].name()),

@@ -73,6 +73,11 @@ final class RunningProcess {
                 .onSuccess(deployed -> up = true);
     }
 
+    /** The checks of all parts. */
+    Health health() {
+        return telemetry.health();
+    }
+
     /** The name of the process in the cluster. */
     String name() {
         return membership == null ? "" : membership.node().name();
@@ -141,6 +146,10 @@ final class RunningProcess {
         LatencyMonitor latency = telemetry.latency();
         latency.change(options.thresholds());
         settings.follow(LatencyThresholds::from, latency::change);
+        telemetry.gauge(
+                "clock.seconds",
+                "Time of day of this process, in seconds since 1970",
+                () -> node.clock().micros() / 1e6);
         latency.tick(node.clock());
         node.vertx()
                 .setPeriodic(
@@ -162,7 +171,7 @@ final class RunningProcess {
                 identity.groups(),
                 identity.version(),
                 ProcessHandle.current().pid(),
-                node.clock().nanos() / 1_000,
+                node.clock().micros(),
                 options.killable());
         // Like SIGKILL, a halt runs no shutdown hook. It also works for the first process of a container.
         SurveyResponder started = new SurveyResponder(

@@ -5,6 +5,7 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.HttpListener;
+import dev.bourse.platform.http.HttpOptions;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.SessionFollower;
 import dev.bourse.platform.http.SessionSource;
@@ -13,10 +14,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +34,7 @@ public abstract class ServiceGroup implements Group {
     private final String name;
     private final Optional<SessionSource> localGateway;
     private final Deque<Supplier<Future<?>>> stops = new ConcurrentLinkedDeque<>();
+    private volatile @Nullable HttpOptions http;
     private volatile Optional<HostPort> bound = Optional.empty();
 
     /** @param localGateway the gateway in this process, empty to use the gateway in the settings */
@@ -48,6 +52,7 @@ public abstract class ServiceGroup implements Group {
     public final Future<?> deploy(Node node, Settings settings) {
         Vertx vertx = DedicatedVertx.start(WORKERS);
         onStop(vertx::close);
+        http = HttpOptions.from(settings);
         return start(node, settings, vertx);
     }
 
@@ -69,7 +74,9 @@ public abstract class ServiceGroup implements Group {
         SessionReader sessions = new SessionReader(gateway.key());
         return vertx.deployVerticle(context -> SessionFollower.start(vertx, source, sessions, clock)
                 .compose(asked -> routes.apply(sessions))
-                .compose(router -> new HttpListener(vertx, name, HttpListener.bounded(address)).start(router))
+                .compose(router -> new HttpListener(
+                                vertx, name, HttpListener.bounded(address), Objects.requireNonNull(http))
+                        .start(router))
                 .onSuccess(server -> {
                     bound = Optional.of(address.withPort(server.actualPort()));
                     LOG.info("{}: listening on {}", name, bound.get());

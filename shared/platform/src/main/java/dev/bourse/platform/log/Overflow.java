@@ -5,5 +5,13 @@ public enum Overflow {
     /** It rejects the entry, and the writer waits until old entries are dropped. */
     REFUSE,
     /** It drops its oldest entries, even if readers still need them. */
-    DROP_OLDEST
+    DROP_OLDEST,
+    /**
+     * It drops the oldest entries that all readers have, and so usually fills only one part in {@link #RESERVE} of its
+     * size. If it is full of unread entries, it rejects the new one, unless their reader has been silent for a minute.
+     */
+    DROP_READ;
+
+    /** By how many times a log with {@link #DROP_READ} can grow for a reader that is behind. */
+    public static final int RESERVE = 4;
 }

@@ -1,6 +1,7 @@
 package dev.bourse.platform.log;
 
 import dev.bourse.market.snapshot.ByteSnapshot;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,10 +12,8 @@ import java.util.List;
  * repeated if its answer was lost. Used by one thread at a time.
  */
 public final class PartitionLog {
-    /** The only version that {@link #toBytes} writes and {@link #of} reads. */
-    public static final byte VERSION = 1;
-
     private final ArrayDeque<LogEntry> entries = new ArrayDeque<>();
+    private final ReaderSlots readers = new ReaderSlots();
     private long epoch;
     private long last;
     private long bytes;
@@ -48,7 +47,8 @@ public final class PartitionLog {
      * Appends the entries after {@link LogHead#last} and skips earlier ones. It stops at the first entry that cannot be
      * appended.
      *
-     * @param maxBytes maximum size of all entries. An empty log accepts one entry of any size
+     * @param maxBytes maximum size of all entries. A log that is at most an eighth full accepts one entry of any size,
+     *     because the entries after its mark cannot be dropped
      */
     public AppendResult append(long ofEpoch, List<LogEntry> added, long maxBytes, Overflow overflow) {
         if (ofEpoch < epoch) {
@@ -69,6 +69,7 @@ public final class PartitionLog {
                 last = entry.sequence();
                 bytes += entry.bytes();
                 note = entry.note();
+                readers.dropBefore(first());
             }
         }
         return answer(AppendResult.Outcome.APPENDED);
@@ -97,11 +98,47 @@ public final class PartitionLog {
     /** Drops the entries up to {@code sequence}, because no reader needs them. Entries after the mark stay. */
     public void trim(long sequence) {
         trimmed = Math.max(trimmed, Math.min(sequence, mark.sequence()));
-        dropTrimmed(spareBytes);
+        dropTrimmed();
     }
 
-    private void dropTrimmed(long max) {
-        while (bytes > max && !entries.isEmpty() && entries.element().sequence() <= trimmed) {
+    /**
+     * Keeps the entries after a sequence for a reader, as far as there is room, and in place of what was kept for it
+     * before. {@link Long#MAX_VALUE} frees its slot.
+     */
+    public void hold(String reader, long after) {
+        if (after == Long.MAX_VALUE) {
+            readers.release(reader);
+        } else {
+            readers.hold(reader, Math.max(after, first() - 1));
+        }
+        dropTrimmed();
+    }
+
+    /** Tells the log the monotonic time of a writer, by which it measures the silence of its readers. */
+    public void elapse(long ofEpoch, long nowMillis) {
+        if (ofEpoch >= epoch) {
+            readers.elapse(nowMillis, last);
+        }
+    }
+
+    /** Whether a reader has a slot. */
+    public boolean hasReaders() {
+        return readers.read() != Long.MAX_VALUE;
+    }
+
+    /** Saves or loads what only matters while the readers live, and so is not in {@link #toBytes}. */
+    public void transferReaders(Snapshot snapshot) {
+        trimmed = snapshot.number("trimmed", trimmed);
+        readers.transfer(snapshot);
+    }
+
+    private void dropTrimmed() {
+        drop(Math.min(trimmed, readers.read()), spareBytes);
+    }
+
+    /** Drops entries up to a sequence while the log is larger than {@code max}. */
+    private void drop(long upTo, long max) {
+        while (bytes > max && !entries.isEmpty() && entries.element().sequence() <= upTo) {
             bytes -= entries.remove().bytes();
         }
     }
@@ -132,14 +169,20 @@ public final class PartitionLog {
     }
 
     private boolean makeRoom(int needed, long maxBytes, Overflow overflow) {
-        dropTrimmed(Math.max(0, maxBytes - needed));
-        while (overflow == Overflow.DROP_OLDEST && bytes + needed > maxBytes && !entries.isEmpty()) {
-            bytes -= entries.remove().bytes();
+        switch (overflow) {
+            case REFUSE -> drop(trimmed, maxBytes - needed);
+            case DROP_OLDEST -> drop(last, maxBytes - needed);
+            case DROP_READ -> {
+                drop(readers.read(), maxBytes / Overflow.RESERVE - needed);
+                drop(readers.readByAwaited(), maxBytes - needed);
+            }
         }
-        return bytes + needed <= maxBytes || entries.isEmpty();
+        return bytes + needed <= maxBytes || bytes <= maxBytes / 8;
     }
 
     private AppendResult answer(AppendResult.Outcome outcome) {
+        assert entries.isEmpty() ? bytes == 0 : entries.element().sequence() == first() : "a log has no gap";
+        assert mark.sequence() <= last : "a mark includes only entries of its log";
         return new AppendResult(outcome, last, bytes);
     }
 
@@ -148,7 +191,7 @@ public final class PartitionLog {
         List<Batch> batches = entries.stream()
                 .map(entry -> new Batch(entry.batch(), entry.note()))
                 .toList();
-        return ByteSnapshot.save("the log", VERSION, new Saved(epoch, last, mark, note, batches));
+        return ByteSnapshot.save("the log", new Saved(epoch, last, mark, note, batches));
     }
 
     /**
@@ -157,7 +200,7 @@ public final class PartitionLog {
      * @throws IllegalArgumentException if the bytes have another version or are damaged
      */
     public static PartitionLog of(byte[] written) {
-        Saved saved = ByteSnapshot.load("the log", VERSION, Saved.class, written);
+        Saved saved = ByteSnapshot.load("the log", Saved.class, written);
         PartitionLog log = new PartitionLog();
         log.epoch = saved.epoch();
         log.last = saved.last() - saved.batches().size();

@@ -2,6 +2,7 @@ package dev.bourse.platform.management;
 
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.HttpOptions;
 import java.util.Optional;
 
 /**
@@ -9,8 +10,9 @@ import java.util.Optional;
  *
  * @param address the address to listen on. Port 0 takes any free port
  * @param token the bearer token that changes need. Without a token, nothing can be changed
+ * @param http the options of all HTTP servers
  */
-public record ManagementOptions(HostPort address, Optional<String> token) {
+public record ManagementOptions(HostPort address, Optional<String> token, HttpOptions http) {
     /** Minimum length in characters, because short tokens can be guessed. */
     private static final int SHORTEST_TOKEN = 16;
 
@@ -21,7 +23,9 @@ public record ManagementOptions(HostPort address, Optional<String> token) {
             settings.fault("management.token", "is too short, allowed are " + SHORTEST_TOKEN + " characters or more");
         }
         return new ManagementOptions(
-                settings.listener("management.host", "management.port", defaultPort(process)), token);
+                settings.listener("management.host", "management.port", defaultPort(process)),
+                token,
+                HttpOptions.from(settings));
     }
 
     private static int defaultPort(String process) {

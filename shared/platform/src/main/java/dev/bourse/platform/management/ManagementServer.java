@@ -62,7 +62,8 @@ public final class ManagementServer {
     /** Starts to listen. Fails with a {@link StartFailure} if the address cannot be used. */
     public Future<HttpServer> listen() {
         return Contract.read(vertx, "management")
-                .compose(contract -> new HttpListener(vertx, "management", HttpListener.bounded(options.address()))
+                .compose(contract -> new HttpListener(
+                                vertx, "management", HttpListener.bounded(options.address()), options.http())
                         .start(router(contract)));
     }
 

@@ -1,6 +1,7 @@
 package dev.bourse.platform.process;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /** Runs programs of the operating system. */
@@ -22,8 +23,18 @@ public final class Program {
 
     /** Runs a program that needs its own folder or environment. */
     public static Result run(ProcessBuilder command) {
+        return run(command, "");
+    }
+
+    /** Runs a program with a short text as its standard input, which other users cannot see. */
+    public static Result run(ProcessBuilder command, String input) {
         try {
             Process process = ChildProcess.withoutLog(command.redirectErrorStream(true));
+            try (OutputStream in = process.getOutputStream()) {
+                in.write(input.getBytes(StandardCharsets.UTF_8));
+            } catch (IOException ignored) {
+                // The program has ended already, and its output says why.
+            }
             String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return new Result(process.waitFor(), text.strip());
         } catch (IOException missing) {

@@ -120,6 +120,11 @@ public final class Logging {
             }
             case JSON -> {
                 JsonEncoder encoder = new JsonEncoder();
+                // By default, a message and its values are apart, so a search for a whole sentence would not find it.
+                encoder.setWithFormattedMessage(true);
+                encoder.setWithMessage(false);
+                encoder.setWithArguments(false);
+                encoder.setWithContext(false);
                 encoder.setContext(context);
                 encoder.start();
                 yield encoder;

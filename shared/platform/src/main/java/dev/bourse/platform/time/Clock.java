@@ -2,7 +2,12 @@ package dev.bourse.platform.time;
 
 import java.time.Instant;
 
-/** The time of day. Components get a clock as a parameter, so that tests can have their own. Safe for all threads. */
+/**
+ * The two times of a process. The time of day says when something happened, and jumps when somebody sets it. The
+ * monotonic time says how long something took, and is the one for timeouts, rate limits and heartbeats.
+ *
+ * <p>Components get a clock as a parameter, so that tests can have their own. Safe for all threads.
+ */
 public interface Clock {
     /** Nanoseconds since 1970 UTC. Processes on the same machine agree to some microseconds. */
     long nanos();
@@ -17,9 +22,32 @@ public interface Clock {
         return nanos() / 1_000_000;
     }
 
+    /**
+     * Nanoseconds that never jump, and that mean nothing to another process. They begin at the time of day, so 0 is
+     * long ago. A clock of a test that nobody sets needs no second time.
+     */
+    default long monotonicNanos() {
+        return nanos();
+    }
+
+    /** As {@link #monotonicNanos}, in milliseconds. */
+    default long monotonicMillis() {
+        return monotonicNanos() / 1_000_000;
+    }
+
     /** The system's clock. */
-    Clock SYSTEM = () -> {
-        Instant now = Instant.now();
-        return now.getEpochSecond() * 1_000_000_000L + now.getNano();
+    Clock SYSTEM = new Clock() {
+        private final long origin = nanos() - System.nanoTime();
+
+        @Override
+        public long nanos() {
+            Instant now = Instant.now();
+            return now.getEpochSecond() * 1_000_000_000L + now.getNano();
+        }
+
+        @Override
+        public long monotonicNanos() {
+            return origin + System.nanoTime();
+        }
     };
 }

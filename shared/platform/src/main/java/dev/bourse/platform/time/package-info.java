@@ -1,4 +1,4 @@
-/** The time of day, from the system or from a test. */
+/** The time of day and the monotonic time, from the system or from a test. */
 @NullMarked
 package dev.bourse.platform.time;
 

@@ -36,6 +36,17 @@ class SessionReaderTest {
     }
 
     @Test
+    @DisplayName("After the clock was set back, the last list is not current for ever, and the next one is taken")
+    void clockSetBack() {
+        receive("run-1", 0, 0, NOW);
+        long earlier = NOW - 3_600_000;
+        assertThat(reader.isCurrent(earlier)).isFalse();
+        receive("run-1", 0, 1, earlier, "s1");
+        assertThat(reader.isCurrent(earlier)).isTrue();
+        assertThat(reader.token(OPERATOR.write(KEY), earlier)).isEqualTo(new Nobody());
+    }
+
+    @Test
     @DisplayName("The public key and the list of ended sessions are not enough to forge a token")
     void publicDataMakesNoToken() {
         receive("run-1", 0, 0, NOW);

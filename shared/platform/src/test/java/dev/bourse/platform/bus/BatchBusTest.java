@@ -255,6 +255,23 @@ class BatchBusTest {
     }
 
     @Test
+    void aReceiverAttachesAgainIfTheRepeatedBatchesAreLost() throws Exception {
+        BlockingQueue<JsonObject> requests = new LinkedBlockingQueue<>();
+        vertx.eventBus()
+                .<JsonObject>consumer(Stage.SIGNALS.control(0), request -> {
+                    requests.add(request.body());
+                    request.reply(JsonObject.of("epoch", EPOCH, "first", 1, "last", 3));
+                })
+                .completion()
+                .await();
+        receiver();
+
+        JsonObject attach = JsonObject.of("type", "attach", "epoch", 0L, "sequence", 0L);
+        assertThat(requests.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isNotNull();
+        assertThat(requests.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo(attach);
+    }
+
+    @Test
     void aReceiverRepeatsAnUnansweredRequest() throws Exception {
         BlockingQueue<Message<JsonObject>> requests = new LinkedBlockingQueue<>();
         vertx.eventBus()

@@ -3,8 +3,11 @@ package dev.bourse.platform.bus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,22 @@ class RetryTest {
     void permanentFailure() {
         assertThat(call(9, false).cause()).hasMessage("failure 1");
         assertThat(pauses).isEmpty();
+    }
+
+    @Test
+    @DisplayName("A call that succeeds after a day of failures still completes")
+    void succeedsAfterALongWait() {
+        Deque<Promise<Void>> timers = new ArrayDeque<>();
+        Future<String> result = new Retry(Duration.ofSeconds(1), Duration.ofSeconds(1), Integer.MAX_VALUE)
+                .call(
+                        millis -> Future.future(timers::add),
+                        failure -> true,
+                        () -> ++calls == 86_400 ? Future.succeededFuture("done") : Future.failedFuture("away"));
+        while (!timers.isEmpty()) {
+            timers.remove().complete();
+        }
+
+        assertThat(result.result()).isEqualTo("done");
     }
 
     private Future<String> call(int successful, boolean temporary) {

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.platform.cluster.member.ClusterNames;
+import dev.bourse.platform.cluster.ownership.GroupOwnership;
+import dev.bourse.platform.cluster.ownership.Lease;
 import dev.bourse.platform.cluster.replay.CheckpointStore;
 import dev.bourse.platform.cluster.replay.Logs;
 import dev.bourse.platform.log.Checkpoint;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.log.LogMark;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -59,6 +64,22 @@ class ColdStartIT {
         } finally {
             late.kill();
             early.kill();
+        }
+    }
+
+    @Test
+    void epochsGoOnAfterThoseOfAClusterWhoseClockWasAhead() {
+        long ahead = Clock.SYSTEM.millis() + Duration.ofDays(3).toMillis();
+        TestNode before = start(TestNode.cluster(), "a");
+        write(before.node().logs(), ahead, 1);
+        before.kill();
+
+        TestNode after = start(TestNode.cluster(), "a");
+        try {
+            assertThat(after.node().hazelcast().getMap(ClusterNames.LEASES).get(GroupOwnership.key("state", 0)))
+                    .isEqualTo(Lease.released(ahead));
+        } finally {
+            after.kill();
         }
     }
 

@@ -45,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -53,6 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Data that the first version wrote, into the cluster or onto the event bus, can still be read. The bytes in
  * {@code formats/1} never change. Later formats get their own files.
  */
+@ExtendWith(OldestVersion.class)
 class FormatCompatibilityTest {
     private static final BatchHeader HEADER = new BatchHeader(3, 7, 9, 1_700_000_000_000L, 13, 15);
     private static final List<LogEntry> ENTRIES =
@@ -167,7 +169,7 @@ class FormatCompatibilityTest {
     }
 
     private static byte[] bytes(String name) {
-        try (InputStream in = FormatCompatibilityTest.class.getResourceAsStream("/formats/1/" + name + ".hex")) {
+        try (InputStream in = FormatCompatibilityTest.class.getResourceAsStream("/formats/2/" + name + ".hex")) {
             String hex = new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.US_ASCII);
             return HexFormat.of().parseHex(hex.replaceAll("\\s", ""));
         } catch (IOException unreadable) {

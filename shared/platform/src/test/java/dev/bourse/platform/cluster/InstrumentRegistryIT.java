@@ -55,6 +55,20 @@ class InstrumentRegistryIT {
     }
 
     @Test
+    void noIdAndNoSymbolIsGivenTwiceIfOnlyTheInstrumentsHaveSurvived() {
+        try (TestNode node = TestNode.alone()) {
+            InstrumentRegistry registry = node.node().instruments();
+            registry.add(draft("A", 100)).await();
+            node.node().hazelcast().getMap("bourse.symbols").clear();
+            node.node().hazelcast().getMap("bourse.counters").clear();
+
+            assertThat(registry.addAll(List.of(draft("A", 100), draft("B", 200)))
+                            .await())
+                    .containsExactly(draft("A", 100).withId(0), draft("B", 200).withId(1));
+        }
+    }
+
+    @Test
     void severalInstrumentsAreRemovedTogetherAndUnknownSymbolsAreIgnored() {
         TestNode.TestCluster cluster = TestNode.cluster();
         try (TestNode first = cluster.start("data");

@@ -45,6 +45,7 @@ class LogsIT {
                                 .await())
                         .isEqualTo(new AppendResult(AppendResult.Outcome.APPENDED, 20, 20 * 165));
                 logs.ticks().trim(partition, 4).await();
+                logs.ticks().hold(partition, "history", 6).await();
                 logs.checkpoints("state").open(partition, 7).await();
                 logs.checkpoints("state").store(partition, 7, checkpoint, 0).await();
             });
@@ -56,6 +57,9 @@ class LogsIT {
                         .isEqualTo(new LogHead(8, 5, 20, 16 * 165, mark, new byte[] {20}));
                 assertThat(survivors.ticks().read(partition, 10).await())
                         .isEqualTo(new LogSlice(5, 20, entries.subList(10, 20)));
+                assertThat(survivors.ticks().trim(partition, 9).await().first())
+                        .as("the slot of the reader has survived")
+                        .isEqualTo(7);
                 assertThat(survivors.checkpoints("state").open(partition, 8).await())
                         .isEqualTo(new Checkpoints(8, List.of(checkpoint)));
             });

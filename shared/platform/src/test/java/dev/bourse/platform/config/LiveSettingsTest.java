@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes of the shared configuration reach the parts of a running process that follow them. */
 class LiveSettingsTest {
@@ -61,29 +63,30 @@ class LiveSettingsTest {
         assertThat(settings.live().keys()).containsExactly(RATE);
     }
 
-    @Test
-    void settingsThatRunProgramsAreNotTakenFromTheConfiguration() {
-        assertThat(LocalSettings.refusal("exchange.archive", "rclone copyto %p backup:%f"))
-                .isPresent();
-        assertThat(LocalSettings.refusal("classification.python", "/bin/sh")).isPresent();
-        assertThat(LocalSettings.refusal("classification.python-engines", "true"))
-                .isPresent();
+    @ParameterizedTest
+    @ValueSource(strings = {"data.rejects.file", "exchange.archive", "web.port", "gateway.plain", "of.a.later-release"})
+    void aSettingWithoutTheMarkIsNotTakenFromTheConfiguration(String key) {
+        Settings settings = Settings.of(SettingSources.read(List.of(), Map.of()).withShared(Map.of(key, "1")));
+
+        assertThat(settings.text(key)).isEmpty();
+        assertThat(SharedSettings.refusal(key, "1"))
+                .hasValueSatisfying(reason -> assertThat(reason).startsWith(key + " cannot be changed from afar"));
     }
 
     @Test
-    void secretsAndAddressesAreNotTakenFromTheConfiguration() {
-        assertThat(LocalSettings.refusal("management.token", "0123456789abcdef"))
-                .hasValueSatisfying(reason -> assertThat(reason).startsWith("is or has a secret"));
-        assertThat(LocalSettings.refusal("data.poll.url", "https://user:password@example.org/ticks"))
-                .isPresent();
-        assertThat(LocalSettings.refusal("gateway.tls-key", "/run/key.pem")).isPresent();
-        assertThat(LocalSettings.refusal("sessions.gateway-key", "-----BEGIN PUBLIC KEY-----"))
-                .isPresent();
-        assertThat(LocalSettings.refusal("redis.url", "redis://127.0.0.1:6379"))
-                .hasValueSatisfying(reason -> assertThat(reason).startsWith("is a setting of a single process"));
-        assertThat(LocalSettings.refusal("log.levels", "dev.bourse.gateway.users.identity.Sessions=DEBUG"))
+    void theConfigurationCanNameFeedsButNoFile() {
+        assertThat(List.of("generator", "tcp, kraken:BTC/USD+ETH/USD", ""))
+                .allMatch(feeds -> SharedSettings.refusal("data.feed", feeds).isEmpty());
+        assertThat(List.of("/etc/passwd", "../secret", "trades.csv", "data/gateway", "tcp,/etc/passwd"))
+                .allMatch(path -> SharedSettings.refusal("data.feed", path).isPresent());
+    }
+
+    @Test
+    void secretsAreNotTakenFromTheConfiguration() {
+        assertThat(SharedSettings.refusal("state.derived", "https://user:password@example.org/ticks"))
+                .hasValueSatisfying(reason -> assertThat(reason).startsWith("state.derived has a secret"));
+        assertThat(SharedSettings.refusal("log.levels", "dev.bourse.gateway.users.identity.Sessions=DEBUG"))
                 .isEmpty();
-        assertThat(LocalSettings.refusal("web.port", "8081")).isEmpty();
 
         Settings settings = Settings.of(Map.of());
         List<String> tokens = new ArrayList<>();

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
@@ -20,6 +21,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -71,9 +73,13 @@ class ContractRouterTest {
                 .put("change", request -> Future.succeededFuture(Reply.created(new JsonObject(request.body()))));
         Router router = Router.router(vertx);
         router.route().handler(BodyHandler.create(false).setBodyLimit(100));
-        router.get("/v1/stream").handler(context -> Requests.checkHandshake(context.request(), true));
+        router.get("/v1/stream").handler(context -> Requests.checkHandshake(context.request()));
         router.route().subRouter(ContractRouter.create(vertx, contract, operations));
-        port = new HttpListener(vertx, "test", HttpListener.bounded(new HostPort("127.0.0.1", 0)))
+        port = new HttpListener(
+                        vertx,
+                        "test",
+                        HttpListener.bounded(new HostPort("127.0.0.1", 0)),
+                        HttpOptions.from(Settings.of(Map.of())))
                 .start(router)
                 .await()
                 .actualPort();

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VertxExtension.class)
 class ContractRulesTest {
     /** Of these, the caller has exactly one. The path {@code /v1/order} was given to us. */
-    private static final Set<String> SINGULAR = Set.of("user", "session", "account", "demo", "order");
+    private static final Set<String> SINGULAR =
+            Set.of("user", "session", "account", "demo", "order", "user/secondFactor");
 
     /** Lists that are cut off after their first entries, and have neither pages nor a period. */
     private static final Set<String> RANKINGS = Set.of("accountsByRisk", "turnover", "signals");

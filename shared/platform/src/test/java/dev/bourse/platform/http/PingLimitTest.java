@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import io.vertx.junit5.VertxExtension;
@@ -15,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Arrays;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,11 @@ class PingLimitTest {
     void openWebSocket(Vertx vertx) throws IOException {
         Router router = Router.router(vertx);
         router.get("/").handler(context -> context.request().toWebSocket());
-        int port = new HttpListener(vertx, "test", HttpListener.bounded(new HostPort("127.0.0.1", 0)))
+        int port = new HttpListener(
+                        vertx,
+                        "test",
+                        HttpListener.bounded(new HostPort("127.0.0.1", 0)),
+                        HttpOptions.from(Settings.of(Map.of())))
                 .start(router)
                 .await()
                 .actualPort();

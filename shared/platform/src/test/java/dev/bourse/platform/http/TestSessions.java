@@ -5,10 +5,14 @@ import dev.bourse.platform.access.EndedSessions;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.access.SigningKey;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 /** Creates and ends sessions like a gateway, for tests of services that read its access tokens. */
 public final class TestSessions implements SessionSource {
@@ -17,7 +21,9 @@ public final class TestSessions implements SessionSource {
     private final SigningKey key = SigningKey.of(Secret.of(new byte[32]), "test");
     private final List<String> ended = new CopyOnWriteArrayList<>();
     private final Clock clock;
+    private final List<String> reads = new CopyOnWriteArrayList<>();
     private volatile boolean silent;
+    private volatile boolean recording = true;
 
     public TestSessions(Clock clock) {
         this.clock = clock;
@@ -51,6 +57,27 @@ public final class TestSessions implements SessionSource {
         long now = clock.millis() / 1_000;
         return new AccessToken("someone", role, true, "forged", "test", now, now + LIFE_SECONDS)
                 .write(SigningKey.of(Secret.of(new byte[32]), "another"));
+    }
+
+    /** This gateway for a service in the same process. It notes the reads that the service reports. */
+    public LocalGateway local(Supplier<Optional<Origin>> origin) {
+        return new LocalGateway(this, origin, vertx -> (authorization, client, read) -> {
+            if (!recording) {
+                return Future.failedFuture(Problem.of(ErrorCode.AUDIT_UNAVAILABLE));
+            }
+            reads.add(client + " " + read.encode());
+            return Future.succeededFuture();
+        });
+    }
+
+    /** The address and the document of each read that was reported. */
+    public List<String> reads() {
+        return List.copyOf(reads);
+    }
+
+    /** Refuses to record reads, or resumes. */
+    public void recording(boolean now) {
+        recording = now;
     }
 
     /** Ends a session. */

@@ -124,6 +124,65 @@ class PartitionLogTest {
     }
 
     @Test
+    void aLogGrowsForAReaderThatIsBehindAndShrinksWhenItHasCaughtUp() {
+        log.hold("web", 0);
+        assertThat(appendAt(0, 1, 6).outcome()).isEqualTo(APPENDED);
+        assertThat(log.head().first()).isEqualTo(1);
+
+        log.hold("web", 6);
+        appendAt(0, 7, 7);
+
+        assertThat(log.read(0, PLENTY)).isEqualTo(new LogSlice(6, 7, entries(6, 7)));
+    }
+
+    @Test
+    void aLogThatIsFullOfUnreadEntriesWaitsAMinuteForTheirReader() {
+        log.hold("web", 0);
+        appendAt(0, 1, 8);
+        for (long second = 1; second < 60; second++) {
+            assertThat(appendAt(second * 1_000, 9, 9).outcome()).isEqualTo(FULL);
+        }
+
+        assertThat(appendAt(60_000, 9, 10).outcome()).isEqualTo(APPENDED);
+        assertThat(log.head().first())
+                .as("nothing is kept for a reader with a gap")
+                .isEqualTo(9);
+    }
+
+    @Test
+    void aReaderLosesNothingBecauseTheWritersClockJumpsOrAnotherReaderEnds() {
+        log.hold("web", 0);
+        log.hold("other", 0);
+        appendAt(0, 1, 8);
+
+        log.hold("other", Long.MAX_VALUE);
+        assertThat(appendAt(86_400_000, 9, 9).outcome()).isEqualTo(FULL);
+        log.hold("web", Long.MAX_VALUE);
+        assertThat(appendAt(86_400_000, 9, 9).outcome()).isEqualTo(APPENDED);
+    }
+
+    @Test
+    void trimmedEntriesStayForAReaderButTheWriterNeverWaitsForThem() {
+        log.hold("history", 0);
+        log.append(EPOCH, entries(1, 4), bytes(1, 4), REFUSE);
+        log.mark(EPOCH, new LogMark(4, new byte[0]));
+
+        log.trim(4);
+        assertThat(log.head().first()).isEqualTo(1);
+        log.hold("history", 1);
+        assertThat(log.head().first()).isEqualTo(2);
+
+        assertThat(log.append(EPOCH, entries(5, 8), bytes(1, 4), REFUSE).outcome())
+                .isEqualTo(APPENDED);
+    }
+
+    /** Appends to a log with room for two entries, and for eight unread ones. */
+    private AppendResult appendAt(long millis, long first, long last) {
+        log.elapse(EPOCH, millis);
+        return log.append(EPOCH, entries(first, last), bytes(1, 8), Overflow.DROP_READ);
+    }
+
+    @Test
     void aReadReturnsUpToItsMaximumSizeButAtLeastOneEntry() {
         log.open(EPOCH);
         log.append(EPOCH, entries(1, 5), PLENTY, REFUSE);
@@ -139,8 +198,8 @@ class PartitionLogTest {
         byte[] bytes = log.toBytes();
         assertThatThrownBy(() -> PartitionLog.of(Arrays.copyOf(bytes, bytes.length - 1)))
                 .hasMessage("the snapshot of " + (bytes.length - 1) + " bytes is truncated in note");
-        bytes[0] = 9;
-        assertThatThrownBy(() -> PartitionLog.of(bytes)).hasMessage("the version of the log is 9, it must be 1");
+        bytes[0] = 99;
+        assertThatThrownBy(() -> PartitionLog.of(bytes)).hasMessageContaining("A newer release wrote it");
     }
 
     /** Two writers, the first of which is outdated. Answers are lost and calls are repeated. */

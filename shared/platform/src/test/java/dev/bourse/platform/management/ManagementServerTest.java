@@ -8,6 +8,8 @@ import dev.bourse.market.instrument.InstrumentListener;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;
 import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.HttpOptions;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import io.vertx.core.Future;
@@ -22,6 +24,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -160,7 +163,8 @@ class ManagementServerTest {
     }
 
     private int listen(Optional<String> token) {
-        ManagementOptions options = new ManagementOptions(new HostPort("127.0.0.1", 0), token);
+        ManagementOptions options =
+                new ManagementOptions(new HostPort("127.0.0.1", 0), token, HttpOptions.from(Settings.of(Map.of())));
         return new ManagementServer(vertx, options, telemetry, registry, () -> Future.failedFuture("no cluster"))
                 .listen()
                 .await()

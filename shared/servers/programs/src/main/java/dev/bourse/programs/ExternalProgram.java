@@ -47,6 +47,11 @@ public record ExternalProgram(
         return new ExternalProgram(id, title, names, folders, answers, debian, conda, homebrew);
     }
 
+    /** The same program, whose executable must pass a further check. */
+    public ExternalProgram onlyIf(Predicate<Path> further) {
+        return new ExternalProgram(id, title, names, folders, check.and(further), debian, conda, homebrew);
+    }
+
     /** The same program, which these packages of Debian provide. */
     public ExternalProgram fromDebian(String... packages) {
         return new ExternalProgram(id, title, names, folders, check, List.of(packages), conda, homebrew);

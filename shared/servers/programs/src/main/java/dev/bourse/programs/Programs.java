@@ -76,11 +76,26 @@ public final class Programs {
             .fromConda("docker-compose")
             .fromHomebrew("docker-compose");
 
+    /** The checker of GitHub's workflows. */
+    public static final ExternalProgram ACTIONLINT = ExternalProgram.named("actionlint", "actionlint", "actionlint")
+            .fromConda("actionlint")
+            .fromHomebrew("actionlint");
+
     /** The filter for JSON that the tutorials use. */
     public static final ExternalProgram JQ = ExternalProgram.named("jq", "jq", "jq")
             .fromDebian("jq")
             .fromConda("jq")
             .fromHomebrew("jq");
+
+    /** Computes the codes of a second factor, in place of a phone. */
+    public static final ExternalProgram OATHTOOL = ExternalProgram.named("oathtool", "oathtool", "oathtool")
+            .fromDebian("oathtool")
+            .fromHomebrew("oath-toolkit");
+
+    /** Runs a program in the files of an image, without a container engine. */
+    public static final ExternalProgram BUBBLEWRAP = ExternalProgram.named("bubblewrap", "bubblewrap", "bwrap")
+            .fromDebian("bubblewrap")
+            .fromConda("bubblewrap");
 
     private Programs() {}
 }

@@ -93,8 +93,7 @@ final class CoreRestartBench implements Callable<Integer> {
             while (left > 0) {
                 int length = session.next();
                 long timestamp = (core.commandNumber() + 1) * 10;
-                writer.append(session.buffer(), 0, length, timestamp);
-                core.apply(session.buffer(), 0, length, timestamp, session);
+                writer.append(core, session.buffer(), 0, length, timestamp, session);
                 left -= session.isSettingUp() ? 0 : 1;
             }
         }

@@ -33,7 +33,7 @@ final class AttackBench implements Callable<Integer> {
     private int rounds = 2;
 
     @Option(names = "--only", paramLabel = "ATTACK", split = ",", description = "The attacks.")
-    private List<String> attacks = List.of("idle", "slow", "key", "address");
+    private List<String> attacks = List.of("idle", "slow", "key", "address", "forged", "bodies");
 
     @Option(names = "--port", paramLabel = "PORT", description = "First port of the exchange.")
     private int exchangePort = 19_800;
@@ -41,24 +41,30 @@ final class AttackBench implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("bourse-bench");
-        try (ChildJvm server =
-                GatewayBench.start(ServerKind.GATEWAY, folder, exchangePort, List.of("gateway.access-lifetime=1h"))) {
+        try (ChildJvm server = GatewayBench.start(
+                ServerKind.GATEWAY,
+                folder,
+                exchangePort,
+                List.of("gateway.access-lifetime=1h", MeasuredServer.PROXY + "=true"))) {
+            int proxy = Integer.parseInt(server.await("proxy"));
             int port = Integer.parseInt(server.await("ready"));
             List<Trader> traders = new TradersSetup(port, folder).open(GatewayBench.SYMBOLS, TRADERS + 1);
-            try (OpenLoop loop = new OpenLoop(victims(port, traders))) {
-                loop.atRate(rate, WARM_UP_SECONDS);
-                System.out.printf(
-                        Locale.ROOT,
-                        "%-9s %8s %8s %8s %8s %8s  %s%n",
-                        "attack",
-                        "orders",
-                        "accepted",
-                        "p50 us",
-                        "p99 us",
-                        "max us",
-                        "attacker");
-                for (String attack : attacks) {
-                    attack(attack, loop, port, traders.getLast());
+            System.out.printf(
+                    Locale.ROOT,
+                    "%-9s %8s %8s %8s %8s %8s  %s%n",
+                    "attack",
+                    "orders",
+                    "accepted",
+                    "p50 us",
+                    "p99 us",
+                    "max us",
+                    "attacker");
+            for (String attack : attacks) {
+                // Traders use the door that is attacked.
+                int door = attack.equals("bodies") ? proxy : port;
+                try (OpenLoop loop = new OpenLoop(victims(door, traders))) {
+                    loop.atRate(rate, WARM_UP_SECONDS);
+                    attack(attack, loop, door, traders.getLast());
                 }
             }
         } finally {

@@ -3,17 +3,18 @@ package dev.bourse.bench.gateway;
 import dev.bourse.bench.gateway.OrderRequests.Trader;
 import dev.bourse.platform.access.Secret;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntFunction;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
  * Attacks a gateway until a line arrives on its standard input. It prints {@code started} when the attack runs, and
- * {@code result} with its outcome at the end. Its loopback addresses differ from those of the traders.
+ * {@code result} with its outcome at the end. The attacks {@code address}, {@code forged} and {@code bodies} come from
+ * the address of the traders, as behind a NAT. The others come from further loopback addresses.
  */
 final class AttackProcess {
     private static final int IDLE_CONNECTIONS = 10_000;
@@ -26,6 +27,16 @@ final class AttackProcess {
     private static final double FLOOD_RATE = 20_000;
 
     private static final double SLICE_SECONDS = 1;
+
+    private static final String OF_TRADERS = "127.0.0.1";
+    private static final String UNFINISHED = """
+        POST /v1/session HTTP/1.1\r
+        Host: localhost\r
+        Content-Type: application/json\r
+        Content-Length: 10000\r
+        \r
+        {\
+        """;
 
     private final int port;
     private final Trader trader;
@@ -42,14 +53,22 @@ final class AttackProcess {
                 Integer.parseInt(arguments[1]), new Trader(arguments[4], arguments[2], Secret.ofText(arguments[3])));
         Thread.ofPlatform().daemon().start(process::awaitEnd);
         switch (arguments[0]) {
-            case "idle" -> process.hold(IDLE_CONNECTIONS, "");
-            case "slow" -> process.hold(SLOW_CONNECTIONS, "X");
-            case "key" -> process.flood(true);
-            case "address" -> process.flood(false);
+            case "idle" -> process.hold(IDLE_CONNECTIONS, AttackProcess::ofOthers, "", "");
+            case "slow" ->
+                process.hold(
+                        SLOW_CONNECTIONS, AttackProcess::ofOthers, "GET / HTTP/1.1\r\nHost: localhost\r\n", "X: y\r\n");
+            case "bodies" -> process.hold(SLOW_CONNECTIONS, connection -> OF_TRADERS, UNFINISHED, " ");
+            case "key" -> process.flood(process.trader, true, connection -> "127.0.2." + (1 + connection));
+            case "address" -> process.flood(process.trader, false, connection -> OF_TRADERS);
+            case "forged" -> process.flood(forged(process.trader), false, connection -> OF_TRADERS);
             default ->
-                throw new IllegalArgumentException(
-                        "attack: '" + arguments[0] + "' is not allowed, allowed are idle, slow, key, address");
+                throw new IllegalArgumentException("attack: '" + arguments[0]
+                        + "' is not allowed, allowed are idle, slow, key, address, forged, bodies");
         }
+    }
+
+    private static String ofOthers(int connection) {
+        return "127.0.1." + (1 + connection / PER_ADDRESS);
     }
 
     private void awaitEnd() {
@@ -63,37 +82,37 @@ final class AttackProcess {
         ended.set(true);
     }
 
-    /** Holds connections that send nothing, or one header line every 0.5 s. */
-    private void hold(int count, String header) throws IOException {
+    /** A token of a real session with another signature, which is the most expensive kind to refuse. */
+    private static Trader forged(Trader trader) {
+        char[] token = trader.token().toCharArray();
+        int at = trader.token().lastIndexOf('.') + 50;
+        token[at] = token[at] == 'A' ? 'B' : 'A';
+        return new Trader(new String(token), trader.key(), trader.secret());
+    }
+
+    /** Holds connections that send a first text, and then another one every 0.5 s. Both can be empty. */
+    private void hold(int count, IntFunction<String> from, String first, String next) throws IOException {
         List<IdleConnection> held = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            held.add(new IdleConnection("127.0.1." + (1 + i / PER_ADDRESS), port));
-        }
-        if (!header.isEmpty()) {
-            for (IdleConnection connection : held) {
-                connection.write("GET / HTTP/1.1\r\nHost: x\r\n".getBytes(StandardCharsets.US_ASCII));
-            }
+            held.add(new IdleConnection(from.apply(i), port));
+            held.getLast().send(first);
         }
         System.out.println("started attack");
         IdleStrategy interval = new SleepingMillisIdleStrategy(500);
-        int closed = 0;
         while (!ended.get()) {
-            for (IdleConnection connection : held) {
-                closed += header.isEmpty() || connection.send(header + ": y\r\n") ? 0 : 1;
-            }
+            held.removeIf(connection -> !next.isEmpty() && !connection.send(next));
             interval.idle();
         }
-        System.out.println("result held " + count + " connections"
-                + (header.isEmpty() ? "" : ", a header each half second")
-                + (closed == 0 ? "" : ", some were closed"));
+        System.out.println("result opened " + count + " connections"
+                + (next.isEmpty() ? "" : ", " + held.size() + " were still open"));
     }
 
-    private void flood(boolean signed) throws IOException {
+    private void flood(Trader sender, boolean signed, IntFunction<String> from) throws IOException {
         List<Connection> connections = new ArrayList<>();
         for (int i = 0; i < FLOOD_CONNECTIONS; i++) {
-            String from = signed ? "127.0.2." + (1 + i) : "127.0.3.1";
-            connections.add(
-                    new RestConnection(from, port, new OrderRequests(trader, signed, true, GatewayBench.SYMBOLS)));
+
+            connections.add(new RestConnection(
+                    from.apply(i), port, new OrderRequests(sender, signed, true, GatewayBench.SYMBOLS)));
         }
         long accepted = 0;
         long limited = 0;

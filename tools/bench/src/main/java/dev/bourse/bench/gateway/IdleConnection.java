@@ -17,14 +17,10 @@ final class IdleConnection {
         channel.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port));
     }
 
-    void write(byte[] bytes) throws IOException {
-        channel.write(ByteBuffer.wrap(bytes));
-    }
-
     /** Sends a text. Returns false if the server has closed the connection. */
     boolean send(String text) {
         try {
-            write(text.getBytes(StandardCharsets.US_ASCII));
+            channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
             return true;
         } catch (IOException closed) {
             return false;

@@ -4,24 +4,36 @@ import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.exchange.sequencer.SequencerNode;
 import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.GatewayGroup;
+import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.ConnectionGuard;
+import dev.bourse.platform.http.HttpListener;
+import dev.bourse.platform.http.HttpOptions;
+import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.servers.EmbeddedPostgres;
+import dev.bourse.web.proxy.ApiProxy;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Entry point of the measured server. It ends when its standard input ends. */
 final class MeasuredServer {
+    /** With this key among the settings, the proxy of web starts too, and its port is printed. */
+    static final String PROXY = "proxy";
+
     private static final Map<String, String> DEFAULTS = Map.of(
+            "market.simulated", "true",
             "gateway.port", "0",
             "gateway.binary", "true",
             "gateway.binary-port", "0",
@@ -62,14 +74,17 @@ final class MeasuredServer {
         EmbeddedPostgres database =
                 EmbeddedPostgres.at(folder.resolve("postgres"), FreePorts.tcp()).start();
         Map<String, String> settings = new HashMap<>(DEFAULTS);
-        settings.put("database.url", database.url());
+        settings.put("database.url", database.url("gateway"));
         settings.put("gateway.folder", folder.resolve("gateway").toString());
         settings.put("gateway.exchange", kind == ServerKind.CORE ? "in-process" : "sequencer");
         settings.putAll(given);
+        boolean proxied = settings.remove(PROXY) != null;
         GatewayGroup group = new GatewayGroup();
         if (kind == ServerKind.GATEWAY) {
-            SequencerNode node =
-                    SequencerNode.start(NodeOptions.local(folder.resolve("node"), 0, 1, exchangePort), reason -> {
+            SequencerNode node = SequencerNode.start(
+                    NodeOptions.local(folder.resolve("node"), 0, 1, exchangePort)
+                            .withSyncLevel(0),
+                    reason -> {
                         System.err.println("the node ended: " + reason);
                         Runtime.getRuntime().halt(3);
                     });
@@ -92,14 +107,37 @@ final class MeasuredServer {
         if (!read.faults().isEmpty()) {
             throw new IllegalArgumentException(read.faults().toString());
         }
+        group.declared().await(60, TimeUnit.SECONDS);
         System.out.println("binary " + group.binaryPort());
-        startFix(group);
+        startFix(group, database.url("fix"));
+        if (proxied) {
+            startProxy(group.port());
+        }
         return group.port();
     }
 
-    private static void startFix(GatewayGroup gateway) throws TimeoutException {
+    /** The proxy of web, without the rest of that group. */
+    private static void startProxy(int gateway) throws TimeoutException {
+        Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+        Router router = Router.router(vertx);
+        Origin origin = Origin.parse("http://127.0.0.1:" + gateway);
+        new ApiProxy(vertx, upstream -> Optional.of(origin), ConnectionGuard.Limits.CONNECTIONS).mount(router);
+        vertx.deployVerticle(context -> new HttpListener(
+                                vertx,
+                                "web",
+                                HttpListener.bounded(new HostPort("127.0.0.1", 0)),
+                                HttpOptions.from(Settings.of(Map.of())))
+                        .start(router)
+                        .onSuccess(server -> System.out.println("proxy " + server.actualPort())))
+                .await(60, TimeUnit.SECONDS);
+    }
+
+    private static void startFix(GatewayGroup gateway, String database) throws TimeoutException {
         FixGroup fix = new FixGroup(gateway);
-        fix.deploy(Clock.SYSTEM, new PrometheusTelemetry(), Settings.of(Map.of("fix.port", "0")))
+        fix.deploy(
+                        Clock.SYSTEM,
+                        new PrometheusTelemetry(),
+                        Settings.of(Map.of("fix.port", "0", "database.url", database)))
                 .await(60, TimeUnit.SECONDS);
         System.out.println("fix " + fix.port());
     }

@@ -123,7 +123,8 @@ final class TradersSetup {
     }
 
     private static JsonObject documents() {
-        return new JsonObject("{\"documents\":[{\"type\":\"passport\",\"country\":\"CH\",\"expires\":\"2090-01-31\","
+        return new JsonObject("{\"legalName\":\"Ada"
+                + " Example\",\"documents\":[{\"type\":\"passport\",\"country\":\"CH\",\"expires\":\"2090-01-31\","
                 + "\"fileName\":\"p.pdf\",\"bytes\":4711,\"sha256\":\"" + "0a".repeat(32) + "\"}]}");
     }
 

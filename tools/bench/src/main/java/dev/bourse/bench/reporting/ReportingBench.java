@@ -90,11 +90,11 @@ public final class ReportingBench {
             Vertx vertx = Vertx.vertx();
             try (EmbeddedPostgres server =
                     EmbeddedPostgres.at(folder, FreePorts.tcp()).start()) {
-                Settings settings = Settings.of(Map.of("database.url", server.url()));
+                Settings settings = Settings.of(Map.of("database.url", server.url("reporting")));
                 ReportingBench bench = new ReportingBench(
                         System.out,
                         vertx,
-                        Database.of(vertx, DatabaseOptions.from(settings)),
+                        Database.of(vertx, DatabaseOptions.from(settings, "reporting")),
                         ProcessHandle.of(server.pid()).orElseThrow());
                 bench.write(commands);
                 if (rows > 0) {

@@ -18,14 +18,16 @@ final class BenchNode {
     }
 
     /**
-     * Runs a node until its standard input ends. Arguments: kind, directory, number of the node, number of nodes, port.
+     * Runs a node until its standard input ends. Arguments: kind, directory, number of the node, number of nodes, port,
+     * sync level.
      */
     public static void main(String[] arguments) throws IOException {
         NodeOptions options = NodeOptions.local(
-                Path.of(arguments[1]),
-                Integer.parseInt(arguments[2]),
-                Integer.parseInt(arguments[3]),
-                Integer.parseInt(arguments[4]));
+                        Path.of(arguments[1]),
+                        Integer.parseInt(arguments[2]),
+                        Integer.parseInt(arguments[3]),
+                        Integer.parseInt(arguments[4]))
+                .withSyncLevel(Integer.parseInt(arguments[5]));
         start(Kind.valueOf(arguments[0]), options);
         while (System.in.read() >= 0) {
             // Wait for the end of the parent process.

@@ -1,5 +1,6 @@
 package dev.bourse.bench.sequencer;
 
+import dev.bourse.exchange.client.AeronContexts;
 import dev.bourse.exchange.client.AnswerListener;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.client.ExchangeAnswer;
@@ -55,7 +56,7 @@ final class LoadClient implements AnswerListener, AutoCloseable {
      * @param clients number of clients, a power of two
      */
     LoadClient(String driverDirectory, ClientOptions options, OrderFlow flow, int clients) {
-        aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driverDirectory));
+        aeron = Aeron.connect(AeronContexts.client(driverDirectory, Aeron.Configuration.DEFAULT_ERROR_HANDLER));
         sessions = new SequencerSession[clients];
         Arrays.setAll(sessions, client -> new SequencerSession(aeron, options, this));
         polled = sessions[0];

@@ -25,6 +25,8 @@ final class OrderFlow {
     /** Open orders of an account before the oldest one is cancelled. */
     private static final int MAX_ORDERS = 64;
 
+    private static final int IDS_PER_SECOND = 4_000_000;
+
     private final int instruments;
     private final int accounts;
     private final SplittableRandom random = new SplittableRandom(7);
@@ -63,7 +65,12 @@ final class OrderFlow {
      * @return length of the command, or 0 when the market is complete
      */
     int nextOfSetUp(long correlationId) {
-        long step = setUpStep++;
+        long step = setUpStep++ - 1;
+        if (step < 0) {
+            // At full speed, one second has as many client order ids as 15 have at the peak of a market.
+            writer.setCapacities(correlationId, 0, 0, 0, 0, 0);
+            return writer.withIds(IDS_PER_SECOND, 1);
+        }
         if (step <= instruments) {
             return writer.addAsset(correlationId, (int) step + 1, 0, step == 0 ? "USD" : "S" + step);
         }

@@ -3,6 +3,7 @@ package dev.bourse.bench.sequencer;
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.access.SignedTransport;
+import dev.bourse.exchange.client.AeronContexts;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.exchange.sequencer.SequencerNode;
@@ -59,7 +60,13 @@ public final class SequencerBench implements Callable<Integer> {
     @Option(names = "--port", paramLabel = "PORT", description = "First port of the exchange.")
     private int port = 19_700;
 
-    @Option(names = "--sync", paramLabel = "LEVEL", description = "The setting exchange.sync-level.")
+    @Option(
+            names = "--sync",
+            paramLabel = "LEVEL",
+            split = ",",
+            description = "Values of exchange.sync-level, in turn.")
+    private List<Integer> syncLevels = List.of(0);
+
     private int syncLevel;
 
     @Option(names = "--clients", paramLabel = "N", description = "Clients.")
@@ -79,6 +86,15 @@ public final class SequencerBench implements Callable<Integer> {
         System.out.printf(
                 Locale.ROOT, "%d accounts, %d instruments, %d orders open%n", accounts, instruments, 64 * accounts);
         printHeadings();
+        for (int level : syncLevels) {
+            syncLevel = level;
+            System.out.println("sync level " + level);
+            measureAll();
+        }
+        return 0;
+    }
+
+    private void measureAll() throws IOException, InterruptedException {
         for (Service service : sizes.contains(1) ? services : List.<Service>of()) {
             if (service == Service.ALONE) {
                 ServiceAlone.run(this::flow, ALONE_SECONDS);
@@ -89,7 +105,6 @@ public final class SequencerBench implements Callable<Integer> {
         if (sizes.contains(3) && services.contains(Service.EXCHANGE)) {
             threeNodes();
         }
-        return 0;
     }
 
     private static void printHeadings() {
@@ -130,7 +145,7 @@ public final class SequencerBench implements Callable<Integer> {
                 .keys()
                 .only(ProcessRole.GATEWAY);
         try (MediaDriver driver = MediaDriver.launch(SignedTransport.ofClient(keys)
-                .on(new MediaDriver.Context())
+                .on(AeronContexts.driver())
                 .aeronDirectoryName(directory.resolve("driver").toString())
                 .threadingMode(ThreadingMode.SHARED)
                 .sharedIdleStrategy(new BackoffIdleStrategy(0, 0, 1_000, 1_000_000)))) {
@@ -163,7 +178,12 @@ public final class SequencerBench implements Callable<Integer> {
                 BenchNode.class,
                 ManagementFactory.getRuntimeMXBean().getInputArguments().toArray(String[]::new));
         command.addAll(List.of(
-                BenchNode.Kind.EXCHANGE.name(), directory.toString(), String.valueOf(node), "3", String.valueOf(port)));
+                BenchNode.Kind.EXCHANGE.name(),
+                directory.toString(),
+                String.valueOf(node),
+                "3",
+                String.valueOf(port),
+                String.valueOf(syncLevel)));
         return ChildProcess.withoutLog(new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                 .redirectError(ProcessBuilder.Redirect.INHERIT));

@@ -125,7 +125,8 @@ final class ServiceAlone implements SequencedExchange.Listener {
                 .clientId(1)
                 .firstSequence(sequence)
                 .answeredBelow(sequence);
-        exchange.apply(batch, 0, length, 1, 1_000_000);
+        // The time of the log advances by a microsecond for each command.
+        exchange.apply(batch, 0, length, 1, 1_000_000 + sequence);
         sequence += count;
         count = 0;
     }

@@ -78,13 +78,14 @@ final class ArchitectureRules {
             "order",
             "protocol",
             "risk",
+            "schema",
             "session",
             "simulation",
             "snapshot",
             "state");
 
     private static final List<String> EXCHANGE_CLIENT =
-            List.of("access", "book", "client", "follow", "journal", "output", "request");
+            List.of("access", "book", "client", "follow", "journal", "output");
 
     private final String root;
     private final DescribedPredicate<JavaClass> core;
@@ -166,6 +167,26 @@ final class ArchitectureRules {
                         "are no clock", type -> !List.of(clocks).contains(outermost(type))))
                 .should(accessTargetWhere(ForbiddenCalls.READ_THE_TIME_OF_DAY))
                 .because("a clock is a parameter, so that a test can use its own");
+    }
+
+    /** Timeouts and rate limits count nanoseconds, so these are the sign of a duration. */
+    ArchRule durationsAreMonotonic(String... stamping) {
+        return noClasses()
+                .that(resideInAPackage(root + ".."))
+                .and(DescribedPredicate.describe(
+                        "compare no times with other processes",
+                        type -> !List.of(stamping).contains(outermost(type))))
+                .should(accessTargetWhere(ForbiddenCalls.READ_NANOSECONDS_OF_THE_DAY))
+                .because("the time of day can jump, so a duration comes from Clock.monotonicNanos");
+    }
+
+    ArchRule aeronHasMonotonicClocks() {
+        return noClasses()
+                .that(resideInAPackage(root + ".."))
+                .and()
+                .doNotHaveSimpleName("AeronContexts")
+                .should(accessTargetWhere(ForbiddenCalls.USE_THE_CLOCKS_OF_AERON))
+                .because("a step of the clock or a pause would end its clients. Begin with AeronContexts");
     }
 
     ArchRule onlyChildProcessStartsProcesses() {

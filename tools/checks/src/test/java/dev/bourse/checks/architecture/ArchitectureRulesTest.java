@@ -72,7 +72,7 @@ class ArchitectureRulesTest {
                         ForbiddenCalls.RENAME_A_FILE,
                         ForbiddenCalls.LOCK_A_FILE,
                         ForbiddenCalls.MULTIPLY_TO_128_BITS,
-                        ForbiddenCalls.COUNT_CONNECTIONS))
+                        ForbiddenCalls.SERVE_HTTP))
                 .allSatisfy(call -> assertThat(offenders(rules.only(call, List.of("wiring.Main"))))
                         .containsExactly("SecondCopy"));
     }

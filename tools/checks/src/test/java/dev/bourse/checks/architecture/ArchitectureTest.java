@@ -104,6 +104,12 @@ class ArchitectureTest {
     }
 
     @Test
+    void durationsAreMonotonic() {
+        rules.durationsAreMonotonic(Packages.STAMPING).check(CLASSES);
+        rules.aeronHasMonotonicClocks().check(CLASSES);
+    }
+
+    @Test
     void timeOfDayComesFromTheClock() {
         rules.timeOfDayComesFromTheClock(Packages.CLOCKS).check(CLASSES);
     }
@@ -128,8 +134,15 @@ class ArchitectureTest {
     }
 
     @Test
-    void connectionsAreGuardedInOneWay() {
-        rules.only(ForbiddenCalls.COUNT_CONNECTIONS, List.of("platform.http.ConnectionGuard"))
+    void everyHttpServerHasTheSameChecksAndLimits() {
+        // The others stand in for a peer or a venue in a measurement.
+        rules.only(
+                        ForbiddenCalls.SERVE_HTTP,
+                        List.of(
+                                "platform.http.HttpListener",
+                                "bench.cluster.BareBridge",
+                                "bench.gateway.NullServer",
+                                "chaos.venue.ReplayVenue"))
                 .check(CLASSES);
     }
 

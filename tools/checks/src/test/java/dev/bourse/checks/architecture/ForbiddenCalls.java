@@ -18,6 +18,17 @@ final class ForbiddenCalls {
                                     .contains(name(access)))
                     || isNewWithoutArguments(access, java.util.Date.class));
 
+    static final DescribedPredicate<JavaAccess<?>> READ_NANOSECONDS_OF_THE_DAY = describe(
+            "read the time of day in nanoseconds",
+            access -> ownerIs(access, "dev.bourse.platform.time.Clock")
+                    && name(access).equals("nanos"));
+
+    static final DescribedPredicate<JavaAccess<?>> USE_THE_CLOCKS_OF_AERON = describe(
+            "configure Aeron from its defaults",
+            access -> access instanceof JavaConstructorCall
+                    && (ownerIs(access, "io.aeron.Aeron$Context")
+                            || ownerIs(access, "io.aeron.driver.MediaDriver$Context")));
+
     static final DescribedPredicate<JavaAccess<?>> READ_A_CLOCK = describe(
             "read a clock", access -> READ_THE_TIME_OF_DAY.test(access) || is(access, System.class, "nanoTime"));
 
@@ -71,10 +82,8 @@ final class ForbiddenCalls {
             "multiply to 128 bits",
             access -> is(access, Math.class, "multiplyHigh") || is(access, Math.class, "unsignedMultiplyHigh"));
 
-    static final DescribedPredicate<JavaAccess<?>> COUNT_CONNECTIONS = describe(
-            "count the connections of addresses",
-            access -> access instanceof JavaConstructorCall
-                    && access.getTargetOwner().getName().endsWith(".http.limit.Connections"));
+    static final DescribedPredicate<JavaAccess<?>> SERVE_HTTP =
+            describe("create an HTTP server", access -> name(access).equals("createHttpServer"));
 
     private ForbiddenCalls() {}
 

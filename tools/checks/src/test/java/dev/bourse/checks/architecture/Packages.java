@@ -19,12 +19,12 @@ final class Packages {
             "exchange.access",
             "exchange.archive",
             "exchange.commandfile",
+            "exchange.repair",
             "exchange.replay",
             "exchange.sequencer",
             "exchange.client",
             "exchange.journal",
             "exchange.output",
-            "exchange.request",
             // Writes snapshots to files on a thread of its own.
             "exchange.follow",
             "client",
@@ -62,6 +62,8 @@ final class Packages {
             "classification.serving",
             "classification.onnx",
             "history",
+            // System calls, in the process for queries.
+            "history.confine",
             // DuckDB and files, on worker threads.
             "history.query",
             "history.storage",
@@ -83,6 +85,7 @@ final class Packages {
             "web.proxy",
             "web.rest",
             "web.site",
+            "web.storage",
             "web.stream",
             "fix",
             "fix.session",
@@ -95,6 +98,7 @@ final class Packages {
             "gateway.accounts",
             "gateway.users",
             "gateway.firms",
+            "gateway.proposals",
             "gateway.market",
             "gateway.console",
             "gateway.inprocess",
@@ -102,7 +106,9 @@ final class Packages {
             "gateway.link",
             "gateway.port",
             "gateway.rest",
+            "gateway.restore",
             "gateway.routing",
+            "gateway.webhooks",
             "gateway.socket");
 
     /** Wiring types in core packages, each with its reason. */
@@ -118,11 +124,35 @@ final class Packages {
     /** The only types that may read the time of day. */
     static final String[] CLOCKS = {"dev.bourse.platform.time.Clock"};
 
+    /** Types that compare the time of day with that of another process, as for the latency of a hop. */
+    static final String[] STAMPING = {
+        "dev.bourse.platform.time.Clock",
+        "dev.bourse.platform.telemetry.LatencyMonitor",
+        "dev.bourse.bench.pipeline.Feeder",
+        "dev.bourse.bench.pipeline.PipelineRun",
+        "dev.bourse.classification.ClassificationVerticle",
+        "dev.bourse.data.DataVerticle",
+        "dev.bourse.data.DerivedTickReceiver",
+        "dev.bourse.data.DirectSender",
+        "dev.bourse.data.FeedIntake",
+        "dev.bourse.data.LoggedSender",
+        "dev.bourse.data.PartitionPipeline",
+        "dev.bourse.exchange.sequencer.ClockWatch",
+        "dev.bourse.exchange.sequencer.ExchangeClock",
+        "dev.bourse.gateway.link.CommandLatency",
+        "dev.bourse.marketdata.reader.MarketLatency",
+        "dev.bourse.state.StateEndpoint",
+        "dev.bourse.state.StateVerticle",
+        "dev.bourse.web.bridge.WebMetrics"
+    };
+
     /** Types that may block, because they do so on a thread of their own. */
     static final String[] MAY_BLOCK = {
         // The main thread of the commands for developers, while Maven runs.
         "dev.bourse.cli.develop.Workspace",
         "dev.bourse.cli.develop.TestCommand",
+        // A worker thread, while a node starts.
+        "dev.bourse.exchange.sequencer.SequencerNode",
         // The main thread and the shutdown hook.
         "dev.bourse.platform.launch.Application",
         // The cluster's event loop at the start of a group, while another thread creates the group's own Vert.x.
@@ -130,18 +160,21 @@ final class Packages {
         "dev.bourse.platform.launch.DedicatedVertx",
         // The main thread, before the process has event loops, and the tests.
         "dev.bourse.servers.ServerProcess",
-        // A separate thread that ends the membership, because the threads of Vert.x end with it.
+        // The main thread while it joins, and a thread that ends the membership, since those of Vert.x end with it.
         "dev.bourse.platform.cluster.Membership",
         // Hazelcast's thread for migrations, which blocks for the data, too.
         "dev.bourse.platform.cluster.member.MigrationDelay",
         // The main thread of a command.
         "dev.bourse.cli.configure.ConfigCommand",
+        "dev.bourse.platform.redis.RedisDump",
         // The main thread and the shutdown hook of the supervisor.
         "dev.bourse.cli.supervise.SuperviseCommand",
         // The main thread of the failure suite, a benchmark or a test. The supervisor uses only its futures.
         "dev.bourse.cli.cluster.GroupProcess",
         // The main thread of a command.
         "dev.bourse.classification.registry.EngineCommand",
+        // The main thread of the process for queries, which has no event loop.
+        "dev.bourse.history.confine.Confinement",
         // The main thread of the failure suite.
         "dev.bourse.chaos.ScenarioRun",
         "dev.bourse.chaos.Observer",

@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** {@code docs/reference/settings.md} lists every setting of every process. */
@@ -33,6 +35,11 @@ class SettingsDocumentTest {
     /** Each feed reads its settings only if it is used. */
     private static final List<String> ALL_FEEDS =
             List.of("--data.feed=exchange,file,generator,http,poll,tcp,binance:A,coinbase:A,kraken:A");
+
+    private static final Pattern GUARDS =
+            Pattern.compile("^(market|payments|identity|management|sessions|node|redis)\\."
+                    + "|(port|answer|retention|access-lifetime|refresh-lifetime|signature-window|sync-level"
+                    + "|\\.exchange)$|password|attempts|factor|second-operator|approv|webhook|retained");
 
     /** A setting, and its default in each process that reads it. */
     private record Row(Setting setting, Map<String, String> defaults) {}
@@ -44,6 +51,37 @@ class SettingsDocumentTest {
                         .filter(setting -> setting.meaning().isEmpty()))
                 .as("settings without a line in settings.properties")
                 .isEmpty();
+    }
+
+    /** A number, a time or a choice can name nothing. Free text can, so somebody must have looked at each. */
+    @Test
+    void noSharedSettingCanNameAFileAProgramAnAddressOrASecret() {
+        assertThat(shared().filter(setting -> !setting.allowed().matches("(a whole number|a time|one of) .*"))
+                        .map(Setting::key))
+                .containsExactly(
+                        "classification.engines",
+                        "data.feed",
+                        "data.file.speed",
+                        "exchange.confirm-clock",
+                        "latency.thresholds",
+                        "log.levels",
+                        "routing.fees",
+                        "state.bars",
+                        "state.derived",
+                        "state.indicators",
+                        "state.lookbacks");
+    }
+
+    @Test
+    void noSharedSettingIsAPortOrGuardsAccessMoneyOrRecords() {
+        assertThat(shared().map(Setting::key))
+                .isNotEmpty()
+                .noneMatch(GUARDS.asPredicate())
+                .doesNotContain("market.simulated");
+    }
+
+    private static Stream<Setting> shared() {
+        return rows().values().stream().map(Row::setting).filter(setting -> Setting.isShared(setting.key()));
     }
 
     @Test
@@ -95,16 +133,17 @@ class SettingsDocumentTest {
             String next = setting.key().split("\\.")[0];
             if (!next.equals(component)) {
                 out.append("\n## ").append(next).append("\n\n");
-                out.append("| key | default | allowed | meaning | read by |\n|---|---|---|---|---|\n");
+                out.append("| key | default | allowed | meaning | read by | shared |\n|---|---|---|---|---|---|\n");
                 component = next;
             }
-            out.append("| `%s` | %s | %s | %s | %s |%n"
+            out.append("| `%s` | %s | %s | %s | %s | %s |%n"
                     .formatted(
                             setting.key(),
                             defaults(row.defaults()),
                             allowed(setting),
                             setting.meaning(),
-                            readers(row.defaults().keySet())));
+                            readers(row.defaults().keySet()),
+                            Setting.isShared(setting.key()) ? "yes" : "no"));
         }
         return out.toString();
     }

@@ -27,9 +27,10 @@ class AlertsIT {
     void everyMetricOfAnAlertIsRegistered() throws IOException {
         Set<String> used = new TreeSet<>();
         for (Map<String, Object> rule : rules()) {
-            Set<String> metrics = metrics(YamlValues.text(rule, "expr"));
-            assertThat(metrics).as(YamlValues.text(rule, "alert")).isNotEmpty();
-            used.addAll(metrics);
+            String expression = YamlValues.text(rule, "expr");
+            // Jobs have ended when they could be scraped, so kube-state-metrics reports on them.
+            assertThat(expression).containsAnyOf("bourse_", "kube_cronjob_");
+            used.addAll(metrics(expression));
         }
         assertThat(used).hasSizeGreaterThan(5).isSubsetOf(Metric.names());
     }

@@ -28,13 +28,13 @@ class ManifestIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"development", "development-feeds", "staging", "production"})
+    @ValueSource(strings = {"development", "development-feeds", "staging", "production", "complete", "restore"})
     void everyFieldOfARenderedOverlayIsKnown(String overlay) {
         assertThat(rendered(overlay)).hasSizeGreaterThan(15).allSatisfy(ManifestIT::hasKnownFieldsOnly);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"development", "development-feeds", "staging", "production"})
+    @ValueSource(strings = {"development", "development-feeds", "staging", "production", "complete"})
     void everyReferenceOfARenderedOverlayIsValid(String overlay) {
         assertThat(ManifestReferences.faults(rendered(overlay))).isEmpty();
     }
@@ -102,6 +102,23 @@ class ManifestIT {
                                         .map(variable ->
                                                 YamlValues.text(variable, "valueFrom", "secretKeyRef", "name")))
                                 .containsExactly("bourse-redis")));
+    }
+
+    @Test
+    void theCompleteOverlayNeedsNoOperatorAndNoVolumeForSeveralMachines() {
+        assertThat(rendered("complete"))
+                .noneMatch(document -> OPERATOR.contains(YamlValues.text(document, "kind")))
+                .noneMatch(document -> document.toString().contains("ReadWriteMany"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"staging", "production", "complete"})
+    void aRealMarketIsArchivedAndBackedUp(String overlay) {
+        assertThat(List.of(
+                        Manifests.named(rendered(overlay), "StatefulSet", "bourse-exchange"),
+                        Manifests.named(rendered(overlay), "CronJob", "bourse-backup")))
+                .allSatisfy(workload -> assertThat(workload.toString())
+                        .contains("BOURSE_EXCHANGE_ARCHIVE, value=/archive/journal", "claimName=bourse-archive"));
     }
 
     @Test

@@ -45,7 +45,9 @@ final class ManifestReferences {
                 workload,
                 "does not select its own pods");
         Map<String, Object> pod = Workloads.pod(workload);
-        requireNamed("ServiceAccount", YamlValues.text(pod, "serviceAccountName"), workload);
+        if (pod.containsKey("serviceAccountName")) {
+            requireNamed("ServiceAccount", YamlValues.text(pod, "serviceAccountName"), workload);
+        }
         if (YamlValues.text(workload, "kind").equals("StatefulSet")) {
             requireNamed("Service", YamlValues.text(workload, "spec", "serviceName"), workload);
         }
@@ -82,7 +84,7 @@ final class ManifestReferences {
         for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
             String port = YamlValues.text(container, probe, "httpGet", "port");
             require(
-                    ports.contains(port),
+                    port.isEmpty() || ports.contains(port),
                     workload,
                     probe + " uses port " + port + ", which the container does not define");
         }
@@ -95,7 +97,7 @@ final class ManifestReferences {
                 YamlValues.maps(service, "spec", "ports").toList()) {
             String target = YamlValues.text(port, "targetPort");
             selected(selector)
-                    .flatMap(workload -> Workloads.containers(workload).stream())
+                    .map(workload -> Workloads.containers(workload).getFirst())
                     .forEach(container -> require(
                             ports(container).contains(target),
                             service,
@@ -104,7 +106,10 @@ final class ManifestReferences {
     }
 
     private void checkSelector(Map<String, Object> document, Map<String, Object> selector) {
-        require(selected(selector).findAny().isPresent(), document, "selects no pod by " + selector);
+        boolean selectsAJob = ofKind("CronJob")
+                .map(job -> Workloads.podLabels(YamlValues.map(job, "spec", "jobTemplate")))
+                .anyMatch(labels -> labels.entrySet().containsAll(selector.entrySet()));
+        require(selectsAJob || selected(selector).findAny().isPresent(), document, "selects no pod by " + selector);
     }
 
     private void checkScaler(Map<String, Object> scaler) {
@@ -135,8 +140,7 @@ final class ManifestReferences {
     }
 
     private Stream<Map<String, Object>> ofKind(String kind) {
-        return documents.stream()
-                .filter(document -> YamlValues.text(document, "kind").equals(kind));
+        return Manifests.ofKind(documents, kind);
     }
 
     private Stream<Map<String, Object>> selected(Map<String, Object> selector) {

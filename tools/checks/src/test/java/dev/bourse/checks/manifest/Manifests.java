@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 
 /** Reads the manifests in {@code k8s/}, either as written or as kustomize renders them. */
@@ -69,6 +70,23 @@ final class Manifests {
             documents.add(YamlValues.map(document));
         }
         return documents;
+    }
+
+    static Stream<Map<String, Object>> ofKind(List<Map<String, Object>> documents, String kind) {
+        return documents.stream().filter(document -> kind.equals(document.get("kind")));
+    }
+
+    static Map<String, Object> named(List<Map<String, Object>> documents, String kind, String name) {
+        return ofKind(documents, kind)
+                .filter(document ->
+                        YamlValues.text(document, "metadata", "name").equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The namespace of a rendered overlay. */
+    static String namespace(List<Map<String, Object>> documents) {
+        return YamlValues.text(named(documents, "ServiceAccount", "bourse"), "metadata", "namespace");
     }
 
     /** Converts a document to the type of its kind. */

@@ -18,6 +18,7 @@ class NetworkPoliciesIT {
     /** The ports of the groups, with purpose and protocol. */
     private static final List<Port> PORTS = List.of(
             new Port("commands and archives", "UDP", 9_700, "exchange"),
+            new Port("repairs", "TCP", 9_706, "exchange"),
             new Port(
                     "answers and outputs",
                     "UDP",
@@ -38,7 +39,7 @@ class NetworkPoliciesIT {
 
     /** The allowed senders of each port. A port that is not listed is closed for all. */
     private static final String EXPECTED = """
-        (servers) PostgreSQL: (anywhere) (monitoring) fix gateway reporting
+        (servers) PostgreSQL: (anywhere) (monitoring) fix gateway reporting web
         (servers) Redis: (anywhere) (monitoring) classification data exchange fix gateway \
         history marketdata reporting state web
         (servers) Sentinel: (anywhere) (monitoring) classification data exchange fix gateway \
@@ -50,6 +51,7 @@ class NetworkPoliciesIT {
         exchange answers and outputs: data exchange fix gateway history marketdata reporting
         exchange commands and archives: data exchange fix gateway history marketdata reporting
         exchange metrics and changes: (monitoring)
+        exchange repairs: exchange
         fix FIX: (anywhere) (monitoring)
         fix answers and outputs: exchange
         gateway answers and outputs: exchange

@@ -6,40 +6,67 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("Public pods have only the secrets to read the outputs of the exchange and the configuration")
+@DisplayName("Each pod has the secrets that its work needs, and no others")
 class SecretsTest {
     private static final Path FOLDER = Manifests.folder();
-    /** The secret that only allows to read outputs. */
-    private static final String READER = """
-                  secret:
-                    secretName: bourse-exchange
-                    defaultMode: 0440
-                    items:
-                      - key: reader
-                        path: reader
-                - name:\
-        """;
-
-    /** The user of Redis that only reads the configuration. */
-    private static final String CONFIGURATION = """
-                        secretKeyRef:
-                          name: bourse-redis
-                          key: reader
-        """;
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"base/web.yaml", "components/marketdata/marketdata.yaml", "components/marketdata/history.yaml"})
-    void publicPodsHaveAtMostTheSecretsOfReaders(String file) throws IOException {
-        assertThat(Files.readString(FOLDER.resolve(file)).replace(READER, "").replace(CONFIGURATION, ""))
-                .doesNotContain("secretKeyRef")
-                .doesNotContain("secretRef")
-                .doesNotContain("secretName");
+    @CsvSource(delimiter = '|', textBlock = """
+        base/web | redis/reader database-web/url
+        components/marketdata/marketdata | redis/reader exchange/reader
+        components/marketdata/history | redis/reader exchange/reader
+        components/reporting/reporting | redis/reader exchange/reader database-reporting/url
+        base/data | redis/reader exchange/reader management/token
+        base/state | redis/state management/token
+        base/classification | redis/classification management/token
+        base/exchange | redis/reader exchange/*
+        base/gateway | redis/gateway exchange/gateway gateway/secret database-gateway/url operator/password
+        components/fix/fix | redis/reader exchange/gateway gateway/secret database-gateway/url database-fix/url fix/*
+        servers/postgres | postgres-server/*
+        servers/redis | redis-server/*
+        """)
+    void aPodHasExactlyTheseSecrets(String file, String secrets) throws IOException {
+        assertThat(secretsIn(Manifests.documents(Files.readString(FOLDER.resolve(file + ".yaml"))))
+                        .map(secret -> secret.replaceFirst("^bourse-", "")))
+                .containsExactlyInAnyOrder(secrets.split(" "));
+    }
+
+    /** Each as {@code name/key}, or with a star for all keys. */
+    private static Stream<String> secretsIn(Object yaml) {
+        return switch (yaml) {
+            case List<?> list -> list.stream().flatMap(SecretsTest::secretsIn);
+            case Map<?, ?> map
+            when map.get("secretKeyRef") instanceof Map<?, ?> one -> Stream.of(one.get("name") + "/" + one.get("key"));
+            case Map<?, ?> map when map.get("secretRef") instanceof Map<?, ?> all -> Stream.of(all.get("name") + "/*");
+            case Map<?, ?> map
+            when map.get("secret") instanceof Map<?, ?> volume ->
+                keys(volume).map(key -> volume.get("secretName") + "/" + key);
+            case Map<?, ?> map -> map.values().stream().flatMap(SecretsTest::secretsIn);
+            default -> Stream.empty();
+        };
+    }
+
+    private static Stream<String> keys(Map<?, ?> volume) {
+        return volume.get("items") instanceof List<?> items
+                ? items.stream().map(item -> String.valueOf(((Map<?, ?>) item).get("key")))
+                : Stream.of("*");
+    }
+
+    /** The tests with real servers use those in the jar, and operators use those beside the manifests. */
+    @ParameterizedTest
+    @ValueSource(strings = {"roles.sql", "users.conf"})
+    void operatorsGetTheRightsThatAreTested(String file) {
+        assertThat(FOLDER.resolve("servers").resolve(file))
+                .hasSameTextualContentAs(
+                        FOLDER.resolveSibling("shared/servers/src/main/resources/dev/bourse/servers/" + file));
     }
 
     @Test

@@ -23,7 +23,7 @@ class SettingsAgreementTest {
 
     @Test
     void everyVariableIsASettingThatTheCodeReads() throws IOException {
-        Set<String> known = new TreeSet<>(Set.of("BOURSE_CONFIG"));
+        Set<String> known = new TreeSet<>(Set.of("BOURSE_CONFIG", "BOURSE_MARKET"));
         for (Path file : Repository.files()) {
             if (file.toString().contains("/src/main/java/")) {
                 Matcher key = KEY.matcher(Files.readString(file));

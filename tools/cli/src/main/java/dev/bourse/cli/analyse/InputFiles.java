@@ -71,6 +71,12 @@ public final class InputFiles {
     @Option(names = "--size-decimals", paramLabel = "N", description = "Decimals of sizes, in the same way.")
     private @Nullable String sizeDecimals;
 
+    @Option(
+            names = "--max-ratio",
+            paramLabel = "N",
+            description = "How many times its size a compressed file may unpack to (default: 200).")
+    private @Nullable String maxRatio;
+
     /**
      * Reads all files.
      *
@@ -94,6 +100,7 @@ public final class InputFiles {
         put(all, "decimal-mark", decimalMark);
         put(all, "price-decimals", priceDecimals);
         put(all, "size-decimals", sizeDecimals);
+        put(all, "max-ratio", maxRatio);
         Settings parsed = Settings.of(all);
         FileOptions options = FileOptions.from(parsed);
         if (!parsed.faults().isEmpty()) {

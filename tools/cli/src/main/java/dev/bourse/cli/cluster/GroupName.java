@@ -4,7 +4,7 @@ import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
 import dev.bourse.exchange.ExchangeApplication;
 import dev.bourse.fix.FixGroup;
-import dev.bourse.gateway.GatewayGroup;
+import dev.bourse.gateway.GatewayApplication;
 import dev.bourse.history.HistoryGroup;
 import dev.bourse.marketdata.MarketDataApplication;
 import dev.bourse.platform.launch.Group;
@@ -47,7 +47,7 @@ public enum GroupName {
             case CLASSIFICATION -> new ClassificationGroup();
             case WEB -> new WebGroup();
             case EXCHANGE -> ExchangeApplication.group();
-            case GATEWAY -> new GatewayGroup();
+            case GATEWAY -> GatewayApplication.group();
             case MARKETDATA -> MarketDataApplication.group();
             case HISTORY -> new HistoryGroup();
             case REPORTING -> new ReportingGroup();

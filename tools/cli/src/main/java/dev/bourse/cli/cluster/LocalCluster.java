@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -21,17 +22,20 @@ import java.util.stream.Collectors;
 public final class LocalCluster implements AutoCloseable {
     private final Map<String, GroupProcess> processes = new LinkedHashMap<>();
     private final Path logs;
-    private final Map<String, String> environment;
+    private final BiConsumer<String, Map<String, String>> environment;
 
     /** @param logs the folder of the logs */
     public LocalCluster(Path logs) {
-        this(logs, Map.of());
+        this(logs, (name, variables) -> {});
     }
 
-    /** @param environment variables for every process. Other users can see arguments, but not the environment */
-    public LocalCluster(Path logs, Map<String, String> environment) {
+    /**
+     * @param environment changes the variables of the process with a name. They are the place for its secrets, since
+     *     other users can see arguments
+     */
+    public LocalCluster(Path logs, BiConsumer<String, Map<String, String>> environment) {
         this.logs = logs;
-        this.environment = Map.copyOf(environment);
+        this.environment = environment;
     }
 
     /**
@@ -67,7 +71,7 @@ public final class LocalCluster implements AutoCloseable {
     public synchronized GroupProcess start(String name, List<String> command, Consumer<String> lines) {
         ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(command));
         builder.command().add("--node.name=" + name);
-        builder.environment().putAll(environment);
+        environment.accept(name, builder.environment());
         try {
             GroupProcess started = new GroupProcess(name, builder, logs.resolve(name + ".log"), lines);
             processes.put(name, started);

@@ -2,6 +2,7 @@ package dev.bourse.cli.configure;
 
 import dev.bourse.cli.cluster.GroupName;
 import dev.bourse.gateway.GatewayGroup;
+import dev.bourse.platform.bus.Retry;
 import dev.bourse.platform.config.CommandSettings;
 import dev.bourse.platform.config.LiveSettings;
 import dev.bourse.platform.config.Setting;
@@ -41,6 +42,7 @@ import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -163,14 +165,17 @@ public final class ConfigCommand implements Runnable {
     }
 
     private Future<Void> watch(Vertx vertx, ConfigurationService configuration, long version) {
-        return configuration
-                .history(version, Integer.MAX_VALUE)
-                .recover(away -> Future.succeededFuture(List.of()))
-                .compose(changes -> {
-                    changes.forEach(this::show);
-                    long next = changes.isEmpty() ? version : changes.getLast().version();
-                    return vertx.timer(WATCH_MILLIS).compose(later -> watch(vertx, configuration, next));
-                });
+        AtomicLong shown = new AtomicLong(version);
+        return Retry.until(
+                vertx,
+                Duration.ofMillis(WATCH_MILLIS),
+                () -> configuration
+                        .history(shown.get(), Integer.MAX_VALUE)
+                        .onSuccess(changes -> changes.forEach(change -> {
+                            show(change);
+                            shown.set(change.version());
+                        }))
+                        .transform(orAway -> Future.succeededFuture(false)));
     }
 
     @Command(name = "export", description = "Writes all values as a properties file, or prints them.")
@@ -216,10 +221,8 @@ public final class ConfigCommand implements Runnable {
 
     private static Future<ChangeResult> change(
             ConfigurationService configuration, Map<String, Optional<String>> changes, Expected expected) {
-        return configuration.change(
-                changes,
-                System.getProperty("user.name", "unknown"),
-                expected.version == null ? OptionalLong.empty() : OptionalLong.of(expected.version));
+        OptionalLong version = expected.version == null ? OptionalLong.empty() : OptionalLong.of(expected.version);
+        return configuration.thisUser().compose(author -> configuration.change(changes, author, version));
     }
 
     private void conclude(ChangeResult result) {

@@ -5,14 +5,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
  * Who gets a report.
  *
  * @param user name of the user
- * @param environment may have an access token or a password
+ * @param environment may have an access token, a password or a code
  * @param folder the gateway's folder on this machine, which may have the password of the first operator
  */
 record Login(String user, Map<String, String> environment, Path folder) {
@@ -33,10 +32,21 @@ record Login(String user, Map<String, String> environment, Path folder) {
         if (user.equals(FIRST_OPERATOR) && Files.isReadable(file)) {
             return Files.readString(file).strip();
         }
-        Console console = Objects.requireNonNull(System.console());
-        if (!console.isTerminal()) {
-            throw new IOException("there is no password for " + user + ", set BOURSE_PASSWORD or BOURSE_TOKEN");
-        }
-        return new String(console.readPassword("Password of %s: ", user));
+        return ask("password", "BOURSE_PASSWORD");
+    }
+
+    /** A code of the user's second factor. Asks for it if it is unknown. */
+    String code() throws IOException {
+        String given = environment.get("BOURSE_CODE");
+        return given == null ? ask("code", "BOURSE_CODE") : given;
+    }
+
+    private String ask(String what, String variable) throws IOException {
+        return Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .map(console -> console.readPassword("The %s of %s: ", what, user))
+                .map(String::new)
+                .orElseThrow(() -> new IOException(
+                        "there is no " + what + " for " + user + ", set " + variable + " or BOURSE_TOKEN"));
     }
 }

@@ -34,26 +34,37 @@ final class ReportClient {
                         .collect(Collectors.joining("&"));
         Optional<String> known = login.token();
         if (known.isPresent()) {
-            return call("GET", path, known.get(), "");
+            return call("GET", path, bearer(known.get()), "");
         }
-        JsonObject credentials = new JsonObject().put("user", login.user()).put("password", login.password());
-        String token = new JsonObject(call("POST", SESSION, "", credentials.encode())).getString("accessToken");
+        String token = new JsonObject(logIn(login)).getString("accessToken");
         try {
-            return call("GET", path, token, "");
+            return call("GET", path, bearer(token), "");
         } finally {
-            call("DELETE", SESSION, token, "");
+            call("DELETE", SESSION, bearer(token), "");
         }
     }
 
-    private String call(String method, String path, String token, String body) throws IOException {
+    private String logIn(Login login) throws IOException {
+        String credentials = JsonObject.of("user", login.user(), "password", login.password())
+                .encode();
+        try {
+            return call("POST", SESSION, Map.of(), credentials);
+        } catch (CodeRequiredException asked) {
+            return call("POST", SESSION, Map.of("Bourse-Code", login.code().strip()), credentials);
+        }
+    }
+
+    private static Map<String, String> bearer(String token) {
+        return Map.of("Authorization", "Bearer " + token);
+    }
+
+    private String call(String method, String path, Map<String, String> headers, String body) throws IOException {
         HttpURLConnection connection =
                 (HttpURLConnection) URI.create(address + path).toURL().openConnection();
         connection.setConnectTimeout(CONNECT_MILLIS);
         connection.setReadTimeout(READ_MILLIS);
         connection.setRequestMethod(method);
-        if (!token.isEmpty()) {
-            connection.setRequestProperty("Authorization", "Bearer " + token);
-        }
+        headers.forEach(connection::setRequestProperty);
         if (!body.isEmpty()) {
             connection.setRequestProperty("Content-Type", "application/json");
             connection.setDoOutput(true);
@@ -73,17 +84,30 @@ final class ReportClient {
         try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
             String text = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
             if (status >= 400) {
-                throw new IOException(detail(status, text));
+                throw refusal(status, text);
             }
             return text;
         }
     }
 
-    private static String detail(int status, String text) {
+    private static IOException refusal(int status, String text) {
         try {
-            return new JsonObject(text).getString("detail", "status " + status);
+            JsonObject problem = new JsonObject(text);
+            String detail = problem.getString("detail", "status " + status);
+            return "code-required".equals(problem.getString("code"))
+                    ? new CodeRequiredException(detail)
+                    : new IOException(detail);
         } catch (DecodeException noJson) {
-            return "the server answered with status " + status;
+            return new IOException("the server answered with status " + status);
+        }
+    }
+
+    /** The user has a second factor. */
+    private static final class CodeRequiredException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        CodeRequiredException(String detail) {
+            super(detail);
         }
     }
 

@@ -33,8 +33,9 @@ import picocli.CommandLine.Spec;
             "  compliance      trading that an auditor should look at",
             "  reconciliation  differences between exchange, ledger and reports",
             "",
-            "The password is BOURSE_PASSWORD, or that of the first operator in .bourse/gateway, or is asked for. If"
-                    + " BOURSE_TOKEN has an access token, no login is needed."
+            "The password is BOURSE_PASSWORD, or that of the first operator in .bourse/gateway, or is asked for. The"
+                    + " code of a second factor is BOURSE_CODE, or is asked for. If BOURSE_TOKEN has an access token,"
+                    + " no login is needed."
         })
 public final class ReportCommand implements Callable<Integer> {
     private final Map<String, String> environment;

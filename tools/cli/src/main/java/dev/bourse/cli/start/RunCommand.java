@@ -1,6 +1,8 @@
 package dev.bourse.cli.start;
 
 import dev.bourse.cli.cluster.RunsGroups;
+import dev.bourse.cli.site.LastStart;
+import dev.bourse.cli.site.SiteLayout;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.launch.Group;
@@ -21,9 +23,11 @@ import picocli.CommandLine.Unmatched;
 @Command(
         name = "run",
         exitCodeOnInvalidInput = 1,
-        customSynopsis = "bourse run [--feed=FILE] [--KEY=VALUE...]",
+        customSynopsis = "bourse run [--market=FILE] [--feed=FILE] [--KEY=VALUE...]",
         description = {
             "Runs everything in one process: an exchange with simulated traders, and its analysis.",
+            "With --market FILE it runs a real market with the assets, instruments, fees and calendar of that file,"
+                    + " and nothing simulated.",
             "With --data.feed=coinbase:BTC-USD it analyses markets of coinbase, binance or kraken. Put + between"
                     + " several symbols. The exit code is 1 if it cannot start, and 3 if the exchange cannot continue."
         })
@@ -42,7 +46,11 @@ public final class RunCommand implements Callable<Integer>, RunsGroups {
             }
             settings.add("--data.feed=" + feed.toRealPath());
         }
-        return Application.start(settings, StandaloneApplication.groups());
+        int code = Application.start(settings, StandaloneApplication.groups());
+        if (code == Application.RUNNING) {
+            LastStart.note(SiteLayout.PLAIN, settings, System.getenv());
+        }
+        return code;
     }
 
     @Override

@@ -1,32 +1,38 @@
 package dev.bourse.cli.supervise;
 
+import dev.bourse.cli.site.SiteLayout;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The PostgreSQL server of a cluster with trading.
  *
- * @param url the address in the settings, with its password. Empty if the supervisor starts a server
+ * @param logins the addresses in the settings, with their passwords, by key. Empty if the supervisor starts a server
  * @param folder the folder of a server that the supervisor starts
  */
-record SharedDatabase(Optional<String> url, Path folder) {
-    /** The environment variable with the address. */
-    static final String VARIABLE = "BOURSE_DATABASE_URL";
-
+record SharedDatabase(Map<String, String> logins, Path folder) {
     static SharedDatabase from(Settings settings) {
-        return new SharedDatabase(
-                settings.secret("database.url"),
-                settings.path("database.folder", TradingLayout.FOLDER.resolve("postgres")));
+        Map<String, String> logins = new TreeMap<>();
+        EmbeddedPostgres.KEYS.forEach(key -> settings.secret(key).ifPresent(url -> logins.put(key, url)));
+        return new SharedDatabase(logins, settings.path("database.folder", SiteLayout.TRADING.postgres()));
     }
 
-    /** Returns the address. If the settings name no server, it starts one that ends with this process. */
-    String start() {
-        return url.orElseGet(() -> EmbeddedPostgres.at(folder, FreePorts.tcp())
-                .start()
-                .keepRunning()
-                .url());
+    /** Settings that stand for those of {@link #start} while the server does not run. */
+    Map<String, String> planned() {
+        return logins.isEmpty() ? Map.of("database.url", "postgresql://user:password@localhost/bourse") : logins;
+    }
+
+    /** Returns the settings with the logins. If there are none, it starts a server that ends with this process. */
+    Map<String, String> start() {
+        return logins.isEmpty()
+                ? EmbeddedPostgres.at(folder, FreePorts.tcp())
+                        .start()
+                        .keepRunning()
+                        .settings()
+                : logins;
     }
 }

@@ -15,9 +15,6 @@ import java.util.Optional;
  * @param folder the folder of a server that the supervisor starts
  */
 record SharedRedis(Optional<String> url, Path folder) {
-    /** The environment variable with the address. */
-    static final String VARIABLE = "BOURSE_REDIS_URL";
-
     /** Reads the settings. An invalid address becomes a fault. */
     static SharedRedis from(Settings settings) {
         RedisAddress.from(settings);

@@ -4,12 +4,16 @@ import dev.bourse.cli.cluster.GroupName;
 import dev.bourse.cli.cluster.GroupProcess;
 import dev.bourse.cli.cluster.LocalCluster;
 import dev.bourse.cli.cluster.RunsGroups;
+import dev.bourse.cli.site.LastStart;
+import dev.bourse.cli.site.SiteLayout;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.SecretMask;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.servers.EmbeddedPostgres;
 import dev.bourse.servers.EmbeddedRedis;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -58,8 +62,7 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
     private static final long PROBE_MILLIS = 5_000;
 
     /** Settings of the supervisor, which are not passed to the processes. */
-    private static final Set<String> SUPERVISOR_KEYS =
-            Set.of("redis.url", "redis.folder", "database.url", "database.folder");
+    private static final Set<String> SUPERVISOR_KEYS = Set.of("redis.url", "redis.folder", "database.folder");
 
     /** Default addresses at which feeds listen. */
     private static final Map<String, String> FEED_ADDRESSES = Map.of("tcp", "127.0.0.1:9401", "http", "127.0.0.1:9402");
@@ -91,7 +94,9 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
 
     @Option(
             names = "--trading",
-            description = "Adds an exchange of three nodes, its services, PostgreSQL and simulated traders.")
+            description =
+                    "Adds an exchange of three nodes, its services, PostgreSQL and simulated traders. With --market"
+                            + " FILE, it adds a real market instead.")
     boolean trading;
 
     @Option(names = "--logs", paramLabel = "FOLDER", description = "Folder of the logs (default: logs/cluster).")
@@ -117,7 +122,7 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
         @Override
         public Integer call() throws InterruptedException, ExecutionException {
             trading = true;
-            arguments.add("--node.killable=true");
+            arguments.addAll(List.of("--node.killable=true", "--market.simulated=true"));
             if (Runtime.getRuntime().availableProcessors() < ENOUGH_PROCESSORS) {
                 // On few processors, the second compilers of twelve JVMs would take most of the time for minutes.
                 flags.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
@@ -138,6 +143,7 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
         }
         SettingSources sources = SettingSources.read(arguments, System.getenv());
         Settings settings = Settings.of(sources);
+        trading |= settings.text(MarketOptions.FILE).isPresent();
         SharedRedis sharedRedis = SharedRedis.from(settings);
         Optional<SharedDatabase> database = trading ? Optional.of(SharedDatabase.from(settings)) : Optional.empty();
         ClusterPlan plan = plan(sources, settings, System.getenv());
@@ -145,13 +151,16 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
                 plan, settings.text("management.host", "127.0.0.1"), settings.text("web.host", "127.0.0.1"));
 
         Optional<EmbeddedRedis> redis = sharedRedis.start();
-        Map<String, String> secrets = new HashMap<>();
-        redis.map(EmbeddedRedis::url).or(sharedRedis::url).ifPresent(url -> secrets.put(SharedRedis.VARIABLE, url));
-        database.ifPresent(shared -> secrets.put(SharedDatabase.VARIABLE, shared.start()));
+        if (trading) {
+            LastStart.note(SiteLayout.TRADING, arguments, System.getenv());
+        }
+        Logins logins = new Logins(
+                group -> redis.map(own -> own.url(group)).or(sharedRedis::url).orElseThrow(),
+                database.map(SharedDatabase::start).orElse(Map.of()));
         flags.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         Supervisor supervisor = new Supervisor(
                 plan,
-                new LocalCluster(logs, secrets),
+                new LocalCluster(logs, logins::giveTo),
                 member -> GroupName.of(member.group()).command(flags, member.arguments()),
                 () -> new RestartPolicy(RestartPolicy.Limits.DEFAULT, new Random()),
                 new ConsoleEvents(System.out, Clock.SYSTEM, logs),
@@ -178,7 +187,7 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
         faults.removeIf(fault -> fault.contains(" is not known"));
         // The database starts after this check.
         Map<String, String> variables = new HashMap<>(environment);
-        variables.putIfAbsent(SharedDatabase.VARIABLE, "postgresql://user:password@localhost/bourse");
+        SharedDatabase.from(settings).planned().forEach((key, url) -> variables.put(SettingSources.variable(key), url));
         Set<String> checked = new HashSet<>();
         for (ClusterPlan.Member member : plan.members()) {
             if (checked.add(member.group())) {
@@ -231,6 +240,7 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
         sources.configFile().ifPresent(file -> forwarded.put("config", file));
         forwarded.putAll(sources.arguments());
         forwarded.keySet().removeAll(SUPERVISOR_KEYS);
+        EmbeddedPostgres.KEYS.forEach(forwarded::remove);
         for (String key : List.of("log.file", "data.rejects.file", "data.tcp.address", "data.http.address")) {
             settings.text(key).ifPresent(value -> forwarded.put(key, value));
         }

@@ -162,7 +162,7 @@ final class Supervisor {
 
     /** All other lines are only written to the log. */
     private void onLine(String line) {
-        if (line.startsWith(GatewayGroup.SIGN_IN)) {
+        if (line.startsWith(GatewayGroup.SIGN_IN) || line.startsWith(GatewayGroup.MARKET)) {
             loop.execute(() -> events.print(line));
         }
     }

@@ -1,11 +1,11 @@
 package dev.bourse.cli.supervise;
 
+import dev.bourse.cli.site.SiteLayout;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.web.proxy.Upstream;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * What {@code start all --trading} adds to the analysis: the nodes of an exchange, and one process with the gateway,
@@ -14,10 +14,7 @@ import java.util.TreeMap;
 final class TradingLayout {
     static final String EXCHANGE = "exchange";
     static final String TRADING = "trading";
-    static final int NODES = 3;
-
-    /** Apart from the data of {@code ./bourse run}, whose exchange has one node. */
-    static final Path FOLDER = Path.of("data", "trading");
+    static final int NODES = SiteLayout.TRADING_NODES;
 
     /** The sections of the settings of the trading process. */
     static final Set<String> SECTIONS = Set.of(
@@ -28,7 +25,6 @@ final class TradingLayout {
             "routing",
             "history",
             "participants",
-            "services",
             "payments",
             "identity",
             EXCHANGE);
@@ -37,24 +33,6 @@ final class TradingLayout {
     static final Set<String> ADDRESS =
             Set.of("exchange.members", "exchange.hosts", "exchange.port", "exchange.secrets");
 
-    private static final Map<String, String> FOLDERS = Map.of(
-            "log.folder",
-            "analysis",
-            "exchange.directory",
-            EXCHANGE,
-            "exchange.secrets",
-            "secrets",
-            "gateway.folder",
-            "gateway",
-            "marketdata.folder",
-            "marketdata",
-            "reporting.snapshot-folder",
-            "reporting",
-            "history.folder",
-            "history",
-            "services.snapshot-folder",
-            "services");
-
     private static final Map<Upstream, Integer> PORTS =
             Map.of(Upstream.GATEWAY, 8090, Upstream.MARKETDATA, 8091, Upstream.REPORTING, 8093, Upstream.HISTORY, 8094);
 
@@ -62,11 +40,13 @@ final class TradingLayout {
 
     /** The settings that connect the processes. Values of the user take precedence. */
     static Map<String, String> settings(Settings settings) {
-        Map<String, String> values = new TreeMap<>();
-        FOLDERS.forEach((key, name) -> values.put(key, FOLDER.resolve(name).toString()));
+        Map<String, String> values = SiteLayout.TRADING.folders();
         PORTS.forEach((upstream, port) -> values.put(
                 upstream.setting(),
                 "http://127.0.0.1:" + settings.integer(upstream.group() + ".port", port, 1, 65_535)));
+        values.put(
+                MarketOptions.SIMULATED,
+                String.valueOf(settings.text(MarketOptions.FILE).isEmpty()));
         values.put("data.feed", EXCHANGE);
         values.put("cluster.partitions", "16");
         values.put("state.bars", "1s:600");

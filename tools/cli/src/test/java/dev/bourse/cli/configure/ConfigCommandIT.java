@@ -61,7 +61,7 @@ class ConfigCommandIT {
     void anExportedConfigurationCanBeImported() throws IOException {
         Path file = folder.resolve("site.properties");
         // Each command starts the server of the folder for itself.
-        config("set", "data.universe=", "participants.seed=7");
+        config("set", "state.derived=", "participants.seed=7");
         assertThat(config("export", file.toString())).isZero();
         assertThat(Files.readAllLines(file)).contains("participants.seed=7");
         config("set", "participants.seed=8", "participants.stocks=50");
@@ -69,7 +69,7 @@ class ConfigCommandIT {
         assertThat(config("import", file.toString())).isZero();
 
         config("get");
-        assertThat(out.lines()).containsExactly("version 3", "data.universe = ", "participants.seed = 7");
+        assertThat(out.lines()).containsExactly("version 3", "participants.seed = 7", "state.derived = ");
     }
 
     @Test

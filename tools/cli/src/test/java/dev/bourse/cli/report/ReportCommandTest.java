@@ -31,6 +31,13 @@ class ReportCommandTest {
         server.createContext("/", exchange -> {
             calls.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
                     + exchange.getRequestHeaders().getFirst("Authorization"));
+            if (new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8).contains("guarded")
+                    && !"287082".equals(exchange.getRequestHeaders().getFirst("Bourse-Code"))) {
+                exchange.sendResponseHeaders(403, 0);
+                exchange.getResponseBody().write("{\"code\":\"code-required\"}".getBytes(StandardCharsets.UTF_8));
+                exchange.close();
+                return;
+            }
             boolean known = !exchange.getRequestURI().toString().contains("NONE");
             String answer = exchange.getRequestMethod().equals("POST")
                     ? "{\"accessToken\":\"abc\"}"
@@ -69,6 +76,14 @@ class ReportCommandTest {
                 .contains("symbol=A+B", "format=csv")
                 .endsWith("Bearer abc");
         assertThat(calls.getLast()).isEqualTo("DELETE /v1/session Bearer abc");
+    }
+
+    @Test
+    @DisplayName("sends the code of a second factor if the server asks for it")
+    void sendsCode() {
+        assertThat(run(Map.of("BOURSE_PASSWORD", "guarded", "BOURSE_CODE", "287082"), "trades"))
+                .isZero();
+        assertThat(calls).hasSize(4);
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.bourse.classification.checkpoint;
 import dev.bourse.classification.partition.ClassificationPartition;
 import dev.bourse.classification.partition.RegistryClasses;
 import dev.bourse.market.snapshot.ByteSnapshot;
+import dev.bourse.market.snapshot.DataVersion;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,9 +30,6 @@ public record ClassificationCheckpoint(
     /** The checkpoint of a partition without classes. */
     public static final ClassificationCheckpoint NONE =
             new ClassificationCheckpoint(Long.MIN_VALUE, List.of(), Map.of(), 0);
-
-    /** The version that this code writes, and the only one that it reads. */
-    public static final int VERSION = 1;
 
     private static final int MAGIC = 0x424f434c;
 
@@ -117,7 +115,7 @@ public record ClassificationCheckpoint(
     /** Older processes neither write nor read the last two fields. */
     private ClassificationCheckpoint transfer(ByteSnapshot snapshot) {
         snapshot.expect("the magic number of a checkpoint of classes", MAGIC);
-        snapshot.expect("the version of the checkpoint", VERSION);
+        snapshot.version("the checkpoint", DataVersion.ofCluster());
         long until = snapshot.number("watermark", watermark);
         List<EngineIdentity> identities = new ArrayList<>(engines);
         snapshot.values("engines", engines, EngineIdentity.class, identities::add);

@@ -10,15 +10,12 @@ import dev.bourse.market.snapshot.ByteSnapshot;
  * @param heavy the last batch for the heavy engines
  */
 public record SignalProgress(long cheap, long heavy) {
-    /** The version that this code writes, and the only one that it reads. */
-    public static final byte VERSION = 1;
-
     /** The progress of a log without signals. */
     public static final SignalProgress NONE = new SignalProgress(0, 0);
 
     /** The binary form: the version, then the components. */
     public byte[] bytes() {
-        return ByteSnapshot.save("the signal progress", VERSION, this);
+        return ByteSnapshot.save("the signal progress", this);
     }
 
     /**
@@ -27,8 +24,6 @@ public record SignalProgress(long cheap, long heavy) {
      * @throws IllegalArgumentException if the bytes are truncated or have another version
      */
     public static SignalProgress of(byte[] written) {
-        return written.length == 0
-                ? NONE
-                : ByteSnapshot.load("the signal progress", VERSION, SignalProgress.class, written);
+        return written.length == 0 ? NONE : ByteSnapshot.load("the signal progress", SignalProgress.class, written);
     }
 }

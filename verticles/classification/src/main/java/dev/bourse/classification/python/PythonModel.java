@@ -148,11 +148,11 @@ public final class PythonModel implements Model {
 
     /** After two failures in a row, calls fail at once for some time. So they leave the workers to other engines. */
     private synchronized JsonObject call(String request) {
-        if (clock.nanos() < pausedUntilNanos) {
+        if (clock.monotonicNanos() < pausedUntilNanos) {
             throw new IllegalStateException(failure);
         }
         return attempt(request).or(() -> attempt(request)).orElseThrow(() -> {
-            pausedUntilNanos = clock.nanos() + pauses.nextNanos();
+            pausedUntilNanos = clock.monotonicNanos() + pauses.nextNanos();
             return new IllegalStateException(failure);
         });
     }

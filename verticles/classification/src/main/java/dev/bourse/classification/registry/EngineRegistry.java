@@ -2,6 +2,7 @@ package dev.bourse.classification.registry;
 
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.platform.bus.Retry;
+import dev.bourse.platform.redis.CommandLog;
 import dev.bourse.platform.redis.RedisLink;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -33,11 +34,13 @@ public final class EngineRegistry {
     private static final String ENGINES = "engines";
     private static final String STATUS = "engines:status";
     /** Names a complete payload as the current version, and deletes the payloads after it. */
-    private static final String PUT = "redis.call('HSET', KEYS[1], ARGV[1], ARGV[2]) "
+    private static final String PUT = CommandLog.APPEND + "redis.call('HSET', KEYS[1], ARGV[1], ARGV[2]) "
             + "redis.call('PERSIST', KEYS[2]) "
             + "for i = 3, #KEYS do redis.call('UNLINK', KEYS[i]) end";
 
+    /** Begins with a deletion, because Redis then runs the whole script even if its memory is full. */
     private static final String REMOVE = "redis.call('HDEL', KEYS[1], ARGV[1]) "
+            + CommandLog.APPEND
             + "redis.call('HDEL', KEYS[2], ARGV[1]) "
             + "for i = 3, #KEYS do redis.call('UNLINK', KEYS[i]) end";
 
@@ -120,7 +123,22 @@ public final class EngineRegistry {
                 .filter(key -> !kept.contains(key))
                 .forEach(keys::add);
         RegistryEntry entry = new RegistryEntry(version, previous, time);
-        return run(PUT, keys, version.engine(), entry.json().encode()).map(entry);
+        return audit(CommandLog.Change.PUT_ENGINE, version.engine(), before, Optional.of(entry))
+                .compose(audit -> run(PUT, keys, version.engine(), entry.json().encode(), audit))
+                .map(entry);
+    }
+
+    /** The entry for the audit log, with the user of this process as its author. */
+    private Future<String> audit(
+            CommandLog.Change change, String engine, Optional<RegistryEntry> before, Optional<RegistryEntry> after) {
+        return CommandLog.Author.of(redis)
+                .map(author -> author.entry(change, JsonObject.of("engine", engine), shown(before), shown(after)));
+    }
+
+    private static JsonObject shown(Optional<RegistryEntry> entry) {
+        return entry.map(RegistryEntry::current)
+                .map(version -> JsonObject.of("version", version.name(), "sha256", version.sha256()))
+                .orElseGet(JsonObject::new);
     }
 
     private static Stream<EngineVersion> versions(RegistryEntry entry) {
@@ -185,7 +203,9 @@ public final class EngineRegistry {
             }
             List<String> keys = new ArrayList<>(List.of(ENGINES, STATUS, key(entry.current())));
             entry.previous().ifPresent(old -> keys.add(key(old)));
-            return run(REMOVE, keys, engine).map(true);
+            return audit(CommandLog.Change.REMOVE_ENGINE, engine, Optional.of(entry), Optional.empty())
+                    .compose(audit -> run(REMOVE, keys, engine, audit))
+                    .map(true);
         });
     }
 

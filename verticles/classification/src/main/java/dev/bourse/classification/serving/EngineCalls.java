@@ -6,6 +6,7 @@ import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.partition.Partitions;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -15,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -98,7 +98,7 @@ public final class EngineCalls {
         private final Supplier<EvaluationRequest> request;
         private final RepeatRule rule;
         private final Promise<Optional<List<Signal>>> result = Promise.promise();
-        private final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE, ThreadLocalRandom.current());
+        private final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE, Jitter.random());
         private long newest;
         private boolean reported;
 

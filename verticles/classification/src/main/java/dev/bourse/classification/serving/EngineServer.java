@@ -108,7 +108,7 @@ public final class EngineServer implements PartitionOwner {
 
     /** Frees unused engines and reports the progress of those that are being loaded. Call it each second. */
     public void tick() {
-        long now = node.clock().nanos();
+        long now = node.clock().monotonicNanos();
         engines.forEach((version, served) -> {
             if (served.isLoading()) {
                 report(version, "loading, " + served.percent + " %");
@@ -138,7 +138,7 @@ public final class EngineServer implements PartitionOwner {
     private void requested(Message<StateBatch> message) {
         EngineVersion version = EngineAddress.version(message.headers());
         Served served = engines.computeIfAbsent(version, this::load);
-        long arrived = node.clock().nanos();
+        long arrived = node.clock().monotonicNanos();
         served.usedNanos = arrived;
         if (served.isLoading()) {
             message.fail(EngineAddress.NOT_READY, "loading, " + served.percent + " %");
@@ -162,7 +162,8 @@ public final class EngineServer implements PartitionOwner {
     private List<Signal> evaluate(BatchEngine engine, EvaluationRequest request, long arrivedNanos)
             throws TimeoutException {
         // A request without states only asks whether the engine is ready.
-        if (request.batch().size() > request.market() && node.clock().nanos() - arrivedNanos > MAX_WAIT_NANOS) {
+        if (request.batch().size() > request.market()
+                && node.clock().monotonicNanos() - arrivedNanos > MAX_WAIT_NANOS) {
             throw new TimeoutException("the engines of " + node.name() + " are overloaded");
         }
         return engine.evaluate(request);
@@ -188,8 +189,8 @@ public final class EngineServer implements PartitionOwner {
     private Served load(EngineVersion version) {
         measure(node.telemetry(), version.engine(), version.name(), () -> runs(version));
         Served served = new Served();
-        served.usedNanos = node.clock().nanos();
-        long started = node.clock().nanos();
+        served.usedNanos = node.clock().monotonicNanos();
+        long started = node.clock().monotonicNanos();
         served.engine = folder.get(version, registry, percent -> served.percent = percent)
                 .compose(file -> node.vertx().executeBlocking(() -> loader.load(version.engine(), file), false))
                 .onSuccess(loaded -> {
@@ -197,11 +198,11 @@ public final class EngineServer implements PartitionOwner {
                             "classification: loaded {} of {} bytes in {} ms",
                             version,
                             version.bytes(),
-                            TimeUnit.NANOSECONDS.toMillis(node.clock().nanos() - started));
+                            TimeUnit.NANOSECONDS.toMillis(node.clock().monotonicNanos() - started));
                     report(version, "runs in " + node.name());
                 })
                 .onFailure(failure -> {
-                    served.refusedNanos = node.clock().nanos();
+                    served.refusedNanos = node.clock().monotonicNanos();
                     LOG.error("classification: {} is refused, earlier versions stay: {}", version, failure.toString());
                     registry.reportRefusal(version, String.valueOf(failure.getMessage()));
                 });

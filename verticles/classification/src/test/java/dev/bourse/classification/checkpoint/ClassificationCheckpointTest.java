@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.classification.checkpoint.ClassificationCheckpoint.EngineIdentity;
 import dev.bourse.classification.partition.ClassificationPartition;
+import dev.bourse.platform.cluster.OldestVersion;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -12,8 +13,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The formats of checkpoints and of the progress of signals. */
+@ExtendWith(OldestVersion.class)
 class ClassificationCheckpointTest {
     private static final int NOT_EVALUATED = ClassificationPartition.NOT_EVALUATED;
     private static final EngineIdentity RANGE = new EngineIdentity("range", "1", "aa");
@@ -25,7 +28,7 @@ class ClassificationCheckpointTest {
             0x1234);
 
     /** A checkpoint without the last batch of signals: magic number, version, watermark, engines, classes. */
-    private static final String WITHOUT_SIGNALS = "424f434c" + "00000001" + "0000018bcfe56800" + "00000002"
+    private static final String WITHOUT_SIGNALS = "424f434c" + "00000002" + "0000018bcfe56800" + "00000002"
             + "0000000572616e6765" + "0000000131" + "000000026161"
             + "0000000467617465" + "0000000132" + "000000026262"
             + "00000002"
@@ -76,9 +79,8 @@ class ClassificationCheckpointTest {
     @Test
     void otherVersionsAndDamagedBytesAreRejected() {
         byte[] later = CHECKPOINT.bytes();
-        later[7] = 9;
-        assertThatThrownBy(() -> ClassificationCheckpoint.of(later))
-                .hasMessage("the version of the checkpoint is 9, it must be 1");
+        later[7] = 99;
+        assertThatThrownBy(() -> ClassificationCheckpoint.of(later)).hasMessageContaining("A newer release wrote it");
         byte[] cut = Arrays.copyOf(CHECKPOINT.bytes(), 40);
         assertThatThrownBy(() -> ClassificationCheckpoint.of(cut))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -91,12 +93,12 @@ class ClassificationCheckpointTest {
     void theProgressOfSignalsIsReadAsItWasWritten() {
         SignalProgress progress = new SignalProgress(7, 3);
         assertThat(SignalProgress.of(progress.bytes())).isEqualTo(progress);
-        assertThat(SignalProgress.of(HexFormat.of().parseHex("0100000000000000070000000000000003")))
+        assertThat(SignalProgress.of(HexFormat.of().parseHex("0200000000000000070000000000000003")))
                 .isEqualTo(progress);
         assertThat(SignalProgress.of(new byte[0])).isEqualTo(SignalProgress.NONE);
+        assertThatThrownBy(() -> SignalProgress.of(new byte[] {99, 0}))
+                .hasMessageContaining("A newer release wrote it");
         assertThatThrownBy(() -> SignalProgress.of(new byte[] {2, 0}))
-                .hasMessage("the version of the signal progress is 2, it must be 1");
-        assertThatThrownBy(() -> SignalProgress.of(new byte[] {1, 0}))
                 .hasMessage("the snapshot of 2 bytes is truncated in cheap");
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.classification.model.Model;
 import dev.bourse.classification.model.TextRows;
-import dev.bourse.platform.config.LocalSettings;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.SharedSettings;
 import dev.bourse.platform.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,8 +105,8 @@ class PythonModelIT {
     void programsNeedAPermissionThatRedisCannotGive() {
         assertThatThrownBy(() -> open(PythonOptions.from(Settings.of(Map.of())), ""))
                 .hasMessageContaining("--classification.python-engines=true");
-        assertThat(LocalSettings.refusal(PythonOptions.ALLOWED, "true")).isPresent();
-        assertThat(LocalSettings.refusal("classification.python", "sh")).isPresent();
+        assertThat(SharedSettings.refusal(PythonOptions.ALLOWED, "true")).isPresent();
+        assertThat(SharedSettings.refusal("classification.python", "sh")).isPresent();
     }
 
     private Model open(PythonOptions options, String source) throws IOException {

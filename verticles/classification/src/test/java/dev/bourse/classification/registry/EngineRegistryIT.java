@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.redis.CommandLog;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.servers.EmbeddedRedis;
@@ -69,6 +70,10 @@ class EngineRegistryIT {
 
         assertThat(registry.list().await())
                 .containsExactly(Map.entry("trend", new RegistryEntry(third.version, Optional.of(second.version), 7)));
+        assertThat(String.valueOf(redis.send(Request.cmd(Command.XREVRANGE, CommandLog.STREAM, "+", "-", "COUNT", 1))
+                        .await()))
+                .as("the entry for the audit log")
+                .containsSubsequence("PUT_ENGINE", "trend", second.version.sha256(), third.version.sha256());
         Path file = new PayloadFolder(vertx, folder.resolve("other"))
                 .get(third.version, registry, done -> {})
                 .await();
@@ -157,6 +162,11 @@ class EngineRegistryIT {
 
         assertThat(current()).isEqualTo(first.version);
         assertThat(keys()).containsExactlyInAnyOrder("engines", first.key());
+
+        redis.send(Request.cmd(Command.CONFIG, "SET", "maxmemory", "1mb")).await();
+        assertThat(registry.remove("trend").await())
+                .as("an engine can be removed from a full Redis")
+                .isTrue();
     }
 
     @Test
@@ -186,7 +196,7 @@ class EngineRegistryIT {
     }
 
     private List<String> keys() {
-        return redis.send(Request.cmd(Command.KEYS, "*")).await().stream()
+        return redis.send(Request.cmd(Command.KEYS, "engine*")).await().stream()
                 .map(String::valueOf)
                 .toList();
     }

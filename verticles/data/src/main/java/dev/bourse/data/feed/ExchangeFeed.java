@@ -10,9 +10,11 @@ import dev.bourse.data.record.RecordCounters;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.config.Settings;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +34,6 @@ public final class ExchangeFeed implements Feed {
 
     /** Hazelcast maps of the assets and instruments that the exchange has listed. */
     static final List<String> LISTING = List.of("bourse.exchange.assets", "bourse.exchange.instruments");
-
-    /** Mark of a position: the last processed output. */
-    private static final String OUTPUT = "output";
 
     /** Time to wait for further partitions, so that reading goes back once for all of them. */
     private static final long GATHER_MILLIS = 100;
@@ -59,14 +58,28 @@ public final class ExchangeFeed implements Feed {
     private int index;
     /** The last output processed for all partitions, except the waiting ones. */
     private long number;
+    /** The timelines of the exchange as far as they are known, at least up to that output. */
+    private Timelines timelines = Timelines.NONE;
 
     /**
      * The position at which a partition was acquired.
      *
-     * @param output last output processed here or by the previous owner
+     * @param position last output processed here or by the previous owner
      * @param since time in milliseconds before which trades are skipped
      */
-    private record Progress(long output, long since) {}
+    private record Progress(ExchangePosition position, long since) {
+        long output() {
+            return position.output();
+        }
+
+        Progress reaching(ExchangePosition other) {
+            return new Progress(position.orLater(other), since);
+        }
+
+        Progress on(Timelines exchange) {
+            return new Progress(position.on(exchange), since);
+        }
+    }
 
     /** Reads from the exchange in the settings. */
     public ExchangeFeed() {
@@ -125,12 +138,12 @@ public final class ExchangeFeed implements Feed {
     @Override
     public Future<Void> acquire(int partition, Optional<FeedPosition> after) {
         FeedContext active = started();
-        long output = after.map(position -> position.mark(OUTPUT)).orElse(0L);
-        long since = output > 0 ? 0 : active.node().clock().millis() - historyMillis;
+        ExchangePosition position = after.map(ExchangePosition::of).orElse(ExchangePosition.START);
+        long since = position.output() > 0 ? 0 : active.node().clock().millis() - historyMillis;
         if (joining.isEmpty()) {
             gather(active, 0, 1);
         }
-        joining.put(partition, new Progress(output, since));
+        joining.put(partition, new Progress(position, since));
         return Future.succeededFuture();
     }
 
@@ -146,8 +159,8 @@ public final class ExchangeFeed implements Feed {
     public FeedPosition position(int partition) {
         Progress progress = partitions.get(partition);
         Progress waiting = joining.get(partition);
-        long output = progress != null ? Math.max(progress.output(), number) : waiting != null ? waiting.output() : 0;
-        return output == 0 ? FeedPosition.START : new FeedPosition(Map.of(OUTPUT, output));
+        Progress reached = progress != null ? progress.reaching(new ExchangePosition(number, timelines)) : waiting;
+        return reached == null ? FeedPosition.START : reached.position().stored();
     }
 
     @Override
@@ -198,21 +211,53 @@ public final class ExchangeFeed implements Feed {
     /** Starts the waiting partitions. Goes back if reading is beyond one of their positions. */
     private void join() {
         ExchangeOutputReader reader = reading;
-        long lowest =
-                joining.values().stream().mapToLong(Progress::output).min().orElse(Long.MAX_VALUE);
         if (reader == null || joining.isEmpty()) {
             return;
         }
-        if (partitions.isEmpty() || lowest < number) {
-            partitions.replaceAll(
-                    (partition, progress) -> new Progress(Math.max(progress.output(), number), progress.since()));
-            block = null;
-            number = lowest;
-            reader.seek(lowest);
+        joining.replaceAll((partition, progress) -> progress.on(timelines));
+        ExchangePosition lowest = lowest(joining);
+        if (partitions.isEmpty() || lowest.output() < number) {
+            noteProgress();
+            seek(reader, lowest);
         }
-        partitions.putAll(joining);
+        joining.forEach((partition, progress) -> partitions.put(partition, progress.on(timelines)));
         joining.clear();
         pump();
+    }
+
+    private static ExchangePosition lowest(Map<Integer, Progress> of) {
+        return of.values().stream()
+                .map(Progress::position)
+                .min(Comparator.comparingLong(ExchangePosition::output))
+                .orElseThrow();
+    }
+
+    private void noteProgress() {
+        partitions.replaceAll((partition, progress) -> progress.reaching(new ExchangePosition(number, timelines)));
+    }
+
+    private void seek(ExchangeOutputReader reader, ExchangePosition after) {
+        block = null;
+        number = after.output();
+        timelines = after.timelines();
+        reader.seek(after);
+    }
+
+    /**
+     * Learns the timelines of the exchange. Partitions whose last outputs a restore has abandoned go back to the fork,
+     * since the same numbers now stand for other trades.
+     */
+    private void follow(ExchangeOutputReader reader, Timelines exchange) {
+        noteProgress();
+        Map<Integer, Progress> before = Map.copyOf(partitions);
+        partitions.replaceAll((partition, progress) -> progress.on(exchange));
+        if (!partitions.equals(before)) {
+            seek(reader, lowest(partitions));
+        } else {
+            number = new ExchangePosition(number, timelines).on(exchange).output();
+            // A reader that has gone back may know less.
+            timelines = exchange.locate(timelines, number) instanceof Timelines.Later ? timelines : exchange;
+        }
     }
 
     /**
@@ -244,8 +289,11 @@ public final class ExchangeFeed implements Feed {
             open = reader.poll();
             block = open;
             index = 0;
+            if (open != null && !open.timelines().equals(timelines)) {
+                follow(reader, open.timelines());
+            }
         }
-        return open;
+        return block;
     }
 
     private void finish(FeedContext active, ExchangeOutputReader.Block done) {

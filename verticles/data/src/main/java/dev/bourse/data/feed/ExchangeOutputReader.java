@@ -8,6 +8,7 @@ import dev.bourse.exchange.follow.ModelStart;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the outputs of the exchange and hands over their ticks in blocks. Waits while too many blocks are waiting. If
- * outputs were deleted, continues after the newest state of the exchange and counts the missing outputs. If the
- * exchange is another one than before, waits for the next {@link #seek}. One thread may seek and take the blocks.
+ * outputs after a position were deleted, reads them from the archive. If that lacks them too, or if there is no
+ * position, continues after a state of the exchange and counts the missing outputs. If the exchange is another one than
+ * before, waits for the next {@link #seek}. One thread may seek and take the blocks.
  */
 final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
     private static final int MAX_BLOCKS = 8;
@@ -34,7 +36,7 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
 
     private final Runnable ready;
     private final AtomicLong missed = new AtomicLong();
-    private volatile Seek seek = new Seek(0, new ConcurrentLinkedQueue<>());
+    private volatile Seek seek = new Seek(ExchangePosition.START, new ConcurrentLinkedQueue<>());
     private volatile boolean started;
     private volatile long receivedAt;
 
@@ -44,17 +46,19 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
     private long number;
     private long time;
     private boolean pending;
+    private Timelines exchange = Timelines.NONE;
 
     /**
      * The ticks of some outputs. An output may be read again, if the state of the exchange is older than the position.
      *
      * @param number the last output that was read for the block, with or without a tick
      * @param time watermark in milliseconds. Later blocks have no earlier ticks
+     * @param timelines those of the exchange, at least up to the block
      */
-    record Block(List<ExchangeTick> ticks, long number, long time) {}
+    record Block(List<ExchangeTick> ticks, long number, long time, Timelines timelines) {}
 
     /** The output after which to read, and the blocks from there. */
-    private record Seek(long after, Queue<Block> blocks) {}
+    private record Seek(ExchangePosition after, Queue<Block> blocks) {}
 
     /**
      * @param source connection to the exchange
@@ -62,12 +66,12 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
      * @param ready called on the reading thread when a block is ready
      */
     ExchangeOutputReader(FollowedOutputs.Source source, Supplier<ExchangeTrades> models, Clock clock, Runnable ready) {
-        super(source, new ModelSnapshots("exchange-trades", 1, SnapshotOptions.none()), models, clock, 2);
+        super(source, new ModelSnapshots("exchange-trades", SnapshotOptions.none()), models, clock, 2);
         this.ready = ready;
     }
 
     /** Reads the outputs after this one, and discards earlier blocks. The first call starts the thread. */
-    void seek(long after) {
+    void seek(ExchangePosition after) {
         seek = new Seek(after, new ConcurrentLinkedQueue<>());
         receivedAt = System.nanoTime();
         if (started) {
@@ -99,17 +103,40 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
         return missed.get();
     }
 
+    /** A first start takes the present, and has no use for years of old trades. */
+    @Override
+    protected boolean keepsRecords() {
+        Seek wanted = seek;
+        return wanted.after().output() > 0 || (wanted.equals(current) && number > 0);
+    }
+
+    @Override
+    protected long resume(Timelines ofExchange) {
+        ExchangePosition after = seek.after();
+        Timelines.Place place = ofExchange.locate(after.timelines(), after.output());
+        String both = "the analysis has the trades of " + after.timelines().describe() + ", and the nodes have "
+                + ofExchange.describe();
+        if (place instanceof Timelines.Foreign) {
+            throw new ExchangeReplacedException(both);
+        }
+        if (place instanceof Timelines.Later) {
+            throw new IllegalStateException(both);
+        }
+        exchange = ofExchange;
+        // The feed learns of a restore from the next block, even if the market is quiet.
+        pending = true;
+        return after.on(ofExchange).output();
+    }
+
     @Override
     protected ModelStart first() {
         current = seek;
         ticks = new ArrayList<>();
-        number = current.after();
+        long after = current.after().on(exchange).output();
+        number = after;
         time = 0;
         return new ModelStart(
-                ModelStart.Kind.SNAPSHOT,
-                number,
-                0,
-                trades -> ((ExchangeTrades) trades).continueAfter(current.after()));
+                ModelStart.Kind.SNAPSHOT, after, 0, trades -> ((ExchangeTrades) trades).continueAfter(after));
     }
 
     @Override
@@ -143,7 +170,12 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
         }
         if (pending && (current.blocks().isEmpty() || ticks.size() >= BLOCK_TICKS)) {
             pending = false;
-            current.blocks().add(new Block(ticks, number, time / MICROS));
+            current.blocks()
+                    .add(new Block(
+                            ticks,
+                            number,
+                            time / MICROS,
+                            exchange.upTo(number).equals(timelines()) ? exchange : timelines()));
             ticks = new ArrayList<>();
             ready.run();
         }

@@ -1,7 +1,9 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.venue.Venue;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.SharedSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +33,9 @@ public final class Feeds {
         ServiceLoader.load(Feed.class, Feeds.class.getClassLoader()).forEach(feed -> known.put(feed.name(), feed));
         Venue.ALL.stream().map(VenueFeed::new).forEach(feed -> known.put(feed.name(), feed));
         own.ifPresent(feed -> known.put(feed.name(), feed));
+        MarketOptions market = MarketOptions.from(settings);
+        // Without a market file or an exchange in this process, this may be an analysis that has no market at all.
+        boolean real = market.file().isPresent() || (own.isPresent() && !market.simulated());
         List<Feed> chosen = new ArrayList<>();
         for (String name : names(settings, own.map(Feed::name).orElse(DEFAULT))) {
             Feed feed = known.get(venueOf(name).orElse(name));
@@ -38,6 +43,10 @@ public final class Feeds {
                 settings.fault(
                         SETTING,
                         "'" + name + "' is not allowed, allowed are " + known.keySet() + " or the path of a file");
+            } else if (real && feed.name().equals(DEFAULT)) {
+                settings.fault(
+                        SETTING,
+                        "'" + name + "' is not allowed in a real market, because it invents trades. Use exchange");
             } else if (!chosen.contains(feed)) {
                 feed.configure(settings);
                 chosen.add(feed);
@@ -84,7 +93,7 @@ public final class Feeds {
     }
 
     private static boolean isPath(String value) {
-        return venueOf(value).isEmpty()
+        return !SharedSettings.FEED.matcher(value.strip()).matches()
                 && !value.contains(",")
                 && (value.contains("/") || value.contains("\\") || value.contains("."));
     }

@@ -143,7 +143,7 @@ final class FileReplay {
         long tickPart = tickTime == time ? part + 1 : 1;
         FeedPosition processed = after.get(context.node().partitions().of(instrument));
         if (processed != null && !isProcessed(processed, tickTime, tickPart)) {
-            long delay = pace.delayMillis(tickTime, context.node().clock().millis());
+            long delay = pace.delayMillis(tickTime, context.node().clock().monotonicMillis());
             if (delay > 0) {
                 waitFor(delay);
                 return false;

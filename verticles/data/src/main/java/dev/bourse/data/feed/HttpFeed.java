@@ -4,16 +4,18 @@ import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.config.StartFailure;
-import dev.bourse.platform.http.CommonHeaders;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpListener;
+import dev.bourse.platform.http.HttpOptions;
 import dev.bourse.platform.http.Tokens;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts ticks as NDJSON at {@code POST /v1/ticks}, see {@code docs/reference/protocol/http-feed.md}. */
@@ -23,6 +25,7 @@ public final class HttpFeed extends LiveFeed {
     private final PendingRequests pendingRequests = new PendingRequests();
     private HostPort address = ADDRESS;
     private Tokens tokens = Tokens.parse("");
+    private HttpOptions http = HttpOptions.from(Settings.of(Map.of()));
     private int maxBytes;
     private int maxConnections;
     private long requestMillis;
@@ -39,6 +42,7 @@ public final class HttpFeed extends LiveFeed {
     public void configure(Settings settings) {
         address = settings.address("data.http.address", ADDRESS);
         tokens = NetworkFeeds.tokens(settings, "data.http.tokens", "data.http.address", address);
+        http = HttpOptions.from(settings);
         maxBytes = settings.integer("data.http.most-bytes", 1 << 20, 1 << 10, 1 << 26);
         maxConnections = settings.integer("data.http.connections", 64, 1, 10_000);
         requestMillis = settings.duration(
@@ -56,21 +60,27 @@ public final class HttpFeed extends LiveFeed {
     public Future<Void> start(FeedContext feedContext) {
         VendorRecordHandler records = open(feedContext);
         // The setting of the request timeout ends idle connections.
-        HttpServerOptions options =
-                HttpListener.bounded(address).setHttp2ClearTextEnabled(false).setIdleTimeout(0);
-        HttpServer listening = feedContext.node().vertx().createHttpServer(options);
+        HttpServerOptions options = HttpListener.bounded(address).setIdleTimeout(0);
+        Vertx vertx = feedContext.node().vertx();
+        Clock clock = feedContext.node().clock();
         ConnectionGuard guard = new ConnectionGuard(
-                ConnectionGuard.Limits.inTotal(maxConnections, Duration.ofMillis(requestMillis)),
-                feedContext.node().clock(),
+                ConnectionGuard.Limits.of(
+                        http.proxies(), maxConnections, maxConnections, Duration.ofMillis(requestMillis)),
+                clock,
                 reason -> {});
-        server = listening;
-        timer = feedContext.node().vertx().setPeriodic(Math.max(10, requestMillis / 4), check -> guard.closeSlow());
-        return new CommonHeaders(feedContext.node().clock())
-                .serve(listening.connectionHandler(guard::connected), request -> requested(request, records, guard))
-                .listen()
-                .<Void>mapEmpty()
-                .recover(cause -> Future.failedFuture(
-                        StartFailure.cannotListen("data.http.address", address.host(), address.port(), cause)));
+        Router router = Router.router(vertx);
+        router.route()
+                .handler(request -> new HttpTickRequest(this, request, records, tokens, maxBytes, roomMillis).begin());
+        return new HttpListener(vertx, "data.http", options, http)
+                .addressSetting("data.http.address")
+                .clock(clock)
+                .guard(guard)
+                .start(router)
+                .onSuccess(listening -> {
+                    server = listening;
+                    timer = vertx.setPeriodic(Math.max(10, requestMillis / 4), check -> guard.closeSlow());
+                })
+                .mapEmpty();
     }
 
     /** The port that is listened on, which the system may have chosen. */
@@ -103,11 +113,5 @@ public final class HttpFeed extends LiveFeed {
     /** Completes when the ticks of a request are in the log, see {@link PendingRequests#await}. */
     Future<Boolean> awaitLogged(PendingRequests.Awaited awaited) {
         return pendingRequests.await(context().node().vertx(), awaited, requestMillis);
-    }
-
-    private void requested(HttpServerRequest request, VendorRecordHandler records, ConnectionGuard guard) {
-        if (guard.begin(request)) {
-            new HttpTickRequest(this, request, records, tokens, maxBytes, roomMillis).begin();
-        }
     }
 }

@@ -3,8 +3,10 @@ package dev.bourse.data.feed;
 import dev.bourse.data.vendor.NdjsonBody;
 import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorRecordHandler;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.Tokens;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
@@ -13,6 +15,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /** Processes one request to the HTTP feed. */
@@ -24,6 +27,7 @@ final class HttpTickRequest {
 
     private final HttpFeed feed;
     private final HttpServerRequest request;
+    private final ConnectionGuard.Guarded connection;
     private final VendorRecordHandler records;
     private final Tokens tokens;
     private final int maxBytes;
@@ -31,13 +35,14 @@ final class HttpTickRequest {
 
     HttpTickRequest(
             HttpFeed feed,
-            HttpServerRequest request,
+            RoutingContext context,
             VendorRecordHandler records,
             Tokens tokens,
             int maxBytes,
             long roomMillis) {
         this.feed = feed;
-        this.request = request;
+        request = context.request();
+        connection = ConnectionGuard.of(context);
         this.records = records;
         this.tokens = tokens;
         this.maxBytes = maxBytes;
@@ -69,6 +74,7 @@ final class HttpTickRequest {
                     VENDOR + " must be 1 to 32 letters, digits and . _ -, for at most 1000 vendors");
             return;
         }
+        connection.usedBy(Party.of(name));
         receive(vendor.get());
     }
 

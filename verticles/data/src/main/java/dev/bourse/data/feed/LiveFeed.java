@@ -12,6 +12,7 @@ import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.data.vendor.VendorTarget;
 import dev.bourse.data.vendor.Vendors;
 import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +36,7 @@ abstract class LiveFeed implements Feed {
 
     private static final int MAX_VENDORS = 1_000;
 
-    private final Backoff storePauses =
-            new Backoff(Duration.ofMillis(200), Duration.ofSeconds(1), ThreadLocalRandom.current());
+    private final Backoff storePauses = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(1), Jitter.random());
     private final Vendors vendors = new Vendors(MAX_VENDORS);
     private final Set<Runnable> waiting = new HashSet<>();
     private final Set<Vendor> storing = new HashSet<>();

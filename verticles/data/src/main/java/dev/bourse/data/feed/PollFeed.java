@@ -7,6 +7,7 @@ import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.platform.config.SecretMask;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
@@ -17,7 +18,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ public final class PollFeed extends LiveFeed {
 
     private String url = "";
     private Duration interval = Duration.ZERO;
-    private Backoff pauses = new Backoff(interval, interval, ThreadLocalRandom.current());
+    private Backoff pauses = new Backoff(interval, interval, Jitter.random());
     private Duration timeout = Duration.ZERO;
     private int maxBytes;
     private boolean stopped;
@@ -65,7 +65,7 @@ public final class PollFeed extends LiveFeed {
                 "data.poll.interval", Duration.ofSeconds(1), Duration.ofMillis(10), Duration.ofHours(24));
         Duration longestPause = settings.duration(
                 "data.poll.longest-pause", Duration.ofMinutes(1), Duration.ofMillis(10), Duration.ofHours(24));
-        pauses = new Backoff(interval.multipliedBy(2), longestPause, ThreadLocalRandom.current());
+        pauses = new Backoff(interval.multipliedBy(2), longestPause, Jitter.random());
         timeout = settings.duration(
                 "data.poll.timeout", Duration.ofSeconds(10), Duration.ofMillis(10), Duration.ofMinutes(10));
         maxBytes = settings.integer("data.poll.most-bytes", 1 << 24, 1 << 10, 1 << 28);

@@ -182,6 +182,6 @@ final class TcpConnection implements TcpAnswers {
     }
 
     private long now() {
-        return feed.context().node().clock().millis();
+        return feed.context().node().clock().monotonicMillis();
     }
 }

@@ -13,7 +13,7 @@ import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class TcpFeed extends LiveFeed {
     private static final HostPort ADDRESS = new HostPort("127.0.0.1", 9401);
 
-    private final Set<TcpConnection> connections = new HashSet<>();
+    private final Set<TcpConnection> connections = new LinkedHashSet<>();
     private final Map<String, TcpConnection> byVendor = new HashMap<>();
     private HostPort address = ADDRESS;
     private Tokens tokens = Tokens.parse("");
@@ -128,6 +128,13 @@ public final class TcpFeed extends LiveFeed {
 
     private void connected(NetSocket socket) {
         VendorRecordHandler handler = records;
+        if (connections.size() >= maxConnections) {
+            // Strangers must not keep vendors out.
+            connections.stream()
+                    .filter(open -> !byVendor.containsValue(open))
+                    .findFirst()
+                    .ifPresent(oldest -> oldest.end("ERROR connections a newer connection needs the place"));
+        }
         if (handler == null || connections.size() >= maxConnections) {
             socket.end(Buffer.buffer("ERROR connections the limit of " + maxConnections + " is reached\n"));
             return;
@@ -136,7 +143,7 @@ public final class TcpFeed extends LiveFeed {
     }
 
     private void closeSlow() {
-        long now = context().node().clock().millis();
+        long now = context().node().clock().monotonicMillis();
         Set.copyOf(connections).forEach(connection -> connection.closeIfSlow(now, idleMillis, lineMillis));
     }
 

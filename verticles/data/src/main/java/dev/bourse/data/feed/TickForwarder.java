@@ -6,6 +6,7 @@ import dev.bourse.data.vendor.Vendor;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -44,7 +44,7 @@ final class TickForwarder {
         final Vendor vendor;
         final int partition;
         final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
-        final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE, ThreadLocalRandom.current());
+        final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE, Jitter.random());
         boolean inFlight;
 
         Channel(Vendor vendor, int partition) {

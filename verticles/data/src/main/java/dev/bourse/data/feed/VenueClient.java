@@ -6,6 +6,7 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.http.ExactJson;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ClientWebSocket;
@@ -19,7 +20,6 @@ import io.vertx.core.http.WebSocketConnectOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -93,7 +93,7 @@ final class VenueClient {
 
     /** Pauses between failed attempts. */
     Backoff backoff() {
-        return new Backoff(options.pace(), options.pace().multipliedBy(60), ThreadLocalRandom.current());
+        return new Backoff(options.pace(), options.pace().multipliedBy(60), Jitter.random());
     }
 
     <T> Future<T> get(Venue.Request<T> request) {
@@ -129,7 +129,7 @@ final class VenueClient {
     private Future<Buffer> body(HttpClientResponse response) {
         String seconds = response.getHeader("retry-after");
         if (seconds != null && seconds.matches("\\d{1,6}")) {
-            bannedUntilMillis = node.clock().millis() + 1_000 * Long.parseLong(seconds);
+            bannedUntilMillis = node.clock().monotonicMillis() + 1_000 * Long.parseLong(seconds);
         }
         return LimitedBody.of(response, MAX_BYTES)
                 .map(Buffer::buffer)
@@ -142,14 +142,16 @@ final class VenueClient {
 
     /** Completes when the next request may be sent. Venues ban clients that ignore {@code Retry-After}. */
     private Future<Void> turn() {
-        long now = node.clock().millis();
+        long now = node.clock().monotonicMillis();
         long pace = options.pace().toMillis();
         nextMillis = Math.max(nextMillis, now - BURST * pace) + pace;
         return node.vertx()
                 .timer(Math.max(1, nextMillis - now))
-                .compose(due -> node.clock().millis() < bannedUntilMillis
-                        ? Future.failedFuture(
-                                "the venue allows no requests until " + Instant.ofEpochMilli(bannedUntilMillis))
+                .compose(due -> node.clock().monotonicMillis() < bannedUntilMillis
+                        ? Future.failedFuture("the venue allows no requests until "
+                                + Instant.ofEpochMilli(node.clock().millis()
+                                        + bannedUntilMillis
+                                        - node.clock().monotonicMillis()))
                         : Future.succeededFuture());
     }
 }

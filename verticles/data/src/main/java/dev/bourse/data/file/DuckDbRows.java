@@ -37,7 +37,8 @@ final class DuckDbRows implements RowSource {
     }
 
     /** Only the missing cells of a short row are null, and a further column shows that a row is too long. */
-    static DuckDbRows csv(Connection database, SourceFile file, CsvDialect dialect) {
+    static DuckDbRows csv(Connection database, SourceFile file, CsvDialect dialect) throws IOException {
+        file.unpackedBytes();
         List<String> cells = Row.numbered(dialect.names().size() + 1).stream()
                 .map("c"::concat)
                 .toList();
@@ -60,7 +61,8 @@ final class DuckDbRows implements RowSource {
         return new DuckDbRows(database, dialect.aligned() ? List.of(words) : cells, source, dialect.names(), dialect);
     }
 
-    static DuckDbRows parquet(Connection database, SourceFile file) throws SQLException {
+    static DuckDbRows parquet(Connection database, SourceFile file) throws SQLException, IOException {
+        file.unpackedBytes();
         String source = "read_parquet(" + DuckDb.file(file.path()) + ")";
         List<String> names = new ArrayList<>();
         List<String> cells = new ArrayList<>();

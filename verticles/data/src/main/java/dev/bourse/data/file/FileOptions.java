@@ -5,6 +5,7 @@ import dev.bourse.data.layout.ReadHints;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.file.BoundedInput;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -21,10 +22,13 @@ import java.util.function.Function;
  *
  * @param priceDecimals decimals of all prices, empty for those that each instrument needs
  * @param sizeDecimals decimals of all sizes, in the same way
+ * @param maxRatio how many times its size a compressed file may unpack to
  */
-public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalInt sizeDecimals) {
+public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalInt sizeDecimals, int maxRatio) {
     /** The beginning of the keys of the settings. */
     public static final String PREFIX = "data.file.";
+
+    static final String MAX_RATIO = PREFIX + "max-ratio";
 
     /** Reads the settings, and notes their faults there. */
     public static FileOptions from(Settings settings) {
@@ -43,7 +47,10 @@ public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalIn
                 choice(settings, "data.file.decimal-mark", ReadHints.DecimalMark.class),
                 CalendarOptions.from(settings).calendar());
         return new FileOptions(
-                hints, decimals(settings, "data.file.price-decimals"), decimals(settings, "data.file.size-decimals"));
+                hints,
+                decimals(settings, "data.file.price-decimals"),
+                decimals(settings, "data.file.size-decimals"),
+                settings.integer(MAX_RATIO, BoundedInput.DEFAULT_RATIO, 1, 1_000_000));
     }
 
     private static OptionalInt decimals(Settings settings, String key) {

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.bourse.data.layout.JsonTables;
 import dev.bourse.data.layout.Row;
+import dev.bourse.platform.file.BoundedInput;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -30,6 +32,8 @@ final class JsonRowSource implements RowSource {
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .build();
+
+    private static final int MAX_LINE_BYTES = 32 << 20;
 
     private final SourceFile file;
     private final boolean lines;
@@ -58,7 +62,8 @@ final class JsonRowSource implements RowSource {
         wanted = true;
         JsonTables tables = new JsonTables((names, cells) -> wanted =
                 wanted && rows.test(new Row(lines ? number : ++number, names, cells.getBytes(StandardCharsets.UTF_8))));
-        try (BufferedReader text = new BufferedReader(new InputStreamReader(file.open(), file.charset()))) {
+        InputStream content = lines ? BoundedInput.ofLines(file.open(), MAX_LINE_BYTES) : file.open();
+        try (BufferedReader text = new BufferedReader(new InputStreamReader(content, file.charset()))) {
             text.mark(1);
             if (text.read() != '\ufeff') {
                 text.reset();

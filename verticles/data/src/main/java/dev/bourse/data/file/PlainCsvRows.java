@@ -2,6 +2,7 @@ package dev.bourse.data.file;
 
 import dev.bourse.data.layout.Row;
 import dev.bourse.data.record.ByteSearch;
+import dev.bourse.platform.file.BoundedInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -85,6 +86,8 @@ final class PlainCsvRows implements RowSource {
             }
             try {
                 filled += input.readNBytes(buffer, filled, buffer.length - filled);
+            } catch (BoundedInput.TooLargeException tooLarge) {
+                throw tooLarge;
             } catch (IOException damaged) {
                 throw new IOException("the file is damaged or cut off after row " + taken, damaged);
             }

@@ -115,7 +115,11 @@ public final class Recording implements AutoCloseable {
     private void load(List<Path> paths, FileOptions options, ReadListener listener) throws IOException {
         try (FileLoader loader = new FileLoader(options, numbers, ledger, this::add)) {
             for (Path path : paths) {
-                SourceFile.forEach(path, listener, file -> listener.understood(file.name(), loader.load(file)));
+                SourceFile.forEach(
+                        path,
+                        options.maxRatio(),
+                        listener,
+                        file -> listener.understood(file.name(), loader.load(file)));
             }
             ledger.counters().ticks(loader.ticks());
         }

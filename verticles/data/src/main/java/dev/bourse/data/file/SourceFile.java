@@ -2,6 +2,7 @@ package dev.bourse.data.file;
 
 import com.github.luben.zstd.ZstdInputStream;
 import dev.bourse.data.layout.FileName;
+import dev.bourse.platform.file.BoundedInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -31,7 +32,9 @@ final class SourceFile {
     private final Path path;
     private final String name;
     private final String compression;
+    private final Allowance allowance;
     private final byte[] head;
+    private long unpackedBytes = -1;
 
     /** Receives a file, which may exist only during the call. */
     @FunctionalInterface
@@ -39,7 +42,27 @@ final class SourceFile {
         void visit(SourceFile file) throws IOException;
     }
 
-    private SourceFile(Path path, String name) throws IOException {
+    /** How many bytes a file on the disk may still unpack to. The entries of an archive share them. */
+    private record Allowance(long bytes, String refusal) {
+        static Allowance of(Path file, int maxRatio) throws IOException {
+            long bytes = BoundedInput.unpackedLimit(Files.size(file), maxRatio);
+            return new Allowance(
+                    bytes,
+                    "the file unpacks to more than " + bytes + " bytes, allowed is " + maxRatio + " times its size."
+                            + " If you trust it, raise --max-ratio or " + FileOptions.MAX_RATIO);
+        }
+
+        Allowance less(long used) {
+            return new Allowance(bytes - used, refusal);
+        }
+
+        InputStream bound(InputStream content) {
+            return BoundedInput.of(content, bytes, refusal);
+        }
+    }
+
+    private SourceFile(Path path, String name, Allowance allowance) throws IOException {
+        this.allowance = allowance;
         this.path = path;
         this.name = name;
         try (InputStream raw = Files.newInputStream(path)) {
@@ -54,40 +77,46 @@ final class SourceFile {
     }
 
     /** Visits a file, or the files of a folder or a zip archive in the order of their names. */
-    static void forEach(Path path, ReadListener listener, Visitor visitor) throws IOException {
+    static void forEach(Path path, int maxRatio, ReadListener listener, Visitor visitor) throws IOException {
         if (Files.isDirectory(path)) {
             try (Stream<Path> all = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
                 for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
                     if (isData(path, path.relativize(file).toString(), listener)) {
-                        forEach(file, listener, visitor);
+                        forEach(file, maxRatio, listener, visitor);
                     }
                 }
             }
         } else if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
             throw new IOException(path + " is not a readable file or folder");
         } else {
-            SourceFile file = new SourceFile(path, path.toString());
+            SourceFile file = new SourceFile(path, path.toString(), Allowance.of(path, maxRatio));
             if (file.beginsWith("PK\3\4")) {
-                forEachEntry(path, listener, visitor);
+                forEachEntry(path, file.allowance, listener, visitor);
             } else {
                 visitor.visit(file);
             }
         }
     }
 
-    private static void forEachEntry(Path archive, ReadListener listener, Visitor visitor) throws IOException {
+    private static void forEachEntry(Path archive, Allowance whole, ReadListener listener, Visitor visitor)
+            throws IOException {
+        Allowance left = whole;
         Path unpacked = Files.createTempFile("bourse-entry", "");
         try (ZipFile zip = new ZipFile(archive.toFile())) {
             for (ZipEntry entry :
                     zip.stream().sorted(Comparator.comparing(ZipEntry::getName)).toList()) {
                 if (!entry.isDirectory() && (zip.size() == 1 || isData(archive, entry.getName(), listener))) {
-                    try (OutputStream out = Files.newOutputStream(unpacked)) {
-                        zip.getInputStream(entry).transferTo(out);
+                    // The size that an entry declares can be a lie, so the bytes are counted.
+                    try (InputStream content = left.bound(zip.getInputStream(entry));
+                            OutputStream out = Files.newOutputStream(unpacked)) {
+                        left = left.less(content.transferTo(out));
                     }
-                    visitor.visit(new SourceFile(unpacked, archive + "/" + entry.getName()));
+                    SourceFile file = new SourceFile(unpacked, archive + "/" + entry.getName(), left);
+                    left = left.less(file.unpackedBytes());
+                    visitor.visit(file);
                 }
             }
-        } catch (ZipException broken) {
+        } catch (ZipException | BoundedInput.TooLargeException broken) {
             throw new IOException(archive + ": " + broken.getMessage(), broken);
         } finally {
             Files.delete(unpacked);
@@ -145,12 +174,40 @@ final class SourceFile {
         return invalid ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8;
     }
 
+    /**
+     * Counts the bytes that gzip or zstd unpack to, which are 0 for other files. Call it before a reader gets the
+     * {@link #path}, since that reader knows no bound.
+     *
+     * @throws BoundedInput.TooLargeException if they are too many
+     */
+    long unpackedBytes() throws BoundedInput.TooLargeException {
+        if (unpackedBytes < 0) {
+            unpackedBytes = compression.equals(PLAIN) ? 0 : countContent();
+        }
+        return unpackedBytes;
+    }
+
+    private long countContent() throws BoundedInput.TooLargeException {
+        long count = 0;
+        byte[] buffer = new byte[HEAD];
+        try (InputStream content = open()) {
+            for (int read = 0; read >= 0; read = content.read(buffer)) {
+                count += read;
+            }
+        } catch (BoundedInput.TooLargeException tooLarge) {
+            throw tooLarge;
+        } catch (IOException ignored) {
+            // The reader stops at the same damage, and can name the row.
+        }
+        return count;
+    }
+
     /** Opens the content, without its compression. */
     InputStream open() throws IOException {
         InputStream raw = Files.newInputStream(path);
         return switch (compression) {
-            case GZIP -> new GZIPInputStream(raw, HEAD);
-            case ZSTD -> new ZstdInputStream(raw);
+            case GZIP -> allowance.bound(new GZIPInputStream(raw, HEAD));
+            case ZSTD -> allowance.bound(new ZstdInputStream(raw));
             default -> raw;
         };
     }

@@ -2,6 +2,7 @@ package dev.bourse.data.layout;
 
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.SymbolCache;
+import dev.bourse.market.csv.Csv;
 import dev.bourse.market.instrument.Instrument;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -122,6 +123,10 @@ public final class RowReader {
     private int symbol(byte[] bytes, int from, int to) {
         if (to - from > 1 && bytes[from] == '^') {
             notes.accept("symbols lose the ^ in front, which stands for calculated instruments");
+            return symbol(bytes, from + 1, to);
+        }
+        if (to - from > 1 && bytes[from] == '\'' && Csv.startsFormula(bytes[from + 1])) {
+            // The apostrophe is for spreadsheets, and no part of a symbol such as @ES.
             return symbol(bytes, from + 1, to);
         }
         Instrument known = symbols.find(bytes, from, to);

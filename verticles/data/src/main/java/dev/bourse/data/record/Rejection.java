@@ -1,5 +1,7 @@
 package dev.bourse.data.record;
 
+import dev.bourse.market.csv.Csv;
+
 /**
  * A rejected record.
  *
@@ -23,14 +25,7 @@ public record Rejection(long number, RecordVerdict verdict, String excerpt) {
     /** Appends {@code number,reason,"text"}, with quotes in the text doubled. */
     public void appendCsv(StringBuilder out) {
         out.append(number).append(',').append(verdict.label()).append(",\"");
-        for (int index = 0; index < excerpt.length(); index++) {
-            char character = excerpt.charAt(index);
-            if (character == '"') {
-                out.append('"');
-            }
-            out.append(character);
-        }
-        out.append('"');
+        out.append(Csv.inert(excerpt).replace("\"", "\"\"")).append('"');
     }
 
     @Override

@@ -11,12 +11,9 @@ import java.util.Arrays;
  */
 @SuppressWarnings("ArrayRecordComponent") // the array is never changed, and equals compares its content
 public record PartitionMark(long[] sequences) {
-    /** Version of the binary form. Others are not supported. */
-    public static final byte VERSION = 1;
-
     /** The binary form: the version, then the components. */
     public byte[] toBytes() {
-        return ByteSnapshot.save("the mark", VERSION, this);
+        return ByteSnapshot.save("the mark", this);
     }
 
     /**
@@ -27,7 +24,7 @@ public record PartitionMark(long[] sequences) {
     public static PartitionMark of(byte[] written) {
         return written.length == 0
                 ? new PartitionMark(new long[0])
-                : ByteSnapshot.load("the mark", VERSION, PartitionMark.class, written);
+                : ByteSnapshot.load("the mark", PartitionMark.class, written);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.bourse.data.resume;
 
+import dev.bourse.market.snapshot.DataVersion;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,9 +15,6 @@ import java.util.Map;
  * @param positions positions by the names of the feeds
  */
 public record PartitionNote(long watermark, Map<String, FeedPosition> positions) {
-    /** Version of the binary form. Others are not supported. */
-    public static final byte VERSION = 1;
-
     /** The note before the first batch. */
     public static final PartitionNote START = new PartitionNote(0, Map.of());
 
@@ -28,7 +26,7 @@ public record PartitionNote(long watermark, Map<String, FeedPosition> positions)
     /** The binary form: version, watermark, then the feeds with their marks. */
     public byte[] toBytes() {
         ByteBuffer out = ByteBuffer.allocate(maxBytes());
-        out.put(VERSION).putLong(watermark).putShort((short) positions.size());
+        out.put((byte) DataVersion.ofCluster()).putLong(watermark).putShort((short) positions.size());
         positions.forEach((feed, position) -> {
             text(out, feed);
             out.putInt(position.marks().size());
@@ -65,10 +63,7 @@ public record PartitionNote(long watermark, Map<String, FeedPosition> positions)
             return START;
         }
         ByteBuffer in = ByteBuffer.wrap(written);
-        byte version = in.get();
-        if (version != VERSION) {
-            throw new IllegalArgumentException("note version " + version + " is not known, known is " + VERSION);
-        }
+        DataVersion.require("the note", in.get());
         try {
             long watermark = in.getLong();
             Map<String, FeedPosition> positions = new LinkedHashMap<>();

@@ -98,6 +98,7 @@ public final class PublishWindow {
     }
 
     private boolean publishNewest() {
+        assert acknowledged <= published && published <= newest : "only what is in the log is published";
         boolean now = attached && newest > published && inFlight() < capacity && rows < MAX_ROWS;
         if (now) {
             published = newest;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.exchange.RecordedSession;
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.exchange.follow.RestorableExchange;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.output.OutputsPurgedException;
@@ -218,6 +219,28 @@ final class ExchangeFeedTest {
 
         Eventually.equal(SESSION.ticksAfter(deleted.get(), ""), () -> List.copyOf(run.ticks()));
         Eventually.equal(Optional.empty(), () -> run.feed().failure());
+    }
+
+    @Test
+    void tradesComeFromTheArchiveAndFromEachTimelineWhetherTheFeedRunsOrStartsAgain() {
+        RestorableExchange exchange = new RestorableExchange(1).trade(200);
+        long fork = exchange.size();
+        int common = exchange.trades().size();
+        int expected = exchange.trade(200).trades().size();
+        run.start(new ExchangeFeed(read -> exchange), ALL, true);
+        acquire(Optional.empty(), all());
+        Eventually.equal(expected, () -> run.ticks().size());
+
+        int onSecond = exchange.restore(fork).trade(400).trades().size() - common;
+        Eventually.equal(expected + onSecond, () -> run.ticks().size());
+
+        FeedPosition position = release(0);
+        run.stop();
+        run = new FeedRun(test);
+        exchange.restore(fork).trade(600).purge();
+        run.start(new ExchangeFeed(read -> exchange), ALL, true);
+        acquire(Optional.of(position), all());
+        Eventually.equal(exchange.trades().size() - common, () -> run.ticks().size());
     }
 
     /** For example if only a node that is new has answered. */

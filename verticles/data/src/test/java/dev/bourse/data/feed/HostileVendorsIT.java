@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.http.Strangers;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -147,7 +148,7 @@ final class HostileVendorsIT {
     @Test
     void anHttpBodyAboveTheLimitIsNotReadToItsEnd() throws Exception {
         int port = run.http(Map.of("data.http.most-bytes", "65536"));
-        String head = "POST /v1/ticks HTTP/1.1\r\nHost: x\r\n";
+        String head = "POST /v1/ticks HTTP/1.1\r\nHost: localhost\r\n";
         try (Client declared = Client.of(port)) {
             declared.send(head + "Content-Length: " + HUGE + "\r\n\r\n");
             assertThat(declared.lines(1)).containsExactly("HTTP/1.1 413 Request Entity Too Large");
@@ -195,10 +196,59 @@ final class HostileVendorsIT {
         assertThat(run.ticks()).containsExactly("ABC 1000000 150 10");
     }
 
+    @Test
+    void aForeignPageCannotPostTicks() {
+        String tick = "{\"timestamp\":1000,\"symbol\":\"ABC\",\"price\":1.5,\"size\":10}\n";
+        try (Strangers page = new Strangers(run.http(Map.of()))) {
+            String form = Strangers.head(
+                            "POST /v1/ticks",
+                            "Origin: https://evil.example",
+                            "Content-Type: text/plain",
+                            "Content-Length: " + tick.length())
+                    + tick;
+            assertThat(page.status(form)).isEqualTo(403);
+            assertThat(page.status(form.replace("localhost", "evil.example"))).isEqualTo(421);
+        }
+        assertThat(run.ticks()).isEmpty();
+    }
+
+    @Test
+    void aPageCannotHideLinesForTheTcpFeedInARequest() {
+        try (Strangers page = new Strangers(run.tcp(Map.of(), false))) {
+            String lines = "HELLO page\nT 1 1000 ABC 1.5 10\nBYE\n";
+            for (String path : List.of("/", "/" + "x".repeat(300))) {
+                assertThat(Strangers.untilClosed(page.open(Strangers.head("POST " + path) + lines)))
+                        .doesNotContain("WELCOME");
+            }
+        }
+        assertThat(run.ticks()).isEmpty();
+    }
+
+    @Test
+    void strangersWithAllTcpConnectionsKeepNoVendorOut() {
+        int port = run.tcp(Map.of("data.tcp.connections", "4", "data.tcp.line-timeout", "10m"), false);
+        try (Strangers clients = new Strangers(port)) {
+            clients.open(8, "");
+            assertThat(Strangers.untilClosed(clients.open("HELLO late\nT 1 1000 ABC 1.5 10\nBYE\n")))
+                    .contains("ACK 1");
+        }
+    }
+
+    @Test
+    void strangersWithAllHttpConnectionsKeepNoVendorOut() throws Exception {
+        int port = run.http(Map.of("data.http.connections", "4", "data.http.request-timeout", "10m"));
+        try (Strangers clients = new Strangers(port)) {
+            clients.open(8, "");
+            assertThat(post(port, "{\"timestamp\":1000,\"symbol\":\"ABC\",\"price\":1.5,\"size\":10}\n")
+                            .getInteger("accepted"))
+                    .isEqualTo(1);
+        }
+    }
+
     private static JsonObject post(int port, String body) throws IOException {
         try (Client client = Client.of(port)) {
-            client.send("POST /v1/ticks HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + body.length()
-                    + "\r\n\r\n" + body);
+            client.send("POST /v1/ticks HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: "
+                    + body.length() + "\r\n\r\n" + body);
             String answer = client.answers().lines().reduce("", (all, line) -> all + line);
             return new JsonObject(answer.substring(answer.indexOf('{')));
         }

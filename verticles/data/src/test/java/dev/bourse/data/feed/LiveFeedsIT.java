@@ -207,7 +207,9 @@ final class LiveFeedsIT {
         assertThat(post(port, line.repeat(100)).statusCode()).isEqualTo(413);
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             String chunk = "400\r\n" + " ".repeat(1024) + "\r\n";
-            write(socket, "POST /v1/ticks HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n" + chunk + chunk);
+            write(
+                    socket,
+                    "POST /v1/ticks HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n" + chunk + chunk);
             assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
                     .startsWith("HTTP/1.1 413");
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
+import dev.bourse.platform.cluster.OldestVersion;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.log.LogHead;
 import dev.bourse.platform.log.LogMark;
@@ -14,16 +15,18 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(OldestVersion.class)
 final class PartitionRecoveryTest {
     private static final Partitions PARTITIONS = new Partitions(4);
     private static final PartitionNote NOTE =
             new PartitionNote(1_700_000_000_000L, Map.of("file", new FeedPosition(Map.of("record", 7L))));
     /** As written by the first release. The logs of running clusters contain such bytes. */
-    private static final String NOTE_1 =
-            "010000018bcfe568000001000466696c65000000010006" + "7265636f7264" + "0000000000000007";
+    private static final String NOTE_2 =
+            "020000018bcfe568000001000466696c65000000010006" + "7265636f7264" + "0000000000000007";
 
-    private static final String MARK_1 = "010000000200000000000000000000000000000005";
+    private static final String MARK_2 = "020000000200000000000000000000000000000005";
 
     private static byte[] bytes(String hex) {
         return HexFormat.of().parseHex(hex);
@@ -87,23 +90,21 @@ final class PartitionRecoveryTest {
     }
 
     @Test
-    void version1IsReadAndOthersAreRejected() {
-        assertThat(PartitionNote.of(bytes(NOTE_1))).isEqualTo(NOTE);
-        assertThat(HexFormat.of().formatHex(NOTE.toBytes())).isEqualTo(NOTE_1);
-        assertThat(PartitionMark.of(bytes(MARK_1))).isEqualTo(new PartitionMark(new long[] {0, 5}));
+    void version2IsReadAndNewerOnesAreRejected() {
+        assertThat(PartitionNote.of(bytes(NOTE_2))).isEqualTo(NOTE);
+        assertThat(HexFormat.of().formatHex(NOTE.toBytes())).isEqualTo(NOTE_2);
+        assertThat(PartitionMark.of(bytes(MARK_2))).isEqualTo(new PartitionMark(new long[] {0, 5}));
         assertThat(HexFormat.of().formatHex(new PartitionMark(new long[] {0, 5}).toBytes()))
-                .isEqualTo(MARK_1);
+                .isEqualTo(MARK_2);
 
-        assertThatThrownBy(() -> PartitionNote.of(new byte[] {2, 0}))
-                .hasMessage("note version 2 is not known, known is 1");
-        assertThatThrownBy(() -> PartitionMark.of(new byte[] {9}))
-                .hasMessage("the version of the mark is 9, it must be 1");
-        byte[] whole = bytes(NOTE_1);
+        assertThatThrownBy(() -> PartitionNote.of(new byte[] {99, 0})).hasMessageContaining("A newer release wrote it");
+        assertThatThrownBy(() -> PartitionMark.of(new byte[] {99})).hasMessageContaining("A newer release wrote it");
+        byte[] whole = bytes(NOTE_2);
         for (int length = 1; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
             assertThatThrownBy(() -> PartitionNote.of(cut)).hasMessageContaining("is cut short");
         }
-        assertThatThrownBy(() -> PartitionMark.of(Arrays.copyOf(bytes(MARK_1), 12)))
+        assertThatThrownBy(() -> PartitionMark.of(Arrays.copyOf(bytes(MARK_2), 12)))
                 .hasMessage("the snapshot of 12 bytes is truncated in sequences");
     }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ public final class CalendarScheduler implements AutoCloseable {
 
     private final SequencerNode node;
     private final TradingCalendar calendar;
+    private final BooleanSupplier allowed;
     private final SchedulePlanner planner;
     private final AtomicInteger unanswered = new AtomicInteger();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
@@ -43,15 +45,20 @@ public final class CalendarScheduler implements AutoCloseable {
     private @Nullable ExchangeConnection connection;
     private @Nullable ExchangeClient client;
 
-    private CalendarScheduler(SequencerNode node, TradingCalendar calendar) {
+    private CalendarScheduler(SequencerNode node, TradingCalendar calendar, BooleanSupplier allowed) {
         this.node = node;
+        this.allowed = allowed;
         this.calendar = calendar;
         planner = new SchedulePlanner(calendar);
     }
 
-    /** Starts to schedule the trading days of a node's exchange. */
-    public static CalendarScheduler start(SequencerNode node, TradingCalendar calendar) {
-        CalendarScheduler scheduler = new CalendarScheduler(node, calendar);
+    /**
+     * Starts to schedule the trading days of a node's exchange.
+     *
+     * @param allowed whether the calendar is meant for this exchange. It is asked each second once the node serves
+     */
+    public static CalendarScheduler start(SequencerNode node, TradingCalendar calendar, BooleanSupplier allowed) {
+        CalendarScheduler scheduler = new CalendarScheduler(node, calendar, allowed);
         scheduler.thread.scheduleWithFixedDelay(scheduler::check, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         return scheduler;
     }
@@ -90,7 +97,10 @@ public final class CalendarScheduler implements AutoCloseable {
         List<byte[]> missing = new ArrayList<>();
         long now = node.counts().time();
         // The log has no time before its first message.
-        if (now > 0 && node.isServing() && node.counts().isLeader()) {
+        if (now > 0
+                && node.isServing()
+                && allowed.getAsBoolean()
+                && node.counts().isLeader()) {
             for (PlannedMarket market : node.counts().markets()) {
                 missing.addAll(planner.missing(market, now));
             }

@@ -5,7 +5,6 @@ import dev.bourse.platform.launch.Group;
 
 /** The main class of the exchange's jar. It runs a node of the exchange. */
 public final class ExchangeApplication {
-    private static final int ENDED = 3;
 
     private ExchangeApplication() {}
 
@@ -22,6 +21,6 @@ public final class ExchangeApplication {
     /** Prints why the exchange has ended, and ends the process with exit code 3. */
     public static void end(String why) {
         System.err.println("bourse: the exchange ended: " + why);
-        System.exit(ENDED);
+        System.exit(Application.CANNOT_GO_ON);
     }
 }

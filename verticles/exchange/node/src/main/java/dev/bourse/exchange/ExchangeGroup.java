@@ -1,11 +1,19 @@
 package dev.bourse.exchange;
 
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.repair.RepairCounts;
+import dev.bourse.exchange.repair.ScrubOptions;
+import dev.bourse.exchange.sequencer.ClockOptions;
+import dev.bourse.exchange.sequencer.NextTimeline;
 import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.exchange.sequencer.SequencerCounts;
 import dev.bourse.exchange.sequencer.SequencerNode;
+import dev.bourse.exchange.state.Timeline;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.cluster.ClusterOptions;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.CalendarOptions;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.telemetry.Health;
@@ -23,9 +31,11 @@ import org.jspecify.annotations.Nullable;
 /** Runs a node of the exchange in a process, with health checks and metrics. */
 public final class ExchangeGroup implements Group {
     private final Consumer<String> onEnd;
+    private final Consumer<String> onOtherKind;
     private @Nullable Vertx vertx;
     private volatile @Nullable SequencerNode sequencer;
     private volatile @Nullable CalendarScheduler scheduler;
+    private volatile @Nullable VersionOffer offer;
 
     /** Creates a group whose process is neither live nor ready after the node has ended. */
     public ExchangeGroup() {
@@ -34,7 +44,13 @@ public final class ExchangeGroup implements Group {
 
     /** @param onEnd receives the reason if the node ends by itself */
     public ExchangeGroup(Consumer<String> onEnd) {
+        this(onEnd, onEnd);
+    }
+
+    /** @param onOtherKind receives the reason if the journal is that of another kind of market than the settings say */
+    public ExchangeGroup(Consumer<String> onEnd, Consumer<String> onOtherKind) {
         this.onEnd = onEnd;
+        this.onOtherKind = onOtherKind;
     }
 
     @Override
@@ -45,7 +61,15 @@ public final class ExchangeGroup implements Group {
     @Override
     public void check(Settings settings) {
         ExchangeOptions.from(settings);
+        ClusterOptions.maxVersion(settings);
+        timeline(settings);
         CalendarOptions.from(settings);
+        ScrubOptions.from(settings);
+        ClockOptions.from(settings);
+    }
+
+    private static int timeline(Settings settings) {
+        return settings.integer("exchange.timeline", 1, 1, Timeline.MAX_NUMBER);
     }
 
     /** The folder of the node. Data that belongs to this exchange only can be stored there, too. */
@@ -58,14 +82,46 @@ public final class ExchangeGroup implements Group {
         vertx = node.vertx();
         NodeOptions options = ExchangeOptions.from(settings);
         TradingCalendar calendar = CalendarOptions.from(settings).calendar();
+        MarketOptions market = MarketOptions.from(settings);
+        ClockOptions trust = ClockOptions.from(settings);
+        int version = ClusterOptions.maxVersion(settings);
+        int timeline = timeline(settings);
         return node.vertx()
-                .executeBlocking(() -> SequencerNode.start(options, onEnd))
+                .executeBlocking(() -> {
+                    NextTimeline.raise(options.directory(), timeline);
+                    SequencerNode started = SequencerNode.start(options, onEnd, node.clock(), trust);
+                    started.awaitStarted();
+                    return started;
+                })
                 .onSuccess(started -> {
                     sequencer = started;
-                    scheduler = CalendarScheduler.start(started, calendar);
+                    settings.follow(ClockOptions::from, started::change);
+                    started.change(ScrubOptions.from(settings));
+                    settings.follow(ScrubOptions::from, started::change);
+                    measureRepairs(node.telemetry(), started);
+                    scheduler = CalendarScheduler.start(started, calendar, () -> isMeant(market, started, options));
+                    offer = new VersionOffer(started, version);
+                    node.telemetry()
+                            .gauge(
+                                    "exchange.version.offered",
+                                    "Highest version that this node agrees to",
+                                    () -> version);
                     register(node.telemetry(), started);
+                    measureFaults(node.telemetry(), started);
                     register(node.telemetry(), options);
                 });
+    }
+
+    /** A forgotten market file must not replace the trading hours of a real market by those of a simulated one. */
+    private boolean isMeant(MarketOptions market, SequencerNode node, NodeOptions options) {
+        Flag simulated = node.counts().simulated();
+        boolean other = market.simulated()
+                ? simulated == Flag.NO
+                : simulated == Flag.YES && market.file().isPresent();
+        if (other) {
+            onOtherKind.accept(market.otherKind("the journal in " + options.directory()));
+        }
+        return !other;
     }
 
     /** Returns the node after it was deployed. */
@@ -81,7 +137,7 @@ public final class ExchangeGroup implements Group {
             return Future.succeededFuture();
         }
         return running.executeBlocking(() -> {
-            CloseHelper.close(scheduler);
+            CloseHelper.closeAll(offer, scheduler);
             started.close();
             return true;
         });
@@ -98,12 +154,21 @@ public final class ExchangeGroup implements Group {
                 .health()
                 .ready(
                         "sequencer",
-                        () -> node.isServing()
-                                ? Health.Status.up((counts.isLeader() ? "leader" : "follower") + ", command "
-                                        + counts.commandNumber() + ", output " + counts.recorded())
-                                : Health.Status.down("no leader is elected, or the journal is still being applied"));
+                        () -> node.hindrance()
+                                .map(Health.Status::down)
+                                .orElseGet(() -> Health.Status.up((counts.isLeader() ? "leader" : "follower")
+                                        + ", command " + counts.commandNumber() + ", output " + counts.recorded())));
         Gauges gauges = new Gauges(telemetry, counts);
         gauges.gauge("exchange.leader", "1 if this node is the leader", c -> c.isLeader() ? 1 : 0);
+        gauges.gauge(
+                "exchange.timeline",
+                "Number of the timeline, which grows with each restore",
+                c -> c.timelines().current().number());
+        gauges.gauge("exchange.version", "Version of the rules and formats that is in force", SequencerCounts::version);
+        gauges.gauge(
+                "exchange.outputs.verified",
+                "Last output that agrees with its checksum in the journal",
+                SequencerCounts::verified);
         gauges.gauge("exchange.commands", "Number of the last command applied", SequencerCounts::commandNumber);
         gauges.gauge("exchange.outputs", "Number of the last output", SequencerCounts::outputNumber);
         gauges.gauge("exchange.outputs.recorded", "Number of the last output recorded", SequencerCounts::recorded);
@@ -122,14 +187,57 @@ public final class ExchangeGroup implements Group {
                 "exchange.capacity.used",
                 "Largest share in use of the allowed orders, accounts and holdings, 1 is full",
                 SequencerCounts::fullness);
+        registerArchive(gauges);
+        gauges.gauge("exchange.snapshots", "Snapshots since the start", SequencerCounts::snapshots);
+        gauges.gauge("exchange.snapshot.seconds", "Duration of the last snapshot", c -> c.snapshotNanos() / 1e9);
+        telemetry.gauge("exchange.errors", "Errors of the node's components since the start", node::errors);
+    }
+
+    private static void measureRepairs(Telemetry telemetry, SequencerNode node) {
+        RepairCounts counts = node.repairs();
+        telemetry.gauge(
+                "exchange.healing",
+                "1 while the node stays out of the cluster, to wait for the others or fetch from them",
+                () -> node.isHealing() ? 1 : 0);
+        telemetry.gauge(
+                "exchange.damaged.files", "Files of the node that are known to be damaged", counts::damagedFiles);
+        telemetry.gauge("exchange.repairs", "Files repaired or made again since the start", counts::repairs);
+        telemetry.gauge("exchange.copies", "Copies of another node's files fetched since the start", counts::copies);
+        telemetry.gauge("exchange.copied.bytes", "Bytes that these copies have fetched", counts::fetchedBytes);
+        telemetry.gauge(
+                "exchange.scrub.bytes", "Bytes checked in the background since the start", counts::scrubbedBytes);
+        telemetry.gauge("exchange.scrub.passes", "Completed checks of all files since the start", counts::passes);
+    }
+
+    private static void registerArchive(Gauges gauges) {
         gauges.gauge(
                 "exchange.archive.waiting",
                 "1 while archiving fails, the journal is then not deleted",
                 c -> c.archiveWaits() ? 1 : 0);
+        gauges.gauge(
+                "exchange.archive.gap",
+                "1 if the archive lacks a part of the journal of the last day",
+                c -> c.archiveHasGap() ? 1 : 0);
         gauges.gauge("exchange.archive.failures", "Failures to archive the journal", SequencerCounts::archiveFailures);
-        gauges.gauge("exchange.snapshots", "Snapshots since the start", SequencerCounts::snapshots);
-        gauges.gauge("exchange.snapshot.seconds", "Duration of the last snapshot", c -> c.snapshotNanos() / 1e9);
-        telemetry.gauge("exchange.errors", "Errors of the node's components since the start", node::errors);
+        gauges.gauge(
+                "exchange.invariants.violated",
+                "1 if money, shares or books were wrong at the last snapshot, which was then not taken",
+                c -> c.isViolated() ? 1 : 0);
+    }
+
+    private static void measureFaults(Telemetry telemetry, SequencerNode node) {
+        telemetry.gauge(
+                "exchange.clients.relayed",
+                "Clients that reach the leader only through this node",
+                node::relayedClients);
+        telemetry.gauge(
+                "exchange.clock.skew.seconds",
+                "How far the clock of this machine is ahead of the exchange's time",
+                node::clockSkewSeconds);
+        telemetry.gauge(
+                "exchange.clock.refused",
+                "1 while the clock is so far off that the exchange's time does not follow it",
+                () -> node.refusesClock() ? 1 : 0);
     }
 
     private static void register(Telemetry telemetry, NodeOptions options) {

@@ -73,7 +73,18 @@ final class ExchangeOptions {
                 settings.number("exchange.minimum-free-bytes", defaults.minimumFreeBytes(), 0, 1L << 50),
                 settings.text("exchange.archive", defaults.archive()),
                 settings.duration(
-                        "exchange.archive-interval", defaults.archiveInterval(), Duration.ZERO, Duration.ofDays(7)));
+                        "exchange.archive-interval", defaults.archiveInterval(), Duration.ZERO, Duration.ofDays(7)),
+                settings.number("exchange.unverified-until", defaults.unverifiedUntil(), 0, 1L << 53),
+                archiveFetch(settings));
+    }
+
+    private static String archiveFetch(Settings settings) {
+        String command = settings.text("exchange.archive-fetch", "");
+        if (!command.isEmpty() && !(command.contains("%f") && command.contains("%p"))) {
+            settings.fault(
+                    "exchange.archive-fetch", "must have %f for the name in the archive, and %p for the file to write");
+        }
+        return command;
     }
 
     private static int powerOfTwo(Settings settings, String key, int fallback) {

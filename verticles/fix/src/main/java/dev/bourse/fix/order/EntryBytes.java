@@ -1,6 +1,7 @@
 package dev.bourse.fix.order;
 
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -11,6 +12,8 @@ import org.agrona.BitUtil;
 
 /** A snapshot for an entry of a session's store. Its numbers have variable length. Not thread-safe. */
 final class EntryBytes extends Snapshot {
+    private static final String WHAT = "the stored FIX session";
+
     private byte[] bytes;
     private int at;
 
@@ -18,12 +21,14 @@ final class EntryBytes extends Snapshot {
     EntryBytes() {
         super(false);
         bytes = new byte[256];
+        version(WHAT, DataVersion.ofCluster());
     }
 
     /** For reading. */
     EntryBytes(byte[] bytes) {
         super(true);
         this.bytes = bytes;
+        version(WHAT, 0);
     }
 
     @Override

@@ -1,10 +1,19 @@
 package dev.bourse.fix.order;
 
+import dev.bourse.exchange.state.Timeline;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.fix.message.FixBody;
+import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.platform.http.problem.ErrorCode;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import quickfix.field.ExecID;
+import quickfix.field.ExecType;
 import quickfix.field.Headline;
 import quickfix.field.MsgType;
 import quickfix.field.NoLinesOfText;
@@ -44,12 +53,9 @@ record ModelOrders(OrderClient client, SessionOrders orders, OrderReports report
     /** Replaces the open orders and the requests, and sends the states of the orders. */
     void restateAll() {
         ReadModel model = client.model();
-        client.send(new FixBody(MsgType.NEWS)
-                .put(Headline.FIELD, "Reports are lost")
-                .put(NoLinesOfText.FIELD, 1)
-                .put(
-                        Text.FIELD,
-                        "The exchange has deleted old outputs. Earlier orders without a status report have ended"));
+        news(
+                "Reports are lost",
+                "The exchange has deleted old outputs. Earlier orders without a status report have ended");
         List<SessionOrder> before = orders.unfinished();
         for (SessionOrder old : before) {
             orders.remove(old);
@@ -69,6 +75,94 @@ record ModelOrders(OrderClient client, SessionOrders orders, OrderReports report
                         restateExits(order.account(), order.id());
                     });
         }
+    }
+
+    /**
+     * Replaces all orders and requests after a restore. The client gets the state of each order that it may now see
+     * wrongly, and a cancellation of each that the exchange has lost.
+     *
+     * @param place of the session's last output
+     * @param known the number of that output
+     */
+    void restateRestored(Timelines.Place place, long known) {
+        Timeline now = client.model().timelines().current();
+        news(
+                "Exchange restored",
+                "Timeline %d has begun after sequence %d. Later reports of earlier timelines are void, also those of"
+                                .formatted(now.number(), now.fork())
+                        + " trades. The states of your orders follow. Compare them and your trades with the REST API");
+        List<SessionOrder> before = orders.removeAll();
+        List<PendingRequest> requests = orders.requests.restart();
+        if (place instanceof Timelines.Foreign) {
+            return;
+        }
+        long common = place instanceof Timelines.Abandoned branch ? branch.fork() : known;
+        // Requests after the last checkpoint. The client knows a replaced order by its latest ClOrdID.
+        Map<String, String> latestIds = new HashMap<>();
+        requests.stream()
+                .filter(request -> request.kind() == PendingRequest.Kind.REPLACE)
+                .forEach(request -> latestIds.put(request.order().firstClientId(), request.clientId()));
+        for (SessionOrder old : before) {
+            old.clientId = latestIds.getOrDefault(old.identity.firstClientId(), old.clientId);
+            if (mayKnow(old.identity) && orders.find(old.id) == null) {
+                restateRestored(old, common);
+            }
+        }
+        requests.stream()
+                .filter(request -> request.kind() == PendingRequest.Kind.NEW && mayKnow(request.order()))
+                .forEach(request -> restateRestored(
+                        request, latestIds.getOrDefault(request.clientId(), request.clientId()), common));
+    }
+
+    private void restateRestored(SessionOrder old, long common) {
+        Order order = client.model().order(old.id).orElse(null);
+        if (order == null) {
+            // An order from before the fork is missing only because it ended long ago.
+            if (old.accepted > common && (old.isOpen() || old.filled > 0) && isListed(old.identity)) {
+                old.filled = 0;
+                old.value = 0;
+                old.status = OrdStatus.CANCELED;
+                reportLost(reports.change(old, ExecType.CANCELED));
+            }
+        } else if (old.isOpen() || order.status() == Order.Status.NEW || order.filled() != old.filled) {
+            restate(order, old.clientId);
+        }
+        if (old.isBracket) {
+            restateExits(old.identity.account(), old.id);
+        }
+    }
+
+    private void restateRestored(PendingRequest request, String clientId, long common) {
+        Optional<Account> account = client.model().account(request.order().account());
+        Order order = account.flatMap(found -> found.orderOfClient(request.clientId()))
+                .orElse(null);
+        if (order != null && orders.find(order.id()) == null) {
+            restate(order, clientId);
+            restateExits(order.account(), order.id());
+        } else if (order == null && account.map(Account::forgotten).orElse(0L) <= common && isListed(request.order())) {
+            reportLost(reports.unaccepted(request, ExecType.CANCELED, OrdStatus.CANCELED));
+        }
+    }
+
+    /** The account of a firm can be lost with its orders, and nobody has a right to it then. */
+    private boolean mayKnow(OrderIdentity order) {
+        return client.mayRead(order.account())
+                || client.model().account(order.account()).isEmpty();
+    }
+
+    private boolean isListed(OrderIdentity order) {
+        return client.model().instrument(order.instrument()).isPresent();
+    }
+
+    private void reportLost(FixBody report) {
+        client.send(report.put(ExecID.FIELD, client.nextExecId()).put(Text.FIELD, ErrorCode.EXCHANGE_RESTORED.word()));
+    }
+
+    private void news(String headline, String text) {
+        client.send(new FixBody(MsgType.NEWS)
+                .put(Headline.FIELD, headline)
+                .put(NoLinesOfText.FIELD, 1)
+                .put(Text.FIELD, text));
     }
 
     private void restateExits(int account, long bracketId) {

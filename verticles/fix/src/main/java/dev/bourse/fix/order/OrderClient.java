@@ -1,7 +1,9 @@
 package dev.bourse.fix.order;
 
+import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 
 /** The client of a session, with the rights that it has at the moment. */
@@ -26,6 +28,9 @@ public interface OrderClient {
 
     /** As {@link #tradingAccount}, for the right to cancel. Risk managers have only that one. */
     int cancellingAccount(int named);
+
+    /** The limits of the client's API key for an order. Throws a problem if the key may not trade the instrument. */
+    OrderKey keyLimits(ListedInstrument instrument);
 
     /** Whether the client may see the orders of an account. */
     boolean mayRead(int account);

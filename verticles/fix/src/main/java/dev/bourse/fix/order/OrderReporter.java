@@ -11,6 +11,7 @@ import dev.bourse.exchange.protocol.OrderPreviewedDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.RejectedDecoder;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -38,6 +39,9 @@ public final class OrderReporter {
     private final OrderClient client;
     private final OrderReports reports;
     private final ModelOrders fromModel;
+    /** On which the numbers of the outputs count. */
+    private Timelines timelines = Timelines.NONE;
+
     private long applied;
     private long silentUntil;
     private long reported;
@@ -58,6 +62,7 @@ public final class OrderReporter {
 
     /** Starts a new session after the last output in the model. */
     public void begin() {
+        timelines = client.model().timelines();
         applied = client.model().applied();
         if (dropCopy) {
             fromModel.addReadable();
@@ -70,7 +75,7 @@ public final class OrderReporter {
         laterRequests.forEach(orders.requests::loadNew);
         reported = lastReported;
         silentUntil = lastReported;
-        if (!dropCopy && orders.isIdle()) {
+        if (!dropCopy && orders.isIdle() && !isOfOtherTimeline()) {
             applied = Math.max(applied, client.model().applied());
         }
     }
@@ -78,6 +83,25 @@ public final class OrderReporter {
     /** Continues from the model, because the exchange has deleted the outputs. The client gets the orders' states. */
     public void skipLostOutputs() {
         fromModel.restateAll();
+        begin();
+    }
+
+    /** The timelines on which the outputs of a {@link #checkpoint} count. */
+    public static Timelines timelinesOf(byte[] checkpoint) {
+        return new EntryBytes(checkpoint).value("timelines", Timelines.NONE);
+    }
+
+    /** Whether the exchange was restored or replaced since the session ran, so that it must {@link #changeTimeline}. */
+    public boolean isOfOtherTimeline() {
+        return !timelines.equals(client.model().timelines());
+    }
+
+    /** Continues from the model of a restored exchange. The client learns which of its orders are different now. */
+    public void changeTimeline() {
+        long known = Math.max(applied, reported);
+        fromModel.restateRestored(client.model().timelines().locate(timelines, known), known);
+        reported = 0;
+        silentUntil = 0;
         begin();
     }
 
@@ -90,6 +114,7 @@ public final class OrderReporter {
 
     /** Returns the number of the last output that the snapshot includes. */
     private long transfer(EntryBytes snapshot) {
+        timelines = snapshot.value("timelines", timelines);
         long last = snapshot.number("applied output", applied());
         orders.transfer(snapshot);
         return last;
@@ -279,7 +304,9 @@ public final class OrderReporter {
     }
 
     private void report(FixBody report) {
-        String execId = applied == reported ? client.nextExecId() : String.valueOf(applied);
+        String execId = applied == reported
+                ? client.nextExecId()
+                : String.valueOf(timelines.current().idOf(applied));
         send(report.put(ExecID.FIELD, execId).put(CopyMsgIndicator.FIELD, dropCopy ? "Y" : ""));
     }
 

@@ -33,7 +33,8 @@ final class RequestCommands {
     byte[] place(OrderFields fields, int account, ListedInstrument instrument) throws FieldNotFound {
         NewOrder order = fields.order(instrument, client.connectionId());
         long id = requests.nextCorrelationId();
-        return fields.isDryRun() ? order.dryRun(id, account) : order.command(id, account);
+        return client.keyLimits(instrument)
+                .limit(fields.isDryRun() ? order.dryRun(id, account) : order.command(id, account));
     }
 
     /** @param known null until the exchange has accepted the order */
@@ -66,7 +67,7 @@ final class RequestCommands {
         if (stopPrice != stopBefore || stored.filter(Order::isTriggered).isEmpty()) {
             replace.stopPrice(stopPrice);
         }
-        return written(CommandWriter.REPLACE);
+        return client.keyLimits(instrument).limit(written(CommandWriter.REPLACE));
     }
 
     byte[] cancel(OrderIdentity order) {

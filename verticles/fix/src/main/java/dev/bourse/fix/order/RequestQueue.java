@@ -2,6 +2,7 @@ package dev.bourse.fix.order;
 
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.session.CommandStreams;
+import dev.bourse.exchange.state.Timeline;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,6 +39,16 @@ public final class RequestQueue {
 
     RequestQueue(int stream) {
         this.stream = stream;
+    }
+
+    /**
+     * The stream of a session's commands. Each timeline has another one, because a restored exchange and the session no
+     * longer agree on the next number in the earlier stream.
+     *
+     * @param session 1 or more
+     */
+    public static int streamOf(int session, Timeline timeline) {
+        return (int) ((session - 1 + timeline.id() % Integer.MAX_VALUE) % Integer.MAX_VALUE) + 1;
     }
 
     /** The number of requests. */
@@ -97,7 +108,8 @@ public final class RequestQueue {
                 : List.of(first.commandUnlessBefore(oldestMillis));
     }
 
-    int stream() {
+    /** See {@link #streamOf}. */
+    public int stream() {
         return stream;
     }
 
@@ -157,6 +169,18 @@ public final class RequestQueue {
         unsent.clear();
         all.forEach(request -> add(PendingRequest.voided(request.correlationId())));
         add(PendingRequest.voided(nextCorrelationId()));
+        return all;
+    }
+
+    /** Removes and returns the requests of an earlier stream, so that the next one is the first of this stream. */
+    List<PendingRequest> restart() {
+        List<PendingRequest> all = List.copyOf(pending);
+        pending.clear();
+        unsent.clear();
+        unsaved.clear();
+        last = 0;
+        saved = 0;
+        stored = 0;
         return all;
     }
 

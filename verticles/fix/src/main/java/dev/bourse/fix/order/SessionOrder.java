@@ -32,6 +32,9 @@ final class SessionOrder {
     /** What the executions were worth, in quote units. */
     long value;
 
+    /** The output that accepted it, or 0 if the session did not get that. */
+    long accepted;
+
     boolean isBracket;
     /** A bracket has traded, and the output that places or enlarges its exit order has not come yet. */
     boolean awaitsExit;
@@ -53,6 +56,7 @@ final class SessionOrder {
                 event.side() == Side.BUY,
                 clientIdOf(event.orderId(), event.clientOrderId(), placed));
         SessionOrder order = new SessionOrder(event.orderId(), identity, event.orderType(), event.timeInForce());
+        order.accepted = event.outputNumber();
         order.price = event.price();
         order.stopPrice = placed.triggerPrice();
         order.quantity = event.quantity();
@@ -123,6 +127,7 @@ final class SessionOrder {
         quantity = snapshot.number("quantity", quantity);
         filled = snapshot.number("filled", filled);
         value = snapshot.number("value", value);
+        accepted = snapshot.number("accepted", accepted);
         if (identity.isExit()) {
             parentId = snapshot.number("parent id", parentId);
         }

@@ -89,6 +89,17 @@ final class SessionOrders {
                 .toList();
     }
 
+    /** Removes and returns all orders, oldest first. */
+    List<SessionOrder> removeAll() {
+        List<SessionOrder> all = byId.values().stream()
+                .sorted(Comparator.comparingLong(order -> order.id))
+                .toList();
+        byId.clear();
+        byClientId.clear();
+        ended.clear();
+        return all;
+    }
+
     void remove(SessionOrder order) {
         byId.remove(order.id);
         byClientId.remove(order.identity.firstClientId(), order);

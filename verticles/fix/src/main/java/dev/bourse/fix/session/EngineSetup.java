@@ -1,6 +1,11 @@
 package dev.bourse.fix.session;
 
+import dev.bourse.platform.time.Clock;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +22,8 @@ import quickfix.Session;
 import quickfix.SessionFactory;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
+import quickfix.SystemTime;
+import quickfix.SystemTimeSource;
 import quickfix.field.ApplVerID;
 import quickfix.field.MsgType;
 
@@ -24,6 +31,10 @@ import quickfix.field.MsgType;
 final class EngineSetup {
     private static final Logger LOG = LoggerFactory.getLogger(EngineSetup.class);
     private static final Pattern PASSWORD = Pattern.compile("\001(554|925)=[^\001]*");
+
+    static {
+        SystemTime.setTimeSource(new MonotonicTime());
+    }
 
     private EngineSetup() {}
 
@@ -37,6 +48,7 @@ final class EngineSetup {
         SessionSettings settings = new SessionSettings();
         settings.setString(id, SessionFactory.SETTING_CONNECTION_TYPE, SessionFactory.ACCEPTOR_CONNECTION_TYPE);
         settings.setBool(id, Session.SETTING_NON_STOP_SESSION, true);
+        settings.setBool(id, Session.SETTING_CHECK_LATENCY, false);
         settings.setBool(id, Session.SETTING_PERSIST_MESSAGES, false);
         settings.setBool(id, Session.SETTING_VALIDATE_USER_DEFINED_FIELDS, false);
         settings.setString(id, Session.SETTING_DEFAULT_APPL_VER_ID, ApplVerID.FIX50SP2);
@@ -46,6 +58,25 @@ final class EngineSetup {
                     .create(id, settings);
         } catch (ConfigError fault) {
             throw new IllegalStateException("cannot create the session " + id, fault);
+        }
+    }
+
+    /** QuickFIX/J times its heartbeats by {@code getTime}, and takes the SendingTime from {@code getNow}. */
+    private static final class MonotonicTime implements SystemTimeSource {
+        @Override
+        public long getTime() {
+            return Clock.SYSTEM.monotonicMillis();
+        }
+
+        @Override
+        public long getTimeFromNanos() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public LocalDateTime getNow() {
+            return LocalDateTime.ofInstant(
+                    Instant.EPOCH.plus(Clock.SYSTEM.micros(), ChronoUnit.MICROS), ZoneOffset.UTC);
         }
     }
 

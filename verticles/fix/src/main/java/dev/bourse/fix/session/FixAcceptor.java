@@ -1,10 +1,9 @@
 package dev.bourse.fix.session;
 
+import dev.bourse.database.Database;
 import dev.bourse.fix.store.GroupCommit;
 import dev.bourse.fix.store.SessionTables;
 import dev.bourse.gateway.GatewayParts;
-import dev.bourse.platform.http.ConnectionGuard;
-import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -25,6 +24,7 @@ public final class FixAcceptor {
     private static final long STOP_SECONDS = 5;
 
     private final Vertx vertx;
+    private final Database database;
     private final SessionHost host;
     private final Logons logons;
     private final List<Long> timers = new ArrayList<>();
@@ -33,7 +33,8 @@ public final class FixAcceptor {
     public FixAcceptor(
             GatewayParts gateway, FixOptions options, List<FixService> services, Clock clock, Telemetry telemetry) {
         vertx = gateway.context().owner();
-        SessionTables tables = new SessionTables(gateway.database());
+        database = Database.of(vertx, options.database());
+        SessionTables tables = new SessionTables(database);
         host = new SessionHost(
                 gateway,
                 options,
@@ -44,6 +45,14 @@ public final class FixAcceptor {
                 new SessionHost.Counts(telemetry),
                 clock);
         logons = new Logons(host, telemetry);
+    }
+
+    /** Completes when the exchange has confirmed that the sessions are its own, and fails if they are not. */
+    public Future<?> checkStore() {
+        GatewayParts gateway = host.gateway();
+        return gateway.exchange()
+                .declared()
+                .compose(declared -> gateway.stores().watch(List.of(host.tables())));
     }
 
     /** Opens the port, and returns its number. */
@@ -68,18 +77,23 @@ public final class FixAcceptor {
                         Future.join(host.services().stream()
                                 .<Future<?>>map(FixService::stop)
                                 .toList())))
+                .onComplete(ended -> database.close())
                 .mapEmpty();
     }
 
     private void accept(NetSocket socket) {
-        Address address = Address.find(socket.remoteAddress().hostAddress()).orElse(Address.UNKNOWN);
-        ConnectionGuard guard = host.gateway().admission().connections();
-        if (stopped || !guard.open(address)) {
+        if (stopped) {
             socket.close();
             return;
         }
-        FixSocket connection = new FixSocket(vertx, socket, address);
-        connection.closed().onComplete(closed -> guard.close(address));
+        host.gateway()
+                .admission()
+                .connections()
+                .connected(socket)
+                .ifPresent(guarded -> awaitLogon(new FixSocket(vertx, socket, guarded)));
+    }
+
+    private void awaitLogon(FixSocket connection) {
         long timeout = connection.abortAfter(LOGON_MILLIS);
         connection.receiveWith(first -> {
             vertx.cancelTimer(timeout);
@@ -108,7 +122,7 @@ public final class FixAcceptor {
         boolean current = host.gateway().exchange().isCurrent();
         for (FixSession session : logons.sessions()) {
             if (current) {
-                session.passTime(host.clock().millis());
+                session.passTime(host.clock().monotonicMillis());
             } else {
                 session.logOut("The process does not follow the exchange");
             }

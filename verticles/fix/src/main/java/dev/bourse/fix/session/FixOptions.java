@@ -1,5 +1,6 @@
 package dev.bourse.fix.session;
 
+import dev.bourse.database.DatabaseOptions;
 import dev.bourse.gateway.GatewayOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
@@ -15,6 +16,7 @@ import java.time.Duration;
  * @param requestLifetime {@code fix.request-lifetime}: older orders are no longer sent to the exchange
  * @param cancelTimeout {@code fix.cancel-timeout}: cancel on disconnect takes this long if the process dies
  * @param retention {@code fix.retention}: how long messages can be sent again
+ * @param database {@code fix.database-url}: the sessions and their messages
  */
 public record FixOptions(
         HostPort address,
@@ -23,7 +25,8 @@ public record FixOptions(
         int maxUnread,
         Duration requestLifetime,
         Duration cancelTimeout,
-        Duration retention) {
+        Duration retention,
+        DatabaseOptions database) {
     /** Reads the options. A value that is not allowed becomes a fault of the settings. */
     public static FixOptions from(Settings settings) {
         HostPort address = settings.listener("fix.host", "fix.port", 9878);
@@ -39,6 +42,7 @@ public record FixOptions(
                 settings.integer("fix.max-unread", 16_000_000, 1_000_000, 1_000_000_000),
                 settings.duration("fix.request-lifetime", "30s", "1s", "1h"),
                 settings.duration("fix.cancel-timeout", "10s", "3s", "10m"),
-                settings.duration("fix.retention", "7d", "1h", "366d"));
+                settings.duration("fix.retention", "7d", "1h", "366d"),
+                DatabaseOptions.from(settings, "fix"));
     }
 }

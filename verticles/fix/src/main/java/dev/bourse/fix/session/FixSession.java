@@ -5,6 +5,7 @@ import dev.bourse.fix.message.FixFrames;
 import dev.bourse.fix.order.OrderMessages;
 import dev.bourse.fix.order.OrderReporter;
 import dev.bourse.fix.order.OrderReports;
+import dev.bourse.fix.order.RequestQueue;
 import dev.bourse.fix.store.GroupCommit;
 import dev.bourse.fix.store.SessionEntry;
 import dev.bourse.fix.store.SessionPosition;
@@ -56,17 +57,25 @@ final class FixSession implements Counterparty, SessionEngine.Listener, GroupCom
         this.principal = principal;
         journal = new SessionJournal(claimed);
         rights = new SessionRights(host, this, principal, logon);
-        orders = new OrderReporter(rights, claimed.session(), logon.dropCopy());
+        orders = new OrderReporter(
+                rights,
+                RequestQueue.streamOf(
+                        claimed.session(), rights.model().timelines().current()),
+                logon.dropCopy());
         messages = new OrderMessages(rights, orders);
         outbox = new SessionOutbox(connection.socket, host.tables(), new FixFrames(logon.id()), claimed, host.clock());
         engine = new SessionEngine(logon.id(), journal, this, host.clock());
-        checkpointMillis = host.clock().millis();
+        checkpointMillis = host.clock().monotonicMillis();
     }
 
     /** @param unconfirmed messages that the client can no longer ask for after its reset, and may not have */
     void start(List<String> unconfirmed) {
         if (engine.logOn(logon.message().toRawString(), logon.heartbeatSeconds())) {
             unconfirmed.forEach(message -> send(FixFrames.possibleResend(message)));
+            if (orders.isOfOtherTimeline()) {
+                orders.changeTimeline();
+                checkpoint();
+            }
             connection.receiveWith(this::receive);
             host.outputs().add(this);
             connection.closed().onComplete(closed -> onEnd());
@@ -200,6 +209,10 @@ final class FixSession implements Counterparty, SessionEngine.Listener, GroupCom
     }
 
     private void proceed() {
+        if (orders.isOfOtherTimeline()) {
+            // Its logon has failed, so nobody would learn what its requests have done.
+            return;
+        }
         orders.requests()
                 .send(
                         host.clock().millis(),

@@ -1,11 +1,11 @@
 package dev.bourse.fix.session;
 
 import dev.bourse.fix.message.FixFramer;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.limit.Address;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the messages of a connection, as fast as their receiver takes them. Runs on the gateway's context. */
 final class FixSocket {
     final NetSocket socket;
+    final ConnectionGuard.Guarded guarded;
     final Address address;
 
     private final Vertx vertx;
@@ -22,10 +23,11 @@ final class FixSocket {
     private Predicate<String> receiver = message -> false;
     private @Nullable String refused;
 
-    FixSocket(Vertx vertx, NetSocket socket, Address address) {
+    FixSocket(Vertx vertx, NetSocket socket, ConnectionGuard.Guarded guarded) {
         this.vertx = vertx;
         this.socket = socket;
-        this.address = address;
+        this.guarded = guarded;
+        address = guarded.client();
         socket.handler(bytes -> {
             framer.add(bytes.toString(StandardCharsets.ISO_8859_1));
             deliver();
@@ -67,7 +69,7 @@ final class FixSocket {
 
     /** Closes at once. {@link NetSocket#close} would wait for a client that does not read. */
     void abort() {
-        ((NetSocketInternal) socket).channelHandlerContext().close();
+        guarded.abort();
         closed.tryComplete();
     }
 }

@@ -2,11 +2,13 @@ package dev.bourse.fix.session;
 
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFrames;
+import dev.bourse.fix.order.OrderReporter;
 import dev.bourse.fix.order.OrderReports;
 import dev.bourse.fix.store.SessionPosition;
 import dev.bourse.gateway.ClientAdmission;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -53,7 +55,7 @@ final class Logons {
         return Future.succeededFuture()
                 .compose(begun -> logon == null
                         ? Future.failedFuture("the first message is not a Logon")
-                        : open(connection, logon, authenticate(connection.address, logon)))
+                        : open(connection, logon, authenticate(connection, logon)))
                 .onFailure(failure -> {
                     refused.increment();
                     LOG.debug("refusing a FIX logon from {}", connection.address, failure);
@@ -73,14 +75,17 @@ final class Logons {
         return problem.code() == ErrorCode.TOO_MANY_REQUESTS || problem.code().status() >= 500;
     }
 
-    private Principal authenticate(Address from, LogonRequest logon) {
+    private Principal authenticate(FixSocket connection, LogonRequest logon) {
+        Address from = connection.address;
         ClientAdmission admission = host.gateway().admission();
-        admission.rates().admit(from);
-        logon.check(host.options().compId());
-        Principal principal = admission
-                .signatures()
-                .principal(logon.key(), logon.secret(), from, host.clock().millis());
-        admission.rates().admit(principal);
+        Principal principal = admission.rates().logIn(from, () -> {
+            logon.check(host.options().compId());
+            return admission
+                    .signatures()
+                    .principal(logon.key(), logon.secret(), from, host.clock().millis());
+        });
+        connection.guarded.usedBy(admission.rates().party(principal, from));
+        admission.audit().admitLogon(principal);
         host.gateway().exchange().requireCurrent();
         if (logon.dropCopy()) {
             Call.ORDERS.check(principal);
@@ -107,12 +112,11 @@ final class Logons {
                                         principal.user(),
                                         logon.name(principal),
                                         host.options().maxSessionsOfUser()))
-                .compose(position -> host.gateway()
-                        .exchange()
-                        .reached(position.reportedOutput())
-                        .compose(current ->
-                                logon.resets() ? readUnconfirmed(position, unconfirmed) : Future.succeededFuture())
+                .compose(position -> (logon.resets()
+                                ? readUnconfirmed(position, unconfirmed)
+                                : Future.succeededFuture())
                         .compose(read -> host.tables().orders(position))
+                        .compose(orders -> reach(position, orders).map(orders))
                         .map(orders ->
                                 resume(new FixSession(host, connection, logon, principal, position), position, orders)))
                 .andThen(result -> opening.remove(key))
@@ -127,6 +131,21 @@ final class Logons {
                     session.start(unconfirmed);
                 })
                 .mapEmpty();
+    }
+
+    /** Waits for the last output that the session has reported, unless that is a number of another timeline. */
+    private Future<Void> reach(SessionPosition position, List<byte[]> orders) {
+        ExchangeService exchange = host.gateway().exchange();
+        if (orders.isEmpty()
+                || OrderReporter.timelinesOf(orders.getFirst())
+                        .equals(exchange.model().timelines())) {
+            return exchange.reached(position.reportedOutput());
+        }
+        // This process may be the one that has not learnt of the restore yet.
+        return exchange.synchronise().map(current -> {
+            exchange.requireCurrent();
+            return null;
+        });
     }
 
     private static FixSession resume(FixSession session, SessionPosition position, List<byte[]> orders) {

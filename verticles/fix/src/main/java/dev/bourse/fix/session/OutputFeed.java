@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class OutputFeed {
     private static final Logger LOG = LoggerFactory.getLogger(OutputFeed.class);
     private static final int MAX_REPLAYS = 4;
-    /** Calls of {@link #passTime} for which one client can stop the replay of others. */
+    /** Calls of {@link #passTime} for which a client can stop the replay of its user. */
     private static final int MAX_HELD = 100;
 
     private static final int QUEUE = 4_096;
@@ -66,9 +67,17 @@ final class OutputFeed {
     /** Starts one replay for all sessions that have come since the last call, and continues the others. */
     void passTime() {
         List.copyOf(replays).forEach(SharedReplay::proceed);
-        if (!waiting.isEmpty() && replays.size() < MAX_REPLAYS) {
-            SharedReplay replay = new SharedReplay(new ArrayList<>(waiting));
-            waiting.clear();
+        // A user has one replay at a time, so that its slow sessions cannot hold them all.
+        Set<String> served = replays.stream()
+                .flatMap(replay -> replay.sessions.stream())
+                .map(OutputFeed::user)
+                .collect(Collectors.toSet());
+        List<FixSession> next = waiting.stream()
+                .filter(session -> !served.contains(user(session)))
+                .toList();
+        if (!next.isEmpty() && replays.size() < MAX_REPLAYS) {
+            SharedReplay replay = new SharedReplay(new ArrayList<>(next));
+            next.forEach(waiting::remove);
             replays.add(replay);
             replay.start();
         }
@@ -78,6 +87,10 @@ final class OutputFeed {
     Future<?> stop() {
         replays.forEach(SharedReplay::finish);
         return Future.all(replays.stream().map(replay -> replay.ended.future()).toList());
+    }
+
+    private static String user(FixSession session) {
+        return session.principal().user();
     }
 
     private long present() {
@@ -133,7 +146,7 @@ final class OutputFeed {
 
         private void read(long from) {
             IdleStrategy idle = new BackoffIdleStrategy(0, 0, 1_000, MAX_PARK_NANOS);
-            try (FollowedOutputs outputs = gateway.outputs().lasting(from)) {
+            try (FollowedOutputs outputs = gateway.outputs().complete(from)) {
                 while (!finished) {
                     idle.idle(outputs.poll(queue));
                 }
@@ -162,6 +175,8 @@ final class OutputFeed {
             } else if (isWanted()) {
                 held = 0;
                 queue.release();
+            } else if (sessions.stream().map(OutputFeed::user).distinct().count() > 1) {
+                leaveSlowUserBehind();
             } else if (++held > MAX_HELD) {
                 logOut(
                         sessions.stream()
@@ -169,6 +184,21 @@ final class OutputFeed {
                                 .toList(),
                         "The client reads too slowly");
             }
+        }
+
+        /** Its sessions get a later replay, in which they hold up nobody else. */
+        private void leaveSlowUserBehind() {
+            String slow = user(sessions.stream()
+                    .filter(session -> !session.isWritable())
+                    .findFirst()
+                    .orElseThrow());
+            List<FixSession> left = sessions.stream()
+                    .filter(session -> user(session).equals(slow))
+                    .toList();
+            sessions.removeAll(left);
+            left.forEach(session -> session.orders.unfollow());
+            waiting.addAll(left);
+            proceed();
         }
 
         private boolean isWanted() {

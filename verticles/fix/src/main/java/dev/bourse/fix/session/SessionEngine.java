@@ -5,6 +5,9 @@ import dev.bourse.fix.message.FixFrames;
 import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quickfix.ApplicationAdapter;
@@ -29,6 +32,11 @@ import quickfix.field.GapFillFlag;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NewSeqNo;
+import quickfix.field.RefMsgType;
+import quickfix.field.RefSeqNum;
+import quickfix.field.RefTagID;
+import quickfix.field.SendingTime;
+import quickfix.field.SessionRejectReason;
 import quickfix.field.TestReqID;
 import quickfix.field.Text;
 
@@ -38,6 +46,8 @@ import quickfix.field.Text;
  */
 public final class SessionEngine {
     private static final Logger LOG = LoggerFactory.getLogger(SessionEngine.class);
+    private static final long MAX_LATENCY_SECONDS = 120;
+    private static final String BAD_TIME = "SendingTime accuracy problem";
     /** Messages after a gap that wait in memory. The ResendRequest also brings the later ones. */
     private static final int MAX_EARLY = 256;
 
@@ -107,6 +117,8 @@ public final class SessionEngine {
             if (isOtherVersion(message.getHeader(), ApplVerID.FIELD)
                     || isOtherVersion(message, DefaultApplVerID.FIELD)) {
                 logOut("ApplVerID(1128) and DefaultApplVerID(1137) must be 9");
+            } else if (isOutOfTime(message)) {
+                rejectTime(message);
             } else if (hasRoomFor(message)) {
                 moveAccountOfMassCancel(message, quickfix.field.Account.FIELD, UNCHECKED_TAG);
                 session.next(message);
@@ -125,6 +137,44 @@ public final class SessionEngine {
             LOG.error("{}: cannot handle a message", session.getSessionID(), fault);
             logOut("The message cannot be handled");
         }
+    }
+
+    /** QuickFIX/J would check this by the clock of its heartbeats, which is monotonic here. */
+    private boolean isOutOfTime(Message message) throws FieldNotFound {
+        try {
+            return message.getHeader().isSetField(SendingTime.FIELD)
+                    && Duration.between(
+                                            message.getHeader()
+                                                    .getUtcTimeStamp(SendingTime.FIELD)
+                                                    .toInstant(ZoneOffset.UTC),
+                                            Instant.ofEpochMilli(clock.millis()))
+                                    .abs()
+                                    .toSeconds()
+                            > MAX_LATENCY_SECONDS;
+        } catch (FieldException malformed) {
+            // The validation of the session rejects it.
+            return false;
+        }
+    }
+
+    /** The standard asks for a Reject, which uses up the number of the message, and then a Logout. */
+    private void rejectTime(Message message) throws FieldNotFound, IOException {
+        String type = message.getHeader().getString(MsgType.FIELD);
+        if (!type.equals(MsgType.LOGON) && session.isLoggedOn()) {
+            int number = message.getHeader().getInt(MsgSeqNum.FIELD);
+            Message reject = new Message();
+            reject.getHeader().setString(MsgType.FIELD, MsgType.REJECT);
+            reject.setInt(RefSeqNum.FIELD, number);
+            reject.setInt(RefTagID.FIELD, SendingTime.FIELD);
+            reject.setString(RefMsgType.FIELD, type);
+            reject.setInt(SessionRejectReason.FIELD, SessionRejectReason.SENDINGTIME_ACCURACY_PROBLEM);
+            reject.setString(Text.FIELD, BAD_TIME);
+            session.send(reject);
+            if (number == session.getExpectedTargetNum()) {
+                numbers.incrNextTargetMsgSeqNum();
+            }
+        }
+        logOut(BAD_TIME);
     }
 
     static boolean isAdministrative(String message) {
@@ -164,8 +214,8 @@ public final class SessionEngine {
 
     /** Sends an application message, and returns its whole text. */
     public String send(FixBody body) {
-        long now = clock.millis();
-        written.text = frames.frame(body, session.getExpectedSenderNum(), now);
+        long now = clock.monotonicMillis();
+        written.text = frames.frame(body, session.getExpectedSenderNum(), clock.millis());
         // To time its heartbeats, QuickFIX/J needs only the first message of a burst.
         if (now - burstMillis < BURST_MILLIS && session.hasResponder()) {
             unchecked(numbers::incrNextSenderMsgSeqNum);

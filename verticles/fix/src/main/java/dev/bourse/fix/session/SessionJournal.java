@@ -39,9 +39,9 @@ final class SessionJournal implements MessageStore {
         lastKept = nextSent - 1;
     }
 
-    /** An id that only the next message has, among all sessions. */
-    String nextId() {
-        return last.session() + "-" + last.entry() + "-" + nextSent;
+    /** An id that only the next message has, among all sessions and timelines. */
+    String nextId(int stream) {
+        return stream + "-" + last.entry() + "-" + nextSent;
     }
 
     /** The id of a TestRequest whose answer proves that the client has all kept messages. Empty if that is known. */

@@ -1,10 +1,13 @@
 package dev.bourse.fix.session;
 
+import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.order.OrderClient;
 import dev.bourse.gateway.GatewayParts;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.trading.CancelOnDisconnect;
 import dev.bourse.platform.http.limit.TokenBucket;
@@ -41,14 +44,14 @@ final class SessionRights implements OrderClient {
                 logon.cancelsOnDisconnect() ? host.options().cancelTimeout().toSeconds() : 0;
         cancellation = new CancelOnDisconnect(gateway.exchange(), host.clock());
         clock = host.clock();
-        statusReports = new TokenBucket(STATUS_REPORTS_A_SECOND, STATUS_REPORTS_A_SECOND, clock.nanos());
+        statusReports = new TokenBucket(STATUS_REPORTS_A_SECOND, STATUS_REPORTS_A_SECOND, clock.monotonicNanos());
     }
 
     /** Counts a message of any type. Returns false if the client ignores the rate limit. */
     boolean count() {
         try {
             limit = null;
-            gateway.admission().rates().admit(principal);
+            gateway.admission().rates().admit(principal, false);
         } catch (Problem tooMany) {
             limit = tooMany;
             limited++;
@@ -68,7 +71,7 @@ final class SessionRights implements OrderClient {
         limited = nowMillis / 1_000 == second ? limited : 0;
         second = nowMillis / 1_000;
         cancellation.check(nowMillis);
-        return gateway.admission().signatures().isLive(principal, nowMillis);
+        return gateway.admission().signatures().isLive(principal, clock.millis());
     }
 
     void onDisconnected() {
@@ -77,7 +80,11 @@ final class SessionRights implements OrderClient {
 
     @Override
     public void admit(Call call) {
-        admit();
+        if (limit != null && call.cancels()) {
+            gateway.admission().rates().admit(principal, true);
+        } else {
+            admit();
+        }
         call.check(principal);
     }
 
@@ -92,7 +99,7 @@ final class SessionRights implements OrderClient {
 
     @Override
     public void admitStatusReports(int count) {
-        if (statusReports.take(clock.nanos()) > 0) {
+        if (statusReports.take(clock.monotonicNanos()) > 0) {
             throw Problem.of(
                     ErrorCode.TOO_MANY_REQUESTS,
                     "A session may request " + STATUS_REPORTS_A_SECOND + " status reports a second on average");
@@ -108,6 +115,11 @@ final class SessionRights implements OrderClient {
     @Override
     public int tradingAccount(int named) {
         return gateway.accounts().trading(principal, named);
+    }
+
+    @Override
+    public OrderKey keyLimits(ListedInstrument instrument) {
+        return AccountAccess.keyLimits(principal, instrument);
     }
 
     @Override
@@ -136,7 +148,7 @@ final class SessionRights implements OrderClient {
 
     @Override
     public String nextExecId() {
-        return session.journal.nextId();
+        return session.journal.nextId(session.orders.requests().stream());
     }
 
     @Override

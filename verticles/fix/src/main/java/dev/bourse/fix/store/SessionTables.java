@@ -1,8 +1,11 @@
 package dev.bourse.fix.store;
 
 import dev.bourse.database.Database;
+import dev.bourse.exchange.protocol.Store;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.fix.message.FixFramer;
 import dev.bourse.fix.message.FixFrames;
+import dev.bourse.gateway.port.CheckedStore;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
@@ -24,7 +27,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /** The tables with the sessions of all FIX processes. Runs on one context. */
-public final class SessionTables {
+public final class SessionTables implements CheckedStore {
     private static final String SCHEMA = "fix";
     private static final int CLAIM_ATTEMPTS = 20;
     private static final int PAGE_ENTRIES = 64;
@@ -71,6 +74,13 @@ public final class SessionTables {
                 WHERE session = $1 AND time > now() - $2 * interval '1 second' ORDER BY number LIMIT 1))
         """;
 
+    private static final String IDENTITY = """
+        SELECT id, timelines, output, (
+            SELECT coalesce(sum((SELECT max(number) FROM fix.entries WHERE session = sessions.id)), 0)::bigint
+            FROM fix.sessions) AS entries
+        FROM fix.identity
+        """;
+
     private final Database database;
 
     public SessionTables(Database database) {
@@ -79,7 +89,49 @@ public final class SessionTables {
 
     /** Creates or updates the tables. */
     public Future<Void> prepare() {
-        return database.migrate(SCHEMA);
+        return database.migrate(SCHEMA)
+                .compose(ready ->
+                        execute("INSERT INTO fix.identity DEFAULT VALUES ON CONFLICT DO NOTHING", Tuple.tuple()))
+                .mapEmpty();
+    }
+
+    @Override
+    public Store kind() {
+        return Store.FIX;
+    }
+
+    @Override
+    public String name() {
+        return "the schema fix of the database " + database.options().address();
+    }
+
+    @Override
+    public String unit() {
+        return "entry";
+    }
+
+    @Override
+    public Future<State> read() {
+        return execute(IDENTITY, Tuple.tuple())
+                .map(rows -> rows.stream()
+                        .map(row -> new State(
+                                row.getLong("id"),
+                                row.getLong("entries"),
+                                Timelines.parse(row.getString("timelines")),
+                                row.getLong("output")))
+                        .findFirst()
+                        .orElse(State.ABSENT))
+                .recover(failure -> Database.lacksTable(failure)
+                        ? Future.succeededFuture(State.ABSENT)
+                        : Future.failedFuture(failure));
+    }
+
+    /** Each session has its own timelines in its checkpoint, and changes them at its next logon. */
+    @Override
+    public Future<?> save(State found, Timelines timelines, long output) {
+        return execute(
+                "UPDATE fix.identity SET timelines = $2, output = $3 WHERE timelines = $1",
+                Tuple.of(found.timelines().text(), timelines.text(), output));
     }
 
     /** Takes a session, and creates it if it is new. No other process can add to its journal afterwards. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.exchange.envelope.CommandBatchEncoder;
 import dev.bourse.exchange.envelope.MessageHeaderEncoder;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
@@ -16,7 +17,10 @@ import dev.bourse.fix.FixText;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFrames;
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.market.snapshot.ByteSnapshot;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -44,17 +48,19 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     OrderReporter reporter = new OrderReporter(this, STREAM, false);
 
     private final FixFrames frames = new FixFrames(new SessionID("FIX.4.4", "BOURSE", "CLIENT"));
-    private final ReadModel model = new ReadModel(new ReadModel.Bounds(1_000, 1_000), event -> {});
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
     private final CommandWriter writer = new CommandWriter(command);
     private final List<String> unstored = new ArrayList<>();
     private final List<byte[]> journal = new ArrayList<>();
     private SequencedExchange exchange = new SequencedExchange(16, this);
     private ReportRouter router = new ReportRouter(0);
+    private ReadModel model = newModel();
     private long reported;
     private long sequence;
+    private boolean checkpointDue;
 
     SimulatedFixSession() {
+        exchange.beginTerm(1, 1, nowMillis * 1_000);
         operate(writer.addAsset(0, 1, 2, "USD"));
         operate(writer.addAsset(0, 2, 0, "ACME"));
         operate(writer.addInstrument(0, 1, 2, 1, 0, 10, 1, 1, "ACME"));
@@ -105,10 +111,12 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     }
 
     void store(boolean checkpoint) {
-        if (checkpoint) {
+        boolean whole = checkpoint || checkpointDue;
+        checkpointDue = false;
+        if (whole) {
             journal.clear();
         }
-        journal.add(checkpoint ? reporter.checkpoint() : reporter.requests().saveNew());
+        journal.add(whole ? reporter.checkpoint() : reporter.requests().saveNew());
         reported = reporter.reported();
         delivered.addAll(unstored);
         unstored.clear();
@@ -133,10 +141,49 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     /** Loses all that is not stored. Another process continues. */
     void die() {
         unstored.clear();
-        reporter = new OrderReporter(this, STREAM, false);
+        int stream = STREAM + model.timelines().current().number() - 1;
+        reporter = new OrderReporter(this, stream, false);
         reporter.resume(journal.getFirst(), journal.subList(1, journal.size()), reported);
+        if (reporter.isOfOtherTimeline()) {
+            reporter.changeTimeline();
+            checkpointDue = true;
+        }
         router = new ReportRouter(0);
         reporter.follow(router);
+    }
+
+    /** Returns the action that puts the exchange back to this moment, on a new timeline. */
+    Runnable backUpExchange() {
+        ByteSnapshot snapshot = ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN);
+        exchange.transfer(snapshot);
+        List<UnsafeBuffer> kept = List.copyOf(outputs);
+        long keptSequence = sequence;
+        return () -> {
+            int timeline = model.timelines().current().number() + 1;
+            exchange = new SequencedExchange(16, this);
+            exchange.transfer(ByteSnapshot.loading(snapshot.toByteArray(), ByteOrder.LITTLE_ENDIAN));
+            sequence = keptSequence;
+            outputs.clear();
+            outputs.addAll(kept);
+            model = newModel();
+            kept.forEach(output -> model.onOutput(output, 0, output.capacity()));
+            exchange.beginTerm(timeline, timeline, nowMillis * 1_000);
+        };
+    }
+
+    /** Returns the action that puts the session's journal back to this moment. */
+    Runnable backUpJournal() {
+        List<byte[]> kept = List.copyOf(journal);
+        long keptReported = reported;
+        return () -> {
+            journal.clear();
+            journal.addAll(kept);
+            reported = keptReported;
+        };
+    }
+
+    private static ReadModel newModel() {
+        return new ReadModel(new ReadModel.Bounds(1_000, 1_000), event -> {});
     }
 
     void restartExchangeFromSnapshot() {
@@ -244,6 +291,11 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     @Override
     public int tradingAccount(int named) {
         return 1;
+    }
+
+    @Override
+    public OrderKey keyLimits(ListedInstrument instrument) {
+        return OrderKey.NONE;
     }
 
     @Override

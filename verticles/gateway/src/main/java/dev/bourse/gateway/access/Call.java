@@ -14,6 +14,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,11 @@ public enum Call {
     LOG_OUT("logOut", CREDENTIALS, TRADER, OPERATOR, AUDITOR),
     ENDED_SESSIONS("endedSessions", READ, PUBLIC, TRADER, OPERATOR, AUDITOR),
     CHANGE_PASSWORD("changePassword", CREDENTIALS, TRADER, OPERATOR, AUDITOR),
+    SECOND_FACTOR("secondFactor", READ, TRADER, OPERATOR, AUDITOR),
+    ENROL_SECOND_FACTOR("enrolSecondFactor", CREDENTIALS, TRADER, OPERATOR, AUDITOR),
+    CONFIRM_SECOND_FACTOR("confirmSecondFactor", CREDENTIALS, TRADER, OPERATOR, AUDITOR),
+    REMOVE_SECOND_FACTOR("removeSecondFactor", CREDENTIALS, TRADER, OPERATOR, AUDITOR),
+    RENEW_RECOVERY_CODES("renewRecoveryCodes", CREDENTIALS, TRADER, OPERATOR, AUDITOR),
     CREATE_KEY("createKey", CREDENTIALS, TRADER, OPERATOR, AUDITOR),
     KEYS("keys", READ, TRADER, OPERATOR, AUDITOR),
     REVOKE_KEY("revokeKey", CREDENTIALS, TRADER, OPERATOR, AUDITOR),
@@ -43,10 +49,19 @@ public enum Call {
     USER("user", READ, OPERATOR, AUDITOR),
     CHANGE_USER("changeUser", CREDENTIALS, OPERATOR),
     CHANGE_ROLE("changeRole", CREDENTIALS, OPERATOR),
+    ATTACH_ACCOUNT("attachAccount", CREDENTIALS, OPERATOR),
+    DETACH_ACCOUNT("detachAccount", CREDENTIALS, OPERATOR),
+    UNATTACHED_ACCOUNTS("unattachedAccounts", READ, OPERATOR, AUDITOR),
     RESET_PASSWORD("resetPassword", CREDENTIALS, OPERATOR),
+    RESET_SECOND_FACTOR("resetSecondFactor", CREDENTIALS, OPERATOR),
     END_SESSIONS("endSessions", CREDENTIALS, OPERATOR),
     REVOKE_USER_KEY("revokeUserKey", CREDENTIALS, OPERATOR),
+    PROPOSE("propose", OPERATE, OPERATOR),
+    PROPOSALS("proposals", READ, OPERATOR, AUDITOR),
+    APPROVE_PROPOSAL("approveProposal", CREDENTIALS, OPERATOR),
+    REFUSE_PROPOSAL("refuseProposal", OPERATE, OPERATOR),
     AUDIT("audit", READ, OPERATOR, AUDITOR),
+    RECORD_READ("recordRead", CREDENTIALS, TRADER, OPERATOR, AUDITOR),
     CHECK_AUDIT("checkAudit", READ, OPERATOR, AUDITOR),
     CONFIGURATION("configuration", READ, OPERATOR, AUDITOR),
     CONFIGURATION_HISTORY("configurationHistory", READ, OPERATOR, AUDITOR),
@@ -90,6 +105,15 @@ public enum Call {
     TRANSFERS("transfers", READ, TRADER, OPERATOR, AUDITOR),
     REQUEST_DEPOSIT("requestDeposit", TRADE, TRADER),
     WITHDRAW("withdraw", Scope.WITHDRAW, TRADER),
+    CANCEL_TRANSFER("cancelTransfer", Scope.WITHDRAW, TRADER),
+    DESTINATIONS("destinations", READ, TRADER, OPERATOR, AUDITOR),
+    ADD_DESTINATION("addDestination", CREDENTIALS, TRADER, OPERATOR),
+    REMOVE_DESTINATION("removeDestination", CREDENTIALS, TRADER, OPERATOR),
+    FREEZE_WITHDRAWALS("freezeWithdrawals", OPERATE, TRADER, OPERATOR),
+    FREEZE_MARKET_WITHDRAWALS("freezeMarketWithdrawals", OPERATE, OPERATOR),
+    ANSWER_PAYMENT("answerPayment", OPERATE, Role.BANK),
+    ANSWER_CHECK("answerCheck", OPERATE, Role.IDENTITY),
+    CHECK_DOCUMENT("checkDocument", READ, Role.IDENTITY),
     DEPOSIT("deposit", OPERATE, OPERATOR),
     WITHDRAW_FEES("withdrawFees", OPERATE, OPERATOR),
     CHANGE_TRANSFER("changeTransfer", OPERATE, OPERATOR),
@@ -122,6 +146,7 @@ public enum Call {
     SET_CAPACITIES("setCapacities", OPERATE, OPERATOR),
     RULES("rules", READ, PUBLIC, TRADER, OPERATOR, AUDITOR),
     SET_LIMITS("setLimits", OPERATE, OPERATOR),
+    SET_BOUNDS("setBounds", OPERATE, OPERATOR),
     SET_FEES("setFees", OPERATE, OPERATOR),
     SET_MATCHING_POLICY("setMatchingPolicy", OPERATE, OPERATOR),
     SET_PRICE_BAND("setPriceBand", OPERATE, OPERATOR),
@@ -164,6 +189,40 @@ public enum Call {
         return scope;
     }
 
+    /** Returns true if the call ends orders or trading. Such calls have reserves that no other call can use up. */
+    public boolean cancels() {
+        return switch (this) {
+            case CANCEL_ORDER,
+                    CANCEL_ORDERS,
+                    CANCEL_ALL,
+                    CANCEL_AFTER,
+                    CANCEL_PARENT,
+                    CANCEL_PARENTS,
+                    CANCEL_INSTRUMENT,
+                    KILL_SWITCH,
+                    HALT_MARKET -> true;
+            default -> false;
+        };
+    }
+
+    /**
+     * Returns true if the call has a limit of its own instead of that of its address. A user makes it without an access
+     * token, and would otherwise depend on what others at the same address do.
+     */
+    public boolean limitsItself() {
+        return this == LOG_IN || this == REFRESH;
+    }
+
+    /** As {@link #cancels()}, and also true for a batch of nothing but cancels. The body need not be valid. */
+    public boolean cancels(Map<?, ?> body) {
+        return this == ORDER_BATCH
+                ? body.get("commands") instanceof List<?> commands
+                        && commands.stream()
+                                .allMatch(
+                                        command -> command instanceof Map<?, ?> fields && fields.containsKey("cancel"))
+                : cancels();
+    }
+
     /** Returns true if the role may make the call. */
     public boolean allows(Role role) {
         return (roles & (1 << role.ordinal())) != 0;
@@ -204,5 +263,19 @@ public enum Call {
                                     : "The API key does not have the scope " + scope.word())
                     .field("Bourse-Key");
         }
+        if (scope == TRADE && !principal.limits().isNone() && !obeysKeyLimits()) {
+            throw Problem.of(
+                            ErrorCode.KEY_RESTRICTED, "An API key with limits may only place, change and cancel orders")
+                    .field("Bourse-Key");
+        }
+    }
+
+    /** A new call is closed to keys with limits until it is listed here. An allocation, for one, gives trades away. */
+    private boolean obeysKeyLimits() {
+        return switch (this) {
+            case PLACE_ORDER, PREVIEW_ORDER, ORDER_BATCH, REPLACE_ORDER, PLACE_PARENT, CHANGE_PARENT -> true;
+            case CANCEL_AFTER, CANCEL_ORDER, CANCEL_ORDERS, CANCEL_ALL, CANCEL_PARENT, CANCEL_PARENTS -> true;
+            default -> false;
+        };
     }
 }

@@ -8,6 +8,7 @@ import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.json.RuleDocuments;
@@ -38,8 +39,6 @@ import java.util.Set;
 final class AccountCalls {
     private static final int MAX_DOCUMENTS = 10;
     private static final int MAX_ACCOUNT = (1 << 22) - 1;
-    /** Attempts to find a free account number. */
-    private static final int MAX_ATTEMPTS = 8;
 
     private static final List<Kyc> DECISIONS = List.of(Kyc.VERIFIED, Kyc.REJECTED, Kyc.SUSPENDED);
 
@@ -48,7 +47,11 @@ final class AccountCalls {
     private final AccountAccess accounts;
     private final UserChanges changes;
     private final Clock clock;
-    private int lastNumber;
+    private final Payees payees;
+    private final IdentityChecks checks;
+
+    /** What a user hands in for the verification. */
+    private record Application(String legalName, List<KycDocument> documents) {}
 
     private enum DocumentType {
         PASSPORT,
@@ -58,12 +61,14 @@ final class AccountCalls {
         PROOF_OF_ADDRESS
     }
 
-    AccountCalls(ExchangeService exchange, Users users, AccountAccess accounts, UserChanges changes, Clock clock) {
-        this.exchange = exchange;
-        this.users = users;
-        this.accounts = accounts;
+    AccountCalls(FeatureContext gateway, UserChanges changes, Payees payees, IdentityChecks checks) {
+        exchange = gateway.exchange();
+        users = gateway.users();
+        accounts = gateway.accounts();
+        clock = gateway.clock();
         this.changes = changes;
-        this.clock = clock;
+        this.payees = payees;
+        this.checks = checks;
     }
 
     void addTo(Calls calls) {
@@ -83,7 +88,9 @@ final class AccountCalls {
     }
 
     private Future<Reply> open(Request request) {
-        List<KycDocument> documents = request.body().list("documents", MAX_DOCUMENTS, AccountCalls::document);
+        Application application = new Application(
+                Payees.line(request.body(), "legalName", IdentityChecks.MAX_NAME_LENGTH),
+                request.body().list("documents", MAX_DOCUMENTS, AccountCalls::document));
         User user = users.user(request.principal().user()).orElseThrow();
         if (user.membership().isPresent()) {
             throw Problem.of(ErrorCode.ACCOUNT_EXISTS, "A member of a firm uses the accounts of the firm");
@@ -92,64 +99,77 @@ final class AccountCalls {
             Optional<Account> existing =
                     user.claim().flatMap(claim -> exchange.model().account(claim.account()));
             if (existing.isEmpty()) {
-                return open(user, documents, MAX_ATTEMPTS);
+                return open(user, application);
             }
             Kyc kyc = existing.get().kyc();
             if (kyc == Kyc.VERIFIED || kyc == Kyc.SUSPENDED || existing.get().isClosed()) {
                 throw Problem.of(
                         ErrorCode.ACCOUNT_EXISTS, "The user has an account already, which is " + Fields.word(kyc));
             }
-            return claim(user, existing.get().id(), documents)
+            return claim(user, existing.get().id(), application)
                     .compose(claimed -> pending(existing.get().id()));
         });
     }
 
     /**
-     * Assigns an account number to the user first. If the gateway stops before the account is open, the same call
-     * continues with this number.
+     * Assigns an account number to the user first, so that no account is ever without its owner. If the gateway stops
+     * before the account is open, the same call continues with this number. Parallel calls of a user open one account.
      */
-    private Future<Reply> open(User user, List<KycDocument> documents, int attempts) {
-        int account = user.claim().map(AccountClaim::account).orElseGet(this::nextNumber);
-        return claim(user, account, documents).transform(claimed -> {
-            boolean taken = claimed.failed()
-                    && claimed.cause() instanceof Problem problem
-                    && problem.code() == ErrorCode.CONFLICT;
-            if (taken && attempts > 1) {
-                // Another gateway has assigned the number at the same time.
-                return open(user, documents, attempts - 1);
-            }
-            return claimed.succeeded()
-                    ? openClaimed(user, account, documents, attempts)
-                    : Future.failedFuture(claimed.cause());
-        });
+    private Future<Reply> open(User user, Application application) {
+        return user.claim()
+                .map(claim -> Future.succeededFuture(claim.account()))
+                .orElseGet(this::nextNumber)
+                .compose(number -> changes.change(
+                        user.name(),
+                        newest -> claimed(
+                                newest,
+                                newest.claim().map(AccountClaim::account).orElse(number),
+                                application)))
+                .map(claimed -> users.user(user.name())
+                        .flatMap(User::claim)
+                        .orElseThrow()
+                        .account())
+                .compose(account -> exchange.submit(exchange.commands().open(account))
+                        .compose(answer -> {
+                            RejectReason reason =
+                                    CommandOutcome.of(answer, 0).rejection().orElse(null);
+                            if (reason != null && reason != RejectReason.ACCOUNT_EXISTS) {
+                                throw Rejections.problem(reason);
+                            }
+                            return pending(account);
+                        }));
     }
 
-    private Future<Reply> openClaimed(User user, int account, List<KycDocument> documents, int attempts) {
-        return exchange.submit(exchange.commands().open(account)).compose(answer -> {
-            RejectReason reason = CommandOutcome.of(answer, 0).rejection().orElse(null);
-            if (reason == null) {
-                return pending(account);
-            }
-            if (reason != RejectReason.ACCOUNT_EXISTS || attempts == 1) {
-                throw Rejections.problem(reason);
-            }
-            return exchange.reached(answer.lastOutput()).compose(reached -> {
-                return claim(user, nextNumber(), documents).compose(claimed -> open(user, documents, attempts - 1));
-            });
-        });
+    /** A number that neither the exchange nor any gateway has given out. */
+    private Future<Integer> nextNumber() {
+        return exchange.synchronise()
+                .compose(current ->
+                        changes.nextAccount(Math.max(exchange.model().highestAccount(), users.highestAccount())))
+                .map(number -> {
+                    if (number >= Accounts.FIRST_OF_FIRMS) {
+                        throw Rejections.problem(RejectReason.CAPACITY);
+                    }
+                    return number;
+                });
     }
 
-    /** A number that is free here, also if other accounts are opened at the same time. */
-    private int nextNumber() {
-        lastNumber = Math.max(lastNumber, Math.max(exchange.model().highestAccount(), users.highestAccount())) + 1;
-        if (lastNumber >= Accounts.FIRST_OF_FIRMS) {
-            throw Rejections.problem(RejectReason.CAPACITY);
+    private Future<Void> claim(User user, int account, Application application) {
+        return changes.change(user.name(), newest -> claimed(newest, account, application));
+    }
+
+    /** A check that was answered a moment ago has confirmed the name, even if the exchange does not know it yet. */
+    private User claimed(User user, int account, Application application) {
+        boolean confirmed = user.claim()
+                .filter(claim -> claim.decision().equals(Fields.word(Kyc.VERIFIED)))
+                .isPresent();
+        if (confirmed
+                && exchange.model()
+                        .account(account)
+                        .filter(known -> known.kyc() == Kyc.PENDING)
+                        .isPresent()) {
+            throw Problem.of(ErrorCode.ACCOUNT_EXISTS, "The user has an account already, which is verified");
         }
-        return lastNumber;
-    }
-
-    private Future<Void> claim(User user, int account, List<KycDocument> documents) {
-        return changes.change(user.name(), newest -> newest.withClaim(account, clock.millis(), documents));
+        return user.withClaim(account, clock.millis(), application.legalName(), application.documents());
     }
 
     private Future<Reply> pending(int account) {
@@ -179,30 +199,21 @@ final class AccountCalls {
                 .put(
                         "documents",
                         Documents.documents(claim.map(AccountClaim::documents).orElse(List.of())));
+        payees.named(json, account.id());
+        checks.id(account).ifPresent(id -> json.put("check", id));
         claim.filter(decided -> decided.decision().equals(Fields.word(Kyc.REJECTED)))
                 .ifPresent(rejected -> json.put("reason", rejected.reason()));
         return json;
     }
 
-    /** Stores the decision before it takes effect, so that the operator of each decision is known. */
     private Future<Reply> verify(Request request) {
-        int account = accounts.account((int) request.parameters().whole("account", 1, MAX_ACCOUNT))
-                .id();
+        int id = (int) request.parameters().whole("account", 1, MAX_ACCOUNT);
         Fields body = request.body();
         Kyc decision = body.choice("decision", DECISIONS);
-        String reason = body.text("reason", 500, "");
-        Future<Void> stored = users.ofAccount(account)
-                .map(user -> changes.change(
-                        user.name(),
-                        newest -> newest.withDecision(
-                                Fields.word(decision),
-                                decision == Kyc.VERIFIED,
-                                request.principal().user(),
-                                reason)))
-                .orElseGet(Future::succeededFuture);
-        return stored.compose(added -> exchange.reply(
-                exchange.commands().verify(account, decision),
-                answer -> Reply.ok(Documents.account(accounts.account(account), exchange.model()))));
+        Optional<String> check =
+                body.has("check") ? Optional.of(body.text("check", IdentityChecks.MAX_ID_LENGTH)) : Optional.empty();
+        return checks.decide(accounts.account(id), decision, check, request)
+                .map(decided -> Reply.ok(payees.named(Documents.account(accounts.account(id), exchange.model()), id)));
     }
 
     private Future<Reply> killSwitch(Request request) {
@@ -229,14 +240,17 @@ final class AccountCalls {
     }
 
     private Reply read(Request request) {
-        return Reply.ok(Documents.account(accounts.read(request.principal(), request.parameters()), exchange.model()));
+        Account account = accounts.read(request.principal(), request.parameters());
+        return Reply.ok(payees.named(Documents.account(account, exchange.model()), account.id()));
     }
 
     private Reply accountLimits(Request request) {
         Account account = accounts.read(request.principal(), request.parameters());
         return Reply.ok(new JsonObject()
                 .put("account", account.id())
-                .put("limits", RuleDocuments.limits(account.limits()))
+                .put("limits", RuleDocuments.limits(account.operatorLimits().and(account.firmLimits())))
+                .put("operatorLimits", RuleDocuments.limits(account.operatorLimits()))
+                .put("firmLimits", RuleDocuments.limits(account.firmLimits()))
                 .put("sequence", exchange.model().applied()));
     }
 
@@ -254,8 +268,9 @@ final class AccountCalls {
                 PartialUpdate.limit(body, "maxOrderUnits", Long.MAX_VALUE),
                 PartialUpdate.limit(body, "maxPositionLots", Long.MAX_VALUE),
                 PartialUpdate.limit(body, "maxDayLots", Long.MAX_VALUE));
+        int firm = request.principal().role() == Role.OPERATOR ? 0 : accounts.home(request.principal());
         return exchange.change(
-                exchange.commands().setLimits(account, limits),
+                exchange.commands().setLimits(account, firm, limits),
                 answer -> RuleDocuments.accountLimits(answer).put("account", account));
     }
 

@@ -3,26 +3,54 @@ package dev.bourse.gateway.accounts;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.port.DocumentStore;
+import dev.bourse.gateway.port.DestinationStore;
+import dev.bourse.gateway.storage.GatewayDatabase;
 import dev.bourse.gateway.users.UserChanges;
+import dev.bourse.gateway.webhooks.ServiceOptions;
+import dev.bourse.gateway.webhooks.Webhooks;
 
-/** Accounts with their verification and limits, and the transfers of money and shares. */
+/** Accounts with their verification and limits, the transfers of money and shares, and the services for both. */
 public final class AccountsFeature implements Feature {
     private final FeatureContext gateway;
     private final UserChanges changes;
-    private final DocumentStore documents;
+    private final DestinationStore destinations;
+    private final Payees payees;
+    private final DocumentCalls documents;
+    private final TransferCalls transfers;
+    private final Webhooks toBank;
+    private final Webhooks toIdentityService;
+    private final Payments payments;
+    private final IdentityChecks checks;
 
-    public AccountsFeature(FeatureContext gateway, UserChanges changes, DocumentStore documents) {
+    public AccountsFeature(
+            FeatureContext gateway, UserChanges changes, GatewayDatabase stores, ServiceOptions.Both services) {
         this.gateway = gateway;
         this.changes = changes;
-        this.documents = documents;
+        destinations = stores.destinations();
+        payees = new Payees(gateway, destinations);
+        documents = new DocumentCalls(gateway.vertx(), gateway.users(), stores.documents());
+        toBank = new Webhooks(gateway, services.bank(), stores.deliveries());
+        toIdentityService = new Webhooks(gateway, services.identity(), stores.deliveries());
+        transfers = new TransferCalls(gateway.exchange(), gateway.accounts(), payees, toBank.isConnected());
+        payments = new Payments(gateway.exchange(), transfers, payees, toBank);
+        checks = new IdentityChecks(gateway, changes, documents);
     }
 
     @Override
     public void addTo(Calls calls) {
-        new AccountCalls(gateway.exchange(), gateway.users(), gateway.accounts(), changes, gateway.clock())
-                .addTo(calls);
-        new DocumentCalls(gateway.vertx(), gateway.users(), documents).addTo(calls);
-        new TransferCalls(gateway.exchange(), gateway.accounts()).addTo(calls);
+        new AccountCalls(gateway, changes, payees, checks).addTo(calls);
+        new AttachmentCalls(gateway, changes, payees).addTo(calls);
+        new DestinationCalls(gateway, destinations).addTo(calls);
+        new FreezeCalls(gateway.exchange(), gateway.accounts()).addTo(calls);
+        documents.addTo(calls);
+        transfers.addTo(calls);
+        payments.addTo(calls);
+        checks.addTo(calls);
+    }
+
+    /** Begins to send webhooks. The users must be loaded. */
+    public void start() {
+        toBank.start(payments);
+        toIdentityService.start(checks);
     }
 }

@@ -46,6 +46,9 @@ final class DocumentCalls {
         String content = String.valueOf(request.body().value("content"));
         return vertx.executeBlocking(() -> decode(content, sha256), false)
                 .compose(file -> store.save(user.name(), sha256, file)
+                        .compose(saved -> saved
+                                ? Future.succeededFuture()
+                                : Future.failedFuture(unknown("The documents of the account were replaced meanwhile")))
                         .map(saved -> Reply.ok(new JsonObject()
                                 .put("fileName", document.fileName())
                                 .put("bytes", file.length)
@@ -53,7 +56,11 @@ final class DocumentCalls {
     }
 
     private Future<Reply> read(Request request) {
-        int account = (int) request.parameters().whole("account", 1, MAX_ACCOUNT);
+        return read((int) request.parameters().whole("account", 1, MAX_ACCOUNT), request);
+    }
+
+    /** The file of an account whose digest is in the path of a request. */
+    Future<Reply> read(int account, Request request) {
         String sha256 = request.parameters().text("sha256", SHA256_LENGTH);
         Optional<User> user = users.ofAccount(account);
         KycDocument document = document(user, sha256);

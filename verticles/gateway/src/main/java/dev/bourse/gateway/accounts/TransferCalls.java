@@ -16,6 +16,7 @@ import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.Transfer;
+import dev.bourse.gateway.model.Transfers;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
@@ -27,14 +28,15 @@ import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Moves money and shares in and out. A payment service outside of the gateway pays approved transfers, so no call waits
- * for it.
+ * Moves money and shares in and out. A bank outside of the gateway pays approved transfers, so no call waits for it.
  */
 final class TransferCalls {
     private static final int MAX_ACCOUNT = (1 << 22) - 1;
@@ -43,15 +45,21 @@ final class TransferCalls {
     private static final int MAX_CHECKED = 10_000;
 
     private static final List<TransferState> DECISIONS =
-            List.of(TransferState.APPROVED, TransferState.PAID, TransferState.REFUSED);
-    private static final List<TransferState> STATES =
-            List.of(TransferState.REQUESTED, TransferState.APPROVED, TransferState.PAID, TransferState.REFUSED);
+            List.of(TransferState.APPROVED, TransferState.SENT, TransferState.PAID, TransferState.REFUSED);
+    private static final List<TransferState> STATES = Arrays.stream(TransferState.values())
+            .filter(state -> state != TransferState.NULL_VAL)
+            .toList();
     private static final List<TransferType> TYPES = List.of(TransferType.DEPOSIT, TransferType.WITHDRAWAL);
 
     private final ExchangeService exchange;
     private final AccountAccess accounts;
+    private final Payees payees;
+    private final boolean hasBank;
 
-    TransferCalls(ExchangeService exchange, AccountAccess accounts) {
+    /** @param hasBank whether a bank gets the approved transfers */
+    TransferCalls(ExchangeService exchange, AccountAccess accounts, Payees payees, boolean hasBank) {
+        this.payees = payees;
+        this.hasBank = hasBank;
         this.exchange = exchange;
         this.accounts = accounts;
     }
@@ -63,9 +71,14 @@ final class TransferCalls {
                         Call.WITHDRAW,
                         request -> withdraw(request, accounts.named(request, Fields.ABSENT, FirmRight.TRANSFER)))
                 .put(Call.WITHDRAW_FEES, request -> withdraw(request, Accounts.EXCHANGE))
-                .put(Call.TRANSFERS, request -> exchange.caughtUp().map(caughtUp -> transfers(request)))
-                .put(Call.CHANGE_TRANSFER, request -> exchange.caughtUp().compose(caughtUp -> change(request)))
-                .put(Call.CORRECT_TRANSFER, request -> exchange.caughtUp().compose(caughtUp -> correct(request)))
+                .put(Call.TRANSFERS, request -> exchange.caughtUp().compose(caughtUp -> transfers(request)))
+                .put(
+                        Call.CHANGE_TRANSFER,
+                        request -> named(request).compose(transfer -> change(transfer, request.body())))
+                .put(Call.CANCEL_TRANSFER, request -> named(request).compose(transfer -> cancel(transfer, request)))
+                .put(
+                        Call.CORRECT_TRANSFER,
+                        request -> named(request).compose(transfer -> correct(transfer, request.body())))
                 .put(Call.APPROVAL_LIMIT, request -> exchange.caughtUp().map(caughtUp -> approvalLimit(request)))
                 .put(Call.SET_APPROVAL_LIMIT, this::setApprovalLimit);
     }
@@ -95,15 +108,16 @@ final class TransferCalls {
     private Future<Reply> withdraw(Request request, int account) {
         Fields body = request.body();
         Asset asset = asset(body);
-        return transfer(
-                body,
-                account,
-                exchange.commands().withdraw(account, asset.id(), amount(body, asset), body.clientId("reference")));
+        long amount = amount(body, asset);
+        return payees.destinationId(account, body)
+                .compose(destination -> transfer(
+                        body,
+                        account,
+                        exchange.commands()
+                                .withdraw(account, asset.id(), amount, body.clientId("reference"), destination)));
     }
 
-    private Future<Reply> correct(Request request) {
-        Transfer corrected = transfer(request);
-        Fields body = request.body();
+    private Future<Reply> correct(Transfer corrected, Fields body) {
         return transfer(
                 body,
                 corrected.account(),
@@ -143,7 +157,7 @@ final class TransferCalls {
         });
     }
 
-    private Reply transfers(Request request) {
+    private Future<Reply> transfers(Request request) {
         Fields parameters = request.parameters();
         Optional<Account> account = request.principal().role() == Role.TRADER || parameters.has("account")
                 ? Optional.of(accounts.readSingle(request.principal(), parameters))
@@ -155,20 +169,21 @@ final class TransferCalls {
                         owner -> exchange.model().transfers().before(owner.id(), before))
                 .orElseGet(() -> exchange.model().transfers().before(before))
                 .iterator();
-        JsonArray found = new JsonArray();
+        List<Transfer> found = new ArrayList<>();
         long last = 0;
         int checked = 0;
         while (newestFirst.hasNext() && found.size() < limit && checked++ < MAX_CHECKED) {
             Transfer transfer = newestFirst.next();
             last = transfer.id();
             if (filter.test(transfer)) {
-                found.add(Documents.transfer(transfer));
+                found.add(transfer);
             }
         }
-        JsonObject page = new JsonObject()
-                .put("transfers", found)
-                .put("sequence", exchange.model().applied());
-        return Reply.ok(newestFirst.hasNext() ? page.put("next", String.valueOf(last)) : page);
+        JsonObject page = new JsonObject().put("sequence", exchange.model().applied());
+        if (newestFirst.hasNext()) {
+            page.put("next", String.valueOf(last));
+        }
+        return payees.describe(found).map(described -> Reply.ok(page.put("transfers", new JsonArray(described))));
     }
 
     private Predicate<Transfer> filter(Fields parameters) {
@@ -185,20 +200,56 @@ final class TransferCalls {
                 && transfer.createdMicros() < end;
     }
 
-    /** Sets the state of a transfer. The state that it already has is no error, so the call can be repeated. */
-    private Future<Reply> change(Request request) {
-        Transfer transfer = transfer(request);
-        Fields body = request.body();
+    /** An operator's decision. One who pays by hand claims the transfer first, or does both in one step. */
+    private Future<Reply> change(Transfer transfer, Fields body) {
         TransferState next = body.choice("status", DECISIONS);
-        byte[] command =
-                exchange.commands().changeTransfer(key(transfer), next, body.text("reason", MAX_REASON_LENGTH, ""));
-        return exchange.submit(command).compose(answer -> {
-            RejectReason reason = CommandOutcome.of(answer, 0).rejection().orElse(null);
-            if (reason != null && reason != RejectReason.TRANSFER_REPEATED) {
+        if (next == TransferState.SENT && hasBank) {
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "A bank is connected, and only it can set the status sent")
+                    .field("status");
+        }
+        return reply(
+                transfer,
+                move(
+                        transfer,
+                        next == TransferState.PAID ? List.of(TransferState.SENT, next) : List.of(next),
+                        reason(body)));
+    }
+
+    private Future<Reply> cancel(Transfer transfer, Request request) {
+        if (!accounts.mayRead(request.principal(), transfer.account())) {
+            throw Transfers.unknown(transfer.id());
+        }
+        accounts.require(request.principal(), FirmRight.TRANSFER, transfer.account());
+        return reply(transfer, move(transfer, List.of(TransferState.CANCELLED), ""));
+    }
+
+    /** The state that a transfer already has is no error, so a call can be repeated. */
+    private static Future<Reply> reply(Transfer transfer, Future<RejectReason> moved) {
+        return moved.map(reason -> {
+            if (reason != RejectReason.NULL_VAL && reason != RejectReason.TRANSFER_REPEATED) {
                 throw Rejections.problem(reason);
             }
-            return exchange.reached(answer.lastOutput()).map(reached -> Reply.ok(Documents.transfer(transfer)));
+            return Reply.ok(Documents.transfer(transfer));
         });
+    }
+
+    /** Takes a transfer through states with no command in between. Returns why it is not in the last, or NULL_VAL. */
+    Future<RejectReason> move(Transfer transfer, List<TransferState> states, String why) {
+        List<byte[]> steps = states.stream()
+                .map(step -> exchange.commands().changeTransfer(key(transfer), step, why))
+                .toList();
+        return exchange.submitTogether(steps).compose(answers -> {
+            RejectReason last =
+                    CommandOutcome.of(answers.getLast(), 0).rejection().orElse(RejectReason.NULL_VAL);
+            RejectReason cause = last == RejectReason.INVALID_TRANSFER_STATE
+                    ? CommandOutcome.of(answers.getFirst(), 0).rejection().orElse(last)
+                    : last;
+            return exchange.reached(answers.getLast().lastOutput()).map(cause);
+        });
+    }
+
+    static String reason(Fields body) {
+        return body.text("reason", MAX_REASON_LENGTH, "");
     }
 
     private Reply approvalLimit(Request request) {
@@ -216,13 +267,11 @@ final class TransferCalls {
                 answer -> Reply.ok(RuleDocuments.approvalLimit(answer, asset).put("sequence", answer.lastOutput())));
     }
 
-    private Transfer transfer(Request request) {
+    /** The transfer in the path of a request. Another gateway may have made it a moment ago. */
+    Future<Transfer> named(Request request) {
         long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
-        return exchange.model()
-                .transfers()
-                .find(id)
-                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_TRANSFER, "The transfer " + id + " is not stored here")
-                        .field("id"));
+        Future<?> current = id > exchange.model().applied() ? exchange.synchronise() : exchange.caughtUp();
+        return current.map(reached -> exchange.model().transfers().get(id));
     }
 
     private Asset asset(Fields fields) {

@@ -1,5 +1,7 @@
 package dev.bourse.gateway.audit;
 
+import java.nio.charset.StandardCharsets;
+
 /**
  * A call in the audit log.
  *
@@ -11,6 +13,14 @@ package dev.bourse.gateway.audit;
  * @param outcome the result of the call
  */
 public record AuditEntry(long number, long timeMillis, Caller caller, String call, String parameters, Outcome outcome) {
+    public AuditEntry {
+        parameters = storable(parameters);
+    }
+
+    /** Replaces halves of surrogate pairs. The database would refuse them, and all entries of the batch with them. */
+    private static String storable(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    }
 
     /**
      * The user and the client of a call.
@@ -20,7 +30,11 @@ public record AuditEntry(long number, long timeMillis, Caller caller, String cal
      * @param credential the session or the key, empty for the public
      * @param address the client's address
      */
-    public record Caller(String user, String role, String credential, String address) {}
+    public record Caller(String user, String role, String credential, String address) {
+        public Caller {
+            user = storable(user);
+        }
+    }
 
     /**
      * The result of a call.
@@ -33,6 +47,17 @@ public record AuditEntry(long number, long timeMillis, Caller caller, String cal
     public record Outcome(int status, String code, String oldValue, String newValue) {
         /** The call was started, and its result is not known yet. */
         public static final Outcome UNKNOWN = new Outcome(0, "", "", "");
+
+        public Outcome {
+            oldValue = storable(oldValue);
+            newValue = storable(newValue);
+        }
+    }
+
+    /** An entry for something that a gateway has done by itself. */
+    public static AuditEntry ofGateway(long timeMillis, String call, String parameters) {
+        return new AuditEntry(
+                0, timeMillis, new Caller("~gateway", "", "", ""), call, parameters, new Outcome(200, "", "", ""));
     }
 
     /** A copy with the number. */

@@ -54,7 +54,7 @@ public final class BinaryCalls {
      */
     record BinaryCaller(Principal principal, Address address, long connectionId, Runnable rateLimit) {
         Request request(Fields parameters, Fields body) {
-            return new Request(principal, address, parameters, body, connectionId);
+            return new Request(principal, address, parameters, body, connectionId, "");
         }
     }
 

@@ -50,7 +50,9 @@ public final class BinaryFraming {
 
     private void onHeader(Buffer bytes) {
         header.wrap(new UnsafeBuffer(bytes.getBytes()), 0);
-        int shortest = blockLength(header.templateId());
+        // A client of an earlier version lacks the later fields, and zero bytes say that they are absent.
+        boolean earlier = header.version() < MessageHeaderDecoder.SCHEMA_VERSION;
+        int shortest = Math.min(blockLength(header.templateId()), earlier ? 1 : MAX_BLOCK);
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
             fail("schemaId " + header.schemaId() + " is not allowed, allowed is " + MessageHeaderDecoder.SCHEMA_ID);
         } else if (shortest == 0) {
@@ -66,7 +68,9 @@ public final class BinaryFraming {
 
     private void onBlock(Buffer bytes) {
         start();
-        listener.onRequest(header.templateId(), new UnsafeBuffer(bytes.getBytes()));
+        byte[] block = new byte[Math.max(bytes.length(), blockLength(header.templateId()))];
+        bytes.getBytes(block);
+        listener.onRequest(header.templateId(), new UnsafeBuffer(block));
     }
 
     private void fail(String fault) {

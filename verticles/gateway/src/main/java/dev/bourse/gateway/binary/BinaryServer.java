@@ -2,12 +2,11 @@ package dev.bourse.gateway.binary;
 
 import dev.bourse.client.protocol.LogoutReason;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.rest.Authentication;
-import dev.bourse.gateway.rest.RateLimiter;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.platform.http.ConnectionGuard;
-import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
@@ -78,23 +77,19 @@ public final class BinaryServer {
     }
 
     private void connected(NetSocket socket) {
-        Address address = Address.find(socket.remoteAddress().hostAddress()).orElse(Address.UNKNOWN);
-        if (!services.guard().open(address)) {
-            socket.close();
-            return;
-        }
-        BinarySession session = new BinarySession(this, context, socket, address);
-        sessions.add(session);
-        socket.closeHandler(closed -> {
-            sessions.remove(session);
-            services.guard().close(address);
-            session.end();
+        services.guard().connected(socket).ifPresent(connection -> {
+            BinarySession session = new BinarySession(this, context, socket, connection);
+            sessions.add(session);
+            socket.closeHandler(closed -> {
+                sessions.remove(session);
+                session.end();
+            });
+            session.start();
         });
-        session.start();
     }
 
     private void check() {
-        long now = services.clock().millis();
+        long now = services.clock().monotonicMillis();
         List.copyOf(sessions).forEach(session -> session.check(now));
     }
 

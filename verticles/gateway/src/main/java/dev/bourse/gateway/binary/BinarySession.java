@@ -1,6 +1,10 @@
 package dev.bourse.gateway.binary;
 
 import dev.bourse.client.ApiCredentials;
+import dev.bourse.client.protocol.BatchDecoder;
+import dev.bourse.client.protocol.CancelAfterDecoder;
+import dev.bourse.client.protocol.CancelOrderDecoder;
+import dev.bourse.client.protocol.CancelOrdersDecoder;
 import dev.bourse.client.protocol.HeartbeatDecoder;
 import dev.bourse.client.protocol.LogonDecoder;
 import dev.bourse.client.protocol.LogoutReason;
@@ -19,6 +23,7 @@ import dev.bourse.gateway.trading.EventStreams.EventSink;
 import dev.bourse.gateway.trading.EventStreams.EventStream;
 import dev.bourse.gateway.users.identity.Signatures.Signed;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -47,6 +52,7 @@ final class BinarySession implements EventSink {
     private final BinaryServer server;
     private final BinaryServer.Services services;
     private final NetSocket socket;
+    private final ConnectionGuard.Guarded connection;
     private final Address address;
     private final RecordParser input;
     private final BinaryWriter output;
@@ -59,16 +65,17 @@ final class BinarySession implements EventSink {
     private int unmetered;
     private boolean ended;
 
-    BinarySession(BinaryServer server, Context context, NetSocket socket, Address address) {
+    BinarySession(BinaryServer server, Context context, NetSocket socket, ConnectionGuard.Guarded connection) {
         this.server = server;
         this.socket = socket;
-        this.address = address;
+        this.connection = connection;
+        address = connection.client();
         services = server.services();
         input = RecordParser.newFixed(MessageHeaderDecoder.ENCODED_LENGTH, socket);
         output = new BinaryWriter(() -> context.runOnContext(next -> flush()));
         cancelOnDisconnect = new CancelOnDisconnect(services.exchange(), services.clock());
         timeoutMillis = services.logonTimeout().toMillis();
-        receivedMillis = services.clock().millis();
+        receivedMillis = services.clock().monotonicMillis();
     }
 
     void start() {
@@ -90,15 +97,17 @@ final class BinarySession implements EventSink {
                     isLoggedOn() ? LogoutReason.SILENT : LogoutReason.NOT_LOGGED_ON,
                     "No message for " + timeoutMillis + " ms");
         }
-        checkKey(nowMillis);
+        checkKey();
         cancelOnDisconnect.check(nowMillis);
         if (isLoggedOn() && hasRoom()) {
             output.heartbeat(nowMillis * 1_000);
         }
     }
 
-    private void checkKey(long nowMillis) {
-        if (isLoggedOn() && !services.authentication().isValid(principal, nowMillis)) {
+    private void checkKey() {
+        if (isLoggedOn()
+                && !services.authentication()
+                        .isValid(principal, services.clock().millis())) {
             logOut(LogoutReason.KEY_ENDED, "The key is no longer valid");
         }
     }
@@ -137,8 +146,8 @@ final class BinarySession implements EventSink {
 
     private void onRequest(BinaryRequest request) {
         int template = request.template();
-        receivedMillis = services.clock().millis();
-        checkKey(receivedMillis);
+        receivedMillis = services.clock().monotonicMillis();
+        checkKey();
         if (ended) {
             return;
         }
@@ -178,8 +187,9 @@ final class BinarySession implements EventSink {
     private Future<BinaryAnswer> execute(BinaryRequest request) {
         DirectBuffer block = request.block();
         try {
-            services.rates().admit(address);
-            services.rates().admit(principal);
+            if (isLoggedOn()) {
+                services.rates().admit(principal, address, cancels(request));
+            }
             services.exchange().requireCurrent();
             return switch (request.template()) {
                 case LogonDecoder.TEMPLATE_ID ->
@@ -195,12 +205,21 @@ final class BinarySession implements EventSink {
                                             principal,
                                             address,
                                             cancelOnDisconnect.connectionId(),
-                                            () -> services.rates().admit(principal)),
+                                            () -> services.rates().admit(principal, false)),
                                     request);
             };
         } catch (RuntimeException fault) {
             return Future.failedFuture(fault);
         }
+    }
+
+    private static boolean cancels(BinaryRequest request) {
+        return switch (request.template()) {
+            case CancelOrderDecoder.TEMPLATE_ID, CancelOrdersDecoder.TEMPLATE_ID, CancelAfterDecoder.TEMPLATE_ID ->
+                true;
+            case BatchDecoder.TEMPLATE_ID -> request.parts().stream().allMatch(BinarySession::cancels);
+            default -> false;
+        };
     }
 
     private Future<JsonObject> logOn(LogonDecoder logon) {
@@ -213,8 +232,12 @@ final class BinarySession implements EventSink {
                 .build();
         long seconds = fields.whole("timeoutSeconds", 5, 300);
         Signed signed = new Signed(logon.key(), String.valueOf(logon.timestamp()), logon.nonce(), logon.signature());
-        principal = services.authentication()
-                .signed(signed, ApiCredentials.METHOD, ApiCredentials.TARGET, address, receivedMillis);
+        principal = services.rates()
+                .logIn(
+                        address,
+                        () -> services.authentication()
+                                .signed(signed, ApiCredentials.METHOD, ApiCredentials.TARGET, address, receivedMillis));
+        connection.usedBy(services.rates().party(principal, address));
         timeoutMillis = seconds * 1_000;
         if (!fields.flag("cancelOnDisconnect")) {
             return Future.succeededFuture(new JsonObject());
@@ -230,13 +253,14 @@ final class BinarySession implements EventSink {
         EventStreams events = services.events();
         Account account = events.account(principal);
         long after = request.after() < 0 ? services.exchange().model().applied() : request.after();
-        return events.above(account, after).map(reached -> {
-            if (!ended) {
-                unsubscribe();
-                stream = events.open(account, after, this);
-            }
-            return JsonObject.of("sequence", after);
-        });
+        return events.above(account, after, request.after() < 0 ? 0 : request.timeline())
+                .map(reached -> {
+                    if (!ended) {
+                        unsubscribe();
+                        stream = events.open(account, after, this);
+                    }
+                    return JsonObject.of("sequence", after);
+                });
     }
 
     private void unsubscribe() {

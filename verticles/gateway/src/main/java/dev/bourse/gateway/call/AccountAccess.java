@@ -1,10 +1,13 @@
 package dev.bourse.gateway.call;
 
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.access.FirmRole;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Firm;
+import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReference;
@@ -18,6 +21,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +64,16 @@ public final class AccountAccess {
     /** Whether the caller may place, change and cancel the orders of an account. */
     public boolean mayTrade(Principal principal, int account) {
         return may(principal, FirmRight.TRADE, account);
+    }
+
+    /** The limits of the caller's API key for an order. Fails if the key may not trade the instrument. */
+    public static OrderKey keyLimits(Principal principal, ListedInstrument instrument) {
+        return principal
+                .limits()
+                .forOrder(
+                        principal.credential(),
+                        instrument.symbol(),
+                        instrument.quote().symbol());
     }
 
     /** Whether the caller may see an account. */
@@ -150,7 +164,7 @@ public final class AccountAccess {
 
     private boolean may(Principal principal, FirmRight right, int account) {
         return switch (principal.role()) {
-            case PUBLIC -> false;
+            case PUBLIC, BANK, IDENTITY -> false;
             case AUDITOR -> right == FirmRight.READ;
             case OPERATOR -> right == FirmRight.READ || supervises(right);
             case TRADER ->
@@ -192,6 +206,18 @@ public final class AccountAccess {
                 .account(id)
                 .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ACCOUNT, "The account " + id + " does not exist")
                         .field("account"));
+    }
+
+    /** The open accounts that belong to neither a user nor a firm, in no order. */
+    public Stream<Account> withoutUser() {
+        return exchange.model().accounts().stream()
+                .filter(account ->
+                        isPersonal(account) && users.ofAccount(account.id()).isEmpty());
+    }
+
+    /** Whether an account is open, and of the kind that one user owns. */
+    public static boolean isPersonal(Account account) {
+        return account.id() != Accounts.EXCHANGE && !account.isFirm() && account.firm() == 0 && !account.isClosed();
     }
 
     /** An order of an account. Orders of other accounts look like unknown ones. */

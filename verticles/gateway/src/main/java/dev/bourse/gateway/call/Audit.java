@@ -10,8 +10,11 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.ReadLog;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.TokenBuckets;
+import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -25,27 +28,42 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records calls in the audit log: all calls of operators except monitoring, changes by members of firms except orders,
- * and calls of any user that concern credentials. An operator's call is on disk before it is executed, and is rejected
- * if it cannot be recorded. Runs on the gateway's context.
+ * Records calls in the audit log: all calls of services, those of operators except monitoring, changes by members of
+ * firms except orders, and calls of any user that concern credentials or withdrawals. An operator's call is on disk
+ * before it is executed, and is rejected if it cannot be recorded. Runs on the gateway's context.
  */
 public final class Audit {
-    private static final Pattern SECRET = Pattern.compile("(?i)password|secret|token|signature|content");
+    private static final Pattern SECRET = Pattern.compile("(?i)password|secret|token|signature|content|^code$");
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
     private static final int MAX_NAME_LENGTH = 64;
+    private static final int MAX_REMEMBERED = 100_000;
+    private static final int BYTES_OF_TOKEN = 1_024;
     /** Public calls with these statuses are not recorded, because nothing was executed. Rate limits count them. */
     private static final Set<Integer> NOT_EXECUTED = Set.of(400, 413, 429, 503);
 
-    /** Calls that are executed while the log cannot be written. They are recorded afterwards. */
-    private static final Set<Call> URGENT =
-            EnumSet.of(Call.LOG_OUT, Call.KILL_SWITCH, Call.HALT_MARKET, Call.CHANGE_PHASE, Call.CANCEL_INSTRUMENT);
+    /** Nothing limits how often a stranger gets these answers. */
+    private static final Set<String> CLOSED = Set.of(
+            ErrorCode.REGISTRATION_CLOSED.word(), ErrorCode.DEMO_CLOSED.word(), ErrorCode.NOT_AUTHENTICATED.word());
 
-    private static final List<String> READS = EnumSet.allOf(Call.class).stream()
-            .filter(call -> call.scope() == Scope.READ)
-            .map(Call::operation)
+    /** Calls that are executed while the log cannot be written. They are recorded afterwards. */
+    private static final Set<Call> URGENT = EnumSet.of(
+            Call.LOG_OUT,
+            Call.KILL_SWITCH,
+            Call.FREEZE_WITHDRAWALS,
+            Call.FREEZE_MARKET_WITHDRAWALS,
+            Call.HALT_MARKET,
+            Call.CHANGE_PHASE,
+            Call.CANCEL_INSTRUMENT);
+
+    private static final List<String> READS = Stream.concat(
+                    Stream.of(Call.values())
+                            .filter(call -> call.scope() == Scope.READ)
+                            .map(Call::operation),
+                    ReadLog.CALLS.stream())
             .toList();
     /** Calls that concern only the look of the caller's own page. */
     private static final Set<Call> PERSONAL =
@@ -64,16 +82,39 @@ public final class Audit {
             Call.ALLOCATE,
             Call.END_GIVE_UP,
             Call.REQUEST_DEPOSIT,
-            Call.WITHDRAW);
+            Call.CANCEL_TRANSFER);
 
     private final AuditLog log;
     private final ChangedValues values;
+    private final Users users;
     private final Clock clock;
+    /** The log keeps each entry for years. A token is an entry, or a further kilobyte of its parameters. */
+    private final TokenBuckets<String> ofVerified = new TokenBuckets<>(10, 2_000, MAX_REMEMBERED);
+
+    private final TokenBuckets<String> ofUnverified = new TokenBuckets<>(0.01, 100, MAX_REMEMBERED);
 
     public Audit(AuditLog log, Users users, ExchangeService exchange, Clock clock) {
         this.log = log;
         values = new ChangedValues(users, exchange);
         this.clock = clock;
+        this.users = users;
+    }
+
+    /** Rejects a logon of another protocol if the user has caused too many entries. */
+    public void admitLogon(Principal principal) {
+        admit(principal, "logon", 0);
+    }
+
+    /** @param lane entries of one lane do not use up the share of another one */
+    private void admit(Principal principal, String lane, int bytes) {
+        if (principal.role() != Role.OPERATOR && !principal.role().isService()) {
+            TokenBuckets<String> rates = users.isVerified(principal.user()) ? ofVerified : ofUnverified;
+            // A stolen key must not keep its owner from revoking it.
+            String caller = principal.credential().startsWith("key:") ? " keys " : " sessions ";
+            String key = principal.user() + caller + lane;
+            rates.admit(key, clock.monotonicNanos());
+            rates.charge(key, bytes / BYTES_OF_TOKEN, clock.monotonicNanos());
+        }
     }
 
     /** Records that a client of another protocol has begun a session. */
@@ -92,12 +133,20 @@ public final class Audit {
     /** Executes a call, and records it if it belongs in the log. */
     Future<Reply> record(Call call, Request request, Supplier<Future<Reply>> answer) {
         Principal principal = request.principal();
-        if (PERSONAL.contains(call) || !isRecorded(call, principal)) {
+        if (PERSONAL.contains(call) || call == Call.RECORD_READ || !isRecorded(call, principal)) {
             return answer.get();
         }
         AuditEntry entry = entry(call, request);
         if (principal.role() == Role.PUBLIC) {
             return recordAfterwards(entry, call, request, answer);
+        }
+        try {
+            admit(
+                    principal,
+                    URGENT.contains(call) ? "urgent" : "",
+                    entry.parameters().length());
+        } catch (Problem tooMany) {
+            return Future.failedFuture(tooMany);
         }
         return log.add(entry).transform(added -> {
             if (added.succeeded()) {
@@ -119,7 +168,7 @@ public final class Audit {
                 call,
                 request,
                 answer,
-                outcome -> open && NOT_EXECUTED.contains(outcome.status())
+                outcome -> open && (NOT_EXECUTED.contains(outcome.status()) || CLOSED.contains(outcome.code()))
                         ? Future.succeededFuture()
                         : log.addEventually(entry.ended(outcome)));
     }
@@ -181,6 +230,9 @@ public final class Audit {
     private boolean isRecorded(Call call, Principal principal) {
         // The refresh of a session is no new information.
         return (call.scope() == Scope.CREDENTIALS && call != Call.REFRESH)
+                || principal.role().isService()
+                || call == Call.FREEZE_WITHDRAWALS
+                || call == Call.WITHDRAW
                 || (OF_FIRMS.contains(call) && values.isMember(principal.user()))
                 || (principal.role() == Role.OPERATOR && !call.allows(Role.PUBLIC) && !MONITORING.contains(call));
     }
@@ -204,6 +256,13 @@ public final class Audit {
                 call.operation(),
                 parameters.encode(),
                 Outcome.UNKNOWN);
+    }
+
+    /** The fields as the log shows them. */
+    public static JsonObject withoutSecrets(Map<String, ? extends @Nullable Object> fields) {
+        JsonObject shown = new JsonObject();
+        add(shown, fields);
+        return shown;
     }
 
     private static void add(JsonObject to, Map<String, ? extends @Nullable Object> fields) {

@@ -3,8 +3,10 @@ package dev.bourse.gateway.call;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.users.identity.Codes;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.Hop;
 import io.vertx.core.Future;
@@ -14,24 +16,35 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The handlers of all calls, for REST and WebSocket. Before a handler is called, the caller's permission and the
- * contract are checked.
+ * The handlers of all calls, for REST and WebSocket. Before a handler is called, the caller's permission, the contract
+ * and the second factor are checked.
  */
 public final class Calls {
     private final Map<Call, Handler> handlers = new EnumMap<>(Call.class);
+    private final Map<Call, Guard> guards = new EnumMap<>(Call.class);
     private final Set<Call> independent = EnumSet.noneOf(Call.class);
     private final ExchangeService exchange;
     private final Contract contract;
     private final Audit audit;
+    private final SecondFactorCheck secondFactors;
     private final Hop trading;
+    private final CallsInProgress inProgress;
 
     /**
      * @param exchange knows whether the read model is up to date
      * @param audit records calls in the audit log
      * @param trading records the time in which a trading call is checked and becomes a command
      */
-    public Calls(ExchangeService exchange, Contract contract, Audit audit, Hop trading) {
+    public Calls(
+            ExchangeService exchange,
+            Contract contract,
+            Audit audit,
+            SecondFactorCheck secondFactors,
+            Hop trading,
+            CallsInProgress inProgress) {
+        this.secondFactors = secondFactors;
         this.trading = trading;
+        this.inProgress = inProgress;
         this.exchange = exchange;
         this.contract = contract;
         this.audit = audit;
@@ -48,6 +61,23 @@ public final class Calls {
     public interface Handler {
         /** Called on the gateway's context. */
         Future<Reply> answer(Request request);
+    }
+
+    /** Decides whether one operator may make a call alone. */
+    @FunctionalInterface
+    public interface Guard {
+        /** Passes the request to the handler, or refuses it. */
+        Future<Reply> answer(Request request, Handler handler);
+    }
+
+    /** Sets the guard of a call. */
+    public void guard(Call call, Guard guard) {
+        guards.put(call, guard);
+    }
+
+    /** Returns true if the call can need a second operator. */
+    public boolean isGuarded(Call call) {
+        return guards.containsKey(call);
     }
 
     /** Sets the handler of a call. */
@@ -71,13 +101,19 @@ public final class Calls {
 
     /** Executes a call, if its caller may make it. */
     public Future<Reply> answer(Call call, Request request) {
-        return audit.record(call, request, () -> handle(call, request));
+        return inProgress.execute(call, request, () -> audit.record(call, request, () -> handle(call, request, false)));
     }
 
-    private Future<Reply> handle(Call call, Request request) {
+    /** Executes a call that a second operator has approved, so that neither a code nor a guard is asked for. */
+    public Future<Reply> answerApproved(Call call, Request request) {
+        return audit.record(call, request, () -> handle(call, request, true));
+    }
+
+    private Future<Reply> handle(Call call, Request request, boolean approved) {
         long began = System.nanoTime();
         try {
             call.check(request.principal());
+            secondFactors.requireEnrolled(call, request.principal());
             contract.check(
                     call.operation(),
                     request.parameters().all(),
@@ -89,7 +125,7 @@ public final class Calls {
             if (!independent.contains(call)) {
                 exchange.requireCurrent();
             }
-            Future<Reply> reply = handler.answer(request);
+            Future<Reply> reply = approved ? handler.answer(request) : withCode(call, request, handler);
             if (call.scope() == Scope.TRADE) {
                 trading.record(System.nanoTime() - began);
             }
@@ -97,5 +133,21 @@ public final class Calls {
         } catch (RuntimeException refused) {
             return Future.failedFuture(refused);
         }
+    }
+
+    private Future<Reply> withCode(Call call, Request request, Handler handler) {
+        if (contract.asksForCode(call.operation())) {
+            return secondFactors.useCode(call, request).compose(used -> guarded(call, request, handler));
+        }
+        if (!request.code().isEmpty()) {
+            throw Problem.of(ErrorCode.INVALID_PARAMETER, call.operation() + " takes no code")
+                    .field(Codes.HEADER);
+        }
+        return guarded(call, request, handler);
+    }
+
+    private Future<Reply> guarded(Call call, Request request, Handler handler) {
+        Guard guard = guards.get(call);
+        return guard == null ? handler.answer(request) : guard.answer(request, handler);
     }
 }

@@ -28,14 +28,21 @@ final class ChangedValues {
     /** The present value of what a call changes, empty if there is none or the call changes nothing. */
     Optional<JsonObject> of(Call call, Request request) {
         return switch (call) {
-            case CREATE_KEY, REVOKE_KEY, CHANGE_PASSWORD ->
+            case CREATE_KEY, REVOKE_KEY, CHANGE_PASSWORD, CONFIRM_SECOND_FACTOR, REMOVE_SECOND_FACTOR ->
                 user(request.principal().user());
             case CREATE_USER, ADD_MEMBER -> user(text(request.body(), "user"));
-            case CHANGE_USER, CHANGE_MEMBER, CHANGE_ROLE, RESET_PASSWORD, END_SESSIONS, REVOKE_USER_KEY ->
-                user(text(request.parameters(), "user"));
+            case CHANGE_USER,
+                    CHANGE_MEMBER,
+                    CHANGE_ROLE,
+                    ATTACH_ACCOUNT,
+                    DETACH_ACCOUNT,
+                    RESET_PASSWORD,
+                    RESET_SECOND_FACTOR,
+                    END_SESSIONS,
+                    REVOKE_USER_KEY -> user(text(request.parameters(), "user"));
             case VERIFY, KILL_SWITCH -> account(text(request.parameters(), "account"));
             case DEPOSIT -> account(text(request.body(), "account"));
-            case CHANGE_TRANSFER -> transfer(text(request.parameters(), "id"));
+            case CHANGE_TRANSFER, ANSWER_PAYMENT -> transfer(text(request.parameters(), "id"));
             case CHANGE_PHASE ->
                 exchange.model()
                         .instrument(text(request.parameters(), "symbol"))
@@ -72,6 +79,7 @@ final class ChangedValues {
         JsonObject json = new JsonObject()
                 .put("role", user.role().word())
                 .put("enabled", user.enabled())
+                .put("secondFactor", user.credentials().secondFactor().isPresent())
                 .put(
                         "keys",
                         new JsonArray(

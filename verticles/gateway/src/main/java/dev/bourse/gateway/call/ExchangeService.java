@@ -4,6 +4,7 @@ import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.output.LastOutput;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.CommandOutcome;
@@ -14,12 +15,15 @@ import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.ExchangeFailure;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
+import dev.bourse.platform.config.MarketOptions;
+import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -29,7 +33,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,8 +48,7 @@ import org.slf4j.LoggerFactory;
 public final class ExchangeService implements Outputs.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(ExchangeService.class);
 
-    private final Backoff pauses =
-            new Backoff(Duration.ofMillis(100), Duration.ofMillis(400), ThreadLocalRandom.current());
+    private final Backoff pauses = new Backoff(Duration.ofMillis(100), Duration.ofMillis(400), Jitter.random());
     private final Context context;
     private final Vertx vertx;
     private final Exchange exchange;
@@ -58,6 +60,7 @@ public final class ExchangeService implements Outputs.Owner {
     private final Queue<Consumer<AccountEvent>> listeners = new ArrayDeque<>();
     private final Queue<NumberedOutputConsumer> followers = new ArrayDeque<>();
     private final Queue<Runnable> replaced = new ArrayDeque<>();
+    private final Promise<Void> declared = Promise.promise();
     private final Counter unanswered;
     private final Counter overloaded;
     private int inFlight;
@@ -65,7 +68,9 @@ public final class ExchangeService implements Outputs.Owner {
     private boolean startKnown;
     private boolean current;
     private boolean closed;
-    private String failure = "";
+    private boolean refusing;
+    private Timelines timelines = Timelines.NONE;
+    private volatile String failure = "";
 
     /**
      * Limits of the service.
@@ -108,15 +113,64 @@ public final class ExchangeService implements Outputs.Owner {
     }
 
     /**
-     * Asks the exchange for its last output, and retries until it answers. The model must have this output before the
-     * gateway answers queries.
+     * Declares the kind of market, and retries until the exchange answers. The answer has its last output, which the
+     * model must have before the gateway answers queries.
      */
-    public void begin() {
-        submit(commands.tick()).onSuccess(answer -> startKnown = true).onFailure(failed -> {
-            if (!closed) {
-                vertx.setTimer(pauses.nextMillis(), again -> begin());
+    public void begin(MarketOptions market) {
+        begin(market, Future::succeededFuture);
+    }
+
+    /**
+     * As {@link #begin(MarketOptions)}, with a further condition.
+     *
+     * @param check runs once the exchange has answered. If it fails, the gateway refuses all calls
+     */
+    public void begin(MarketOptions market, Supplier<Future<?>> check) {
+        submit(commands.declareMarket(market.simulated())).onComplete(answered -> {
+            if (answered.failed()) {
+                if (!closed) {
+                    vertx.setTimer(pauses.nextMillis(), again -> begin(market, check));
+                }
+            } else if (CommandOutcome.of(answered.result(), 0).rejection().isPresent()) {
+                refuse(market.otherKind("the exchange"));
+            } else {
+                check.get()
+                        .onFailure(unfit -> refuse(String.valueOf(unfit.getMessage())))
+                        .onSuccess(fit -> {
+                            startKnown = true;
+                            declared.tryComplete();
+                        });
             }
         });
+    }
+
+    /** Refuses all calls and commands from now on, because they could do harm. Only a restart ends this. */
+    public void refuse(String why) {
+        if (!refusing) {
+            refusing = true;
+            failure = why;
+            LOG.error("the gateway refuses all calls: {}", why);
+            declared.tryFail(new StartFailure(why));
+        }
+    }
+
+    /** What was checked at the start no longer holds if the exchange is restored under a running gateway. */
+    public void requireTimelines(Timelines checked) {
+        timelines = checked;
+    }
+
+    private void compareTimelines() {
+        Timelines now = model.timelines();
+        boolean known = timelines.all().isEmpty() || now.current().equals(timelines.current());
+        if (!known && !(timelines.locate(now, model.applied()) instanceof Timelines.OnHistory)) {
+            refuse("it has started with " + timelines.describe() + ", and now finds " + now.describe()
+                    + ". Start it again");
+        }
+    }
+
+    /** Completes when the exchange has answered {@link #begin}. Fails if the kind of market or a store is wrong. */
+    public Future<Void> declared() {
+        return declared.future();
     }
 
     /** Adds a listener that gets each output after the model has applied it. */
@@ -149,19 +203,25 @@ public final class ExchangeService implements Outputs.Owner {
 
     /** Sends a command. Completes on the gateway's context, and fails with the error for the client. */
     public Future<CommittedAnswer> submit(byte[] command) {
-        return send(1, () -> exchange.submit(command), CommittedAnswer::lastOutput);
+        return send(List.of(command), () -> exchange.submit(command), CommittedAnswer::lastOutput);
     }
 
     /** Sends one or more commands that are applied with no other command in between. */
     public Future<List<CommittedAnswer>> submitTogether(List<byte[]> group) {
         return send(
-                group.size(),
+                group,
                 () -> exchange.submitTogether(group),
                 all -> all.getLast().lastOutput());
     }
 
-    private <T> Future<T> send(int count, Supplier<Future<T>> sending, ToLongFunction<T> lastOutput) {
-        if (inFlight >= limits.maxInFlight()) {
+    private <T> Future<T> send(List<byte[]> group, Supplier<Future<T>> sending, ToLongFunction<T> lastOutput) {
+        if (refusing) {
+            return Future.failedFuture(behind());
+        }
+        int count = group.size();
+        // Cancels have as many places again, which no other command can take.
+        if (inFlight >= limits.maxInFlight()
+                && (inFlight >= 2 * limits.maxInFlight() || !group.stream().allMatch(Commands::cancels))) {
             overloaded.increment();
             return Future.failedFuture(Problem.of(
                             ErrorCode.OVERLOADED,
@@ -216,6 +276,11 @@ public final class ExchangeService implements Outputs.Owner {
         return reached(answered);
     }
 
+    /** Waits until the model has the outputs of all commands so far, including those of other gateways. */
+    public Future<Void> synchronise() {
+        return submitAndApply(commands.tick()).mapEmpty();
+    }
+
     /** As {@link #submit}, and completes once the model has all outputs of the answer. */
     public Future<CommittedAnswer> submitAndApply(byte[] command) {
         return submit(command).compose(answer -> reached(answer.lastOutput()).map(answer));
@@ -263,6 +328,7 @@ public final class ExchangeService implements Outputs.Owner {
             onEnd(cause);
             return;
         }
+        compareTimelines();
         last.take(number, buffer, offset, length);
         followers.forEach(follower -> follower.onOutput(number, buffer, offset, length));
         waiting.wake(number);
@@ -274,6 +340,7 @@ public final class ExchangeService implements Outputs.Owner {
         model = fresh;
         last = new LastOutput();
         current = false;
+        compareTimelines();
         if (wasUsed) {
             replaced.forEach(Runnable::run);
         }

@@ -11,6 +11,7 @@ import io.vertx.core.Vertx;
  *
  * @param exchange sends commands, and has the read model
  * @param accounts decides which accounts a caller may use
+ * @param simulated {@code market.simulated}: whether the money is play money
  */
 public record FeatureContext(
         Context context,
@@ -19,7 +20,8 @@ public record FeatureContext(
         AccountAccess accounts,
         Audit audit,
         Clock clock,
-        Telemetry telemetry) {
+        Telemetry telemetry,
+        boolean simulated) {
     /** The owner of the context. */
     public Vertx vertx() {
         return context.owner();

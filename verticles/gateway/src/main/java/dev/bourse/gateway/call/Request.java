@@ -12,10 +12,12 @@ import dev.bourse.platform.http.limit.Address;
  * @param parameters of path and query, all as text
  * @param body the fields of the body
  * @param connectionId the WebSocket connection if it cancels its orders on disconnect, otherwise 0
+ * @param code the code of the caller's second factor, empty if none was sent
  */
-public record Request(Principal principal, Address address, Fields parameters, Fields body, long connectionId) {
-    /** A call whose orders do not depend on a connection. */
+public record Request(
+        Principal principal, Address address, Fields parameters, Fields body, long connectionId, String code) {
+    /** A call whose orders do not depend on a connection, and that has no code. */
     public Request(Principal principal, Address address, Fields parameters, Fields body) {
-        this(principal, address, parameters, body, 0);
+        this(principal, address, parameters, body, 0, "");
     }
 }

@@ -158,7 +158,7 @@ final class KillDrills {
     }
 
     private long now() {
-        return clock.nanos() / 1_000;
+        return clock.micros();
     }
 
     private static Problem underWay() {

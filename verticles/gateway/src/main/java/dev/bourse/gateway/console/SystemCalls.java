@@ -196,6 +196,6 @@ final class SystemCalls {
     }
 
     private long now() {
-        return clock.nanos() / 1_000;
+        return clock.micros();
     }
 }

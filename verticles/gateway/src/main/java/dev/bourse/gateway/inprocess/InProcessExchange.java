@@ -1,6 +1,7 @@
 package dev.bourse.gateway.inprocess;
 
 import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.session.Messages;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.CommittedAnswer;
@@ -59,8 +60,10 @@ public final class InProcessExchange implements Exchange, Outputs {
     public Future<List<CommittedAnswer>> submitTogether(List<byte[]> commands) {
         Promise<List<CommittedAnswer>> answer = Promise.promise();
         try {
-            thread.execute(
-                    () -> answer.complete(commands.stream().map(this::apply).toList()));
+            thread.execute(() -> {
+                answer.complete(commands.stream().map(this::apply).toList());
+                runSlices();
+            });
         } catch (RejectedExecutionException rejected) {
             answer.fail(ExchangeFailure.unavailable("too many commands wait for the exchange"));
         }
@@ -79,12 +82,22 @@ public final class InProcessExchange implements Exchange, Outputs {
                 deliver(number, outputs.get((int) (number - 1)), follower);
             }
             followers.add(follower);
+            runSlices();
         });
     }
 
     @Override
     public void close() {
         thread.shutdownNow();
+    }
+
+    /** Goes on with the work that commands had no budget for, until the next command comes and does so itself. */
+    private void runSlices() {
+        while (core.view().hasBacklog() && thread.getQueue().isEmpty() && !thread.isShutdown()) {
+            byte[] tick = new byte[CommandWriter.LONGEST];
+            new CommandWriter(new UnsafeBuffer(tick)).tick(0);
+            apply(tick);
+        }
     }
 
     private CommittedAnswer apply(byte[] command) {
@@ -95,7 +108,7 @@ public final class InProcessExchange implements Exchange, Outputs {
                 new UnsafeBuffer(command),
                 0,
                 command.length,
-                TimeUnit.NANOSECONDS.toMicros(clock.nanos()),
+                clock.micros(),
                 (DirectBuffer buffer, int offset, int length) -> {
                     byte[] output = new byte[length];
                     buffer.getBytes(offset, output);

@@ -28,6 +28,7 @@ public final class Documents {
         if (account.isBlock()) {
             json.put("unallocated", FirmDocuments.unallocated(account, model));
         }
+        json.put("withdrawalsFrozen", account.isFrozen());
         return json.put("balances", balances).put("sequence", model.applied());
     }
 
@@ -44,6 +45,9 @@ public final class Documents {
                 .put("reference", transfer.reference())
                 .put("creationTime", transfer.createdMicros())
                 .put("updateTime", transfer.updatedMicros());
+        if (terms.destinationId() != 0) {
+            json.put("destinationId", String.valueOf(terms.destinationId()));
+        }
         if (!transfer.reason().isEmpty()) {
             json.put("reason", transfer.reason());
         }

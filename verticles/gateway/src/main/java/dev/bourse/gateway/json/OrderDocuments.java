@@ -207,7 +207,7 @@ public final class OrderDocuments {
     public static JsonObject execution(AccountEvent.Executed executed) {
         Order order = executed.order();
         JsonObject json = new JsonObject()
-                .put("id", String.valueOf(executed.sequence()))
+                .put("id", String.valueOf(executed.id()))
                 .put("orderId", String.valueOf(order.id()))
                 .put("symbol", order.instrument().symbol())
                 .put("side", Fields.word(order.side()))

@@ -2,6 +2,7 @@ package dev.bourse.gateway.json;
 
 import dev.bourse.exchange.protocol.AccountLimitsSetDecoder;
 import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
+import dev.bourse.exchange.protocol.BoundsSetDecoder;
 import dev.bourse.exchange.protocol.CapacitiesSetDecoder;
 import dev.bourse.exchange.protocol.FeesSetDecoder;
 import dev.bourse.exchange.protocol.Flag;
@@ -11,6 +12,8 @@ import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
 import dev.bourse.exchange.protocol.MatchingPolicySetDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
+import dev.bourse.exchange.protocol.WithdrawalFreezeSetDecoder;
+import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.Limits;
 import dev.bourse.gateway.model.ListedInstrument;
@@ -42,6 +45,7 @@ public final class RuleDocuments {
                                 rules.maxOrderValue(),
                                 rules.maxPosition(),
                                 rules.maxDayVolume()))
+                .put("bounds", bounds(instrument, instrument.bounds()))
                 .put("fees", fees(instrument.makerFeeBps(), instrument.takerFeeBps()));
         return instrument.hasDecimalPrices()
                 ? json.put("priceBand", band(instrument, rules.bandBps(), rules.collarBps(), rules.referencePrice()))
@@ -109,6 +113,25 @@ public final class RuleDocuments {
                                 set.maxDayVolume()));
     }
 
+    /** The bounds that the exchange has set. */
+    public static JsonObject bounds(CommittedAnswer answer, ListedInstrument instrument) {
+        BoundsSetDecoder set = new BoundsSetDecoder();
+        set.wrapAndApplyHeader(buffer(answer), answer.lastOf(BoundsSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        return new JsonObject()
+                .put("symbol", instrument.symbol())
+                .put("before", bounds(instrument, Bounds.before(set)))
+                .put("after", bounds(instrument, Bounds.after(set)));
+    }
+
+    private static JsonObject bounds(ListedInstrument instrument, Bounds bounds) {
+        return new JsonObject()
+                .put("minOrderValue", limit(bounds.minOrderValue(), instrument.quote()::text))
+                .put("maxIcebergParts", bounds.maxIcebergParts())
+                .put("maxTrailingStops", bounds.maxTrailingStops())
+                .put("maxTrades", bounds.maxTrades())
+                .put("maxRoundOrders", bounds.maxRoundOrders());
+    }
+
     /** The fees that the exchange has set. */
     public static JsonObject fees(CommittedAnswer answer, ListedInstrument instrument) {
         FeesSetDecoder set = new FeesSetDecoder();
@@ -163,6 +186,16 @@ public final class RuleDocuments {
                 .put("after", new JsonObject().put("halted", set.halted() == Flag.YES));
     }
 
+    /** The freeze of withdrawals that the exchange has set. */
+    public static JsonObject freeze(CommittedAnswer answer) {
+        WithdrawalFreezeSetDecoder set = new WithdrawalFreezeSetDecoder();
+        set.wrapAndApplyHeader(
+                buffer(answer), answer.lastOf(WithdrawalFreezeSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        return new JsonObject()
+                .put("before", new JsonObject().put("frozen", set.wasFrozen() == Flag.YES))
+                .put("after", new JsonObject().put("frozen", set.frozen() == Flag.YES));
+    }
+
     /** The sizes of the exchange's tables. */
     public static JsonObject capacities(CommittedAnswer answer) {
         CapacitiesSetDecoder set = new CapacitiesSetDecoder();
@@ -173,7 +206,9 @@ public final class RuleDocuments {
                 .put("ordersPerSide", set.ordersPerSide())
                 .put("ordersPerAccount", set.ordersPerAccount())
                 .put("accounts", set.accounts())
-                .put("holdings", set.holdings());
+                .put("holdings", set.holdings())
+                .put("idsPerSecond", set.idsPerSecond())
+                .put("idSeconds", set.idSeconds());
     }
 
     /** The instrument that the exchange has delisted. */

@@ -19,9 +19,8 @@ public final class CommandLatency {
         total = telemetry.hop("exchange.command");
     }
 
-    /** @param sent the {@link System#nanoTime} at which the command was sent */
-    void answered(long sent, ExchangeAnswer answer) {
-        long nanos = System.nanoTime() - sent;
+    /** @param nanos the time since the command was sent */
+    void answered(long nanos, ExchangeAnswer answer) {
         long now = clock.nanos();
         long output = answer.firstOutput() + answer.outputs() - 1;
         if (answer.loggedMicros() > 0) {

@@ -2,6 +2,7 @@ package dev.bourse.gateway.link;
 
 import dev.bourse.exchange.client.AnswerListener;
 import dev.bourse.exchange.session.Messages;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.port.ExchangeFailure;
 import io.vertx.core.Future;
@@ -9,6 +10,7 @@ import io.vertx.core.Promise;
 import java.io.ByteArrayOutputStream;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Commands without an answer, by correlation id, and the state of the connection to the leader. Thread-safe. */
@@ -17,21 +19,28 @@ final class PendingCommands implements AnswerListener {
     private static final long MAX_FAILOVER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final CommandLatency latency;
+    private final LongSupplier nanoTime;
     private final ConcurrentHashMap<Long, Sent> pending = new ConcurrentHashMap<>();
-    private volatile Connection connection = new Connection(false, "not connected yet", System.nanoTime());
+    private volatile Connection connection;
+
+    private volatile long answeredOutput = Long.MAX_VALUE;
+    private volatile long modelTimeline;
+    private volatile long modelOutput;
 
     private record Connection(boolean connected, String state, long sinceNanos) {}
 
     private record Sent(Promise<CommittedAnswer> promise, long nanos) {}
 
-    PendingCommands(CommandLatency latency) {
+    PendingCommands(CommandLatency latency, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        connection = new Connection(false, "not connected yet", nanoTime.getAsLong());
         this.latency = latency;
     }
 
     /** Registers a command that will be sent, and returns its answer. */
     Future<CommittedAnswer> await(byte[] command) {
         Promise<CommittedAnswer> promise = Promise.promise();
-        pending.put(correlation(command), new Sent(promise, System.nanoTime()));
+        pending.put(correlation(command), new Sent(promise, nanoTime.getAsLong()));
         return promise.future();
     }
 
@@ -48,12 +57,29 @@ final class PendingCommands implements AnswerListener {
     /** Returns true if there was no leader for longer than a failover takes. */
     boolean isWithoutLeader() {
         Connection current = connection;
-        return !current.connected() && System.nanoTime() - current.sinceNanos() > MAX_FAILOVER_NANOS;
+        return !current.connected() && nanoTime.getAsLong() - current.sinceNanos() > MAX_FAILOVER_NANOS;
     }
 
     /** The state of the connection, for people. */
     String state() {
         return connection.state();
+    }
+
+    /**
+     * Ties the commands to the timeline of the model. Until the model has caught up with the first answer, it may still
+     * be reading the past, and the gateway takes no calls.
+     */
+    void follow(Timelines ofModel, long applied) {
+        if (!ofModel.all().isEmpty()) {
+            modelTimeline = ofModel.current().id();
+            modelOutput = Math.max(modelOutput, applied);
+        }
+    }
+
+    /** A model of an abandoned branch can be ahead of the first answer, and get no further output. */
+    @Override
+    public long timeline() {
+        return modelOutput >= answeredOutput ? modelTimeline : 0;
     }
 
     int size() {
@@ -62,9 +88,12 @@ final class PendingCommands implements AnswerListener {
 
     @Override
     public void onAnswer(long correlationId, dev.bourse.exchange.client.ExchangeAnswer answer) {
+        if (answeredOutput == Long.MAX_VALUE) {
+            answeredOutput = answer.firstOutput() - 1;
+        }
         Sent sent = pending.remove(correlationId);
         if (sent != null) {
-            latency.answered(sent.nanos(), answer);
+            latency.answered(nanoTime.getAsLong() - sent.nanos(), answer);
             sent.promise().complete(copy(answer));
         }
     }
@@ -78,7 +107,7 @@ final class PendingCommands implements AnswerListener {
     public void onConnection(boolean connected, String state) {
         Connection before = connection;
         boolean unchanged = before.connected() == connected;
-        connection = new Connection(connected, state, unchanged ? before.sinceNanos() : System.nanoTime());
+        connection = new Connection(connected, state, unchanged ? before.sinceNanos() : nanoTime.getAsLong());
     }
 
     private void fail(long correlationId, ExchangeFailure failure) {

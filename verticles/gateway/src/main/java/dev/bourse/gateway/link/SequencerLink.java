@@ -1,11 +1,15 @@
 package dev.bourse.gateway.link;
 
+import dev.bourse.exchange.client.AnswerListener;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
+import dev.bourse.exchange.output.ExchangeReplacedException;
+import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.OutputQueue;
@@ -16,6 +20,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
@@ -29,10 +34,11 @@ import org.jspecify.annotations.Nullable;
  * have an unknown outcome.
  */
 public final class SequencerLink implements Exchange, Outputs {
-    private static final int QUEUE_BYTES = 1 << 20;
+    private static final int QUEUE_BYTES = 1 << 22;
+    /** Nothing counts offered commands, so they get only this part of the queue, and their cancels as much again. */
+    private static final int OFFERED_BYTES = QUEUE_BYTES / 8;
 
-    private final Supplier<ExchangeConnection> opener;
-    private final ConnectedOutputs.Connections source = new ConnectedOutputs.Connections(this::connect, this::send);
+    private final FollowedOutputs.Source source;
     private final ModelSnapshots snapshots;
     private final PendingCommands commands;
     private final Promise<Void> ended = Promise.promise();
@@ -42,6 +48,15 @@ public final class SequencerLink implements Exchange, Outputs {
     private boolean closed;
     private final AtomicLong connections = new AtomicLong();
 
+    /** What the link does with each connection from which it reads outputs. */
+    public interface CommandSide {
+        /** Starts a client, and sends the commands with it until the result is closed. */
+        AutoCloseable sendWith(Function<AnswerListener, ExchangeClient> client);
+
+        /** Called when no connection could be opened. */
+        void onUnreachable(String why);
+    }
+
     /**
      * Creates a link that connects when {@link #follow} is called.
      *
@@ -50,9 +65,29 @@ public final class SequencerLink implements Exchange, Outputs {
      */
     public SequencerLink(
             Supplier<ExchangeConnection> opener, ModelSnapshots snapshots, Clock clock, CommandLatency latency) {
+        this(
+                commands -> new ConnectedOutputs.Connections(
+                        () -> open(opener, commands),
+                        connection -> commands.sendWith(answers ->
+                                ExchangeClient.start(connection.aeron(), connection.client(), QUEUE_BYTES, answers))),
+                snapshots,
+                clock,
+                latency);
+    }
+
+    /**
+     * Creates a link that reaches the exchange in any way.
+     *
+     * @param sources creates the source of the outputs, whose connections also carry the commands
+     */
+    public SequencerLink(
+            Function<CommandSide, FollowedOutputs.Source> sources,
+            ModelSnapshots snapshots,
+            Clock clock,
+            CommandLatency latency) {
         this.clock = clock;
-        commands = new PendingCommands(latency);
-        this.opener = opener;
+        source = sources.apply(new Sending());
+        commands = new PendingCommands(latency, source.runtime()::nanoTime);
         this.snapshots = snapshots;
     }
 
@@ -78,6 +113,11 @@ public final class SequencerLink implements Exchange, Outputs {
             return false;
         }
         byte[] first = group.getFirst();
+        int queued = current.queuedBytes();
+        if (queued > OFFERED_BYTES
+                && (queued > 2 * OFFERED_BYTES || !group.stream().allMatch(Commands::cancels))) {
+            return false;
+        }
         return group.size() == 1 ? current.send(new UnsafeBuffer(first), 0, first.length) : current.sendTogether(group);
     }
 
@@ -110,7 +150,7 @@ public final class SequencerLink implements Exchange, Outputs {
             ended.tryComplete();
         } else if (!closed) {
             // Closing waits for the host's thread, which neither an event loop nor that thread may do.
-            Thread.ofPlatform().name("gateway-link-close").start(() -> {
+            source.runtime().runOnce("gateway-link-close", () -> {
                 begun.close();
                 ended.tryComplete();
             });
@@ -142,7 +182,7 @@ public final class SequencerLink implements Exchange, Outputs {
 
     /** How often the link has changed the node from which it reads outputs, or has tried to. */
     public long changes() {
-        return source.changes();
+        return source instanceof ConnectedOutputs.Connections connected ? connected.changes() : 0;
     }
 
     /** The number of outputs that were deleted before the link had read them. */
@@ -162,26 +202,33 @@ public final class SequencerLink implements Exchange, Outputs {
         return commands.size();
     }
 
-    private ExchangeConnection connect() {
+    private static ExchangeConnection open(Supplier<ExchangeConnection> opener, CommandSide commands) {
         try {
             return opener.get();
         } catch (RuntimeException failure) {
-            commands.onConnection(false, String.valueOf(failure.getMessage()));
+            commands.onUnreachable(String.valueOf(failure.getMessage()));
             throw failure;
         }
     }
 
-    /** Sends commands over the connection from which outputs are read, until it is closed. */
-    private AutoCloseable send(ExchangeConnection connection) {
-        ExchangeClient opened = ExchangeClient.start(connection.aeron(), connection.client(), QUEUE_BYTES, commands);
-        connections.incrementAndGet();
-        client = opened;
-        return () -> {
-            client = null;
-            opened.close();
-            commands.onConnection(false, "the connection was closed");
-            commands.failAll("the connection was lost");
-        };
+    private final class Sending implements CommandSide {
+        @Override
+        public AutoCloseable sendWith(Function<AnswerListener, ExchangeClient> starting) {
+            ExchangeClient opened = starting.apply(commands);
+            connections.incrementAndGet();
+            client = opened;
+            return () -> {
+                client = null;
+                opened.close();
+                commands.onConnection(false, "the connection was closed");
+                commands.failAll("the connection was lost");
+            };
+        }
+
+        @Override
+        public void onUnreachable(String why) {
+            commands.onConnection(false, why);
+        }
     }
 
     /** Hands the model and its outputs to the gateway's context, so that a request needs no other thread. */
@@ -205,6 +252,17 @@ public final class SequencerLink implements Exchange, Outputs {
         @Override
         protected void apply(long output, DirectBuffer buffer, int offset, int length) {
             queue.onOutput(output, buffer, offset, length);
+        }
+
+        /** The users and their rights must be compared with the restored exchange, which a start does. */
+        @Override
+        protected void onAbandoned(String what) {
+            throw new ExchangeReplacedException(what);
+        }
+
+        @Override
+        protected void update(ReadModel current, boolean history) {
+            commands.follow(timelines(), applied());
         }
 
         /** Also ends the commands, since they may reach another exchange. */

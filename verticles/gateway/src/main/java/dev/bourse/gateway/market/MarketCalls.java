@@ -9,17 +9,18 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.platform.http.Reply;
-import dev.bourse.platform.http.problem.ErrorCode;
-import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Lists assets and instruments. Operators add them, and change trading phases. */
 final class MarketCalls {
@@ -39,8 +40,8 @@ final class MarketCalls {
     }
 
     void addTo(Calls calls) {
-        calls.put(Call.ADD_ASSET, request -> exchange.caughtUp().compose(caughtUp -> addAsset(request)))
-                .put(Call.ADD_INSTRUMENT, request -> exchange.caughtUp().compose(caughtUp -> addInstrument(request)))
+        calls.put(Call.ADD_ASSET, this::addAsset)
+                .put(Call.ADD_INSTRUMENT, request -> exchange.synchronise().compose(current -> addInstrument(request)))
                 .put(Call.CHANGE_PHASE, this::changePhase)
                 .put(Call.INSTRUMENTS, request -> Future.succeededFuture(instruments()))
                 .put(Call.ASSETS, request -> Future.succeededFuture(assets()));
@@ -48,32 +49,35 @@ final class MarketCalls {
 
     private Future<Reply> addAsset(Request request) {
         Fields body = request.body();
-        String symbol = NewInstrument.symbol(body, "symbol");
-        int decimals = (int) body.whole("decimals", 0, 18);
-        if (exchange.model().asset(symbol).isPresent()) {
-            throw Problem.of(ErrorCode.ASSET_EXISTS, "The asset '" + symbol + "' exists already")
-                    .field("symbol");
-        }
         return exchange.reply(
-                exchange.commands().addAsset(exchange.model().nextAsset(), decimals, symbol),
-                answer -> Reply.created(new JsonObject().put("symbol", symbol).put("decimals", decimals)));
+                addAsset(exchange.commands(), body),
+                answer -> Reply.created(document(NewInstrument.asset(body, "symbol", exchange.model()))));
+    }
+
+    /** The command that adds the asset in a body. */
+    static byte[] addAsset(Commands commands, Fields body) {
+        return commands.addAsset((int) body.whole("decimals", 0, 18), NewInstrument.symbol(body, "symbol"));
+    }
+
+    static JsonObject document(Asset asset) {
+        return new JsonObject().put("symbol", asset.symbol()).put("decimals", asset.decimals());
     }
 
     private Future<Reply> addInstrument(Request request) {
         NewInstrument terms = NewInstrument.of(request.body(), exchange.model());
         MatchingPolicy policy = NewInstrument.matchingPolicy(request.body());
-        int id = exchange.model().nextInstrument();
-        Function<byte[], Future<Reply>> send = command -> exchange.reply(
-                command,
-                answer -> Reply.created(Documents.instrument(exchange.model().listed(terms.symbol()))));
-        Future<Reply> added = send.apply(exchange.commands().addInstrument(id, terms));
+        Supplier<ListedInstrument> listed = () -> exchange.model().listed(terms.symbol());
+        Function<byte[], Future<Reply>> send =
+                command -> exchange.reply(command, answer -> Reply.created(Documents.instrument(listed.get())));
+        Future<Reply> added = send.apply(exchange.commands().addInstrument(terms));
         // The instrument is still closed, so no order trades before the policy and the price are set.
         if (policy != MatchingPolicy.PRICE_TIME) {
-            added = added.compose(reply -> send.apply(exchange.commands().setMatchingPolicy(id, policy)));
+            added = added.compose(reply -> send.apply(
+                    exchange.commands().setMatchingPolicy(listed.get().id(), policy)));
         }
         if (terms.referenceTicks() != 0) {
-            added = added.compose(reply ->
-                    send.apply(exchange.commands().setPriceBand(id, KEEP_INT, KEEP_INT, terms.referenceTicks())));
+            added = added.compose(reply -> send.apply(
+                    exchange.commands().setPriceBand(listed.get().id(), KEEP_INT, KEEP_INT, terms.referenceTicks())));
         }
         return added;
     }
@@ -95,10 +99,7 @@ final class MarketCalls {
 
     private Reply assets() {
         JsonArray assets = new JsonArray();
-        exchange.model()
-                .assets()
-                .forEach(asset -> assets.add(
-                        new JsonObject().put("symbol", asset.symbol()).put("decimals", asset.decimals())));
+        exchange.model().assets().forEach(asset -> assets.add(document(asset)));
         return Reply.ok(new JsonObject().put("assets", assets));
     }
 }

@@ -1,6 +1,9 @@
 package dev.bourse.gateway.market;
 
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.risk.Bounds;
+import dev.bourse.exchange.risk.Capacities;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
@@ -8,6 +11,7 @@ import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.PartialUpdate;
@@ -35,6 +39,7 @@ final class RuleCalls {
                 .put(Call.SET_CAPACITIES, this::setCapacities)
                 .put(Call.RULES, request -> exchange.caughtUp().map(caughtUp -> rules(request)))
                 .put(Call.SET_LIMITS, this::setLimits)
+                .put(Call.SET_BOUNDS, this::setBounds)
                 .put(Call.SET_FEES, this::setFees)
                 .put(Call.SET_MATCHING_POLICY, this::setMatchingPolicy)
                 .put(Call.SET_PRICE_BAND, this::setPriceBand)
@@ -43,8 +48,15 @@ final class RuleCalls {
     }
 
     private Reply market() {
-        return Reply.ok(new JsonObject()
-                .put("halted", exchange.model().isHalted())
+        Timelines timelines = exchange.model().timelines();
+        JsonObject json = new JsonObject();
+        if (!timelines.all().isEmpty()) {
+            json.put("exchange", Timelines.name(timelines.exchange()))
+                    .put("timeline", timelines.current().number())
+                    .put("fork", timelines.current().fork());
+        }
+        return Reply.ok(json.put("halted", exchange.model().isHalted())
+                .put("withdrawalsFrozen", exchange.model().transfers().isMarketFrozen())
                 .put("sequence", exchange.model().applied()));
     }
 
@@ -56,19 +68,13 @@ final class RuleCalls {
     private Future<Reply> setCapacities(Request request) {
         Fields body = request.body().notEmpty();
         return exchange.change(
-                exchange.commands()
-                        .setCapacities(
-                                capacity(body, "orders"),
-                                capacity(body, "ordersPerSide"),
-                                capacity(body, "ordersPerAccount"),
-                                capacity(body, "accounts"),
-                                capacity(body, "holdings")),
-                RuleDocuments::capacities);
+                exchange.commands().setCapacities(field -> capacity(body, field)), RuleDocuments::capacities);
     }
 
     /** The new capacity, 0 to keep the current one. */
     private static int capacity(Fields body, String field) {
-        return body.has(field) ? (int) body.whole(field, 1, Integer.MAX_VALUE) : 0;
+        int max = field.equals("idSeconds") ? Capacities.MAX_ID_SECONDS : Integer.MAX_VALUE;
+        return body.has(field) ? (int) body.whole(field, 1, max) : 0;
     }
 
     private Reply rules(Request request) {
@@ -78,16 +84,41 @@ final class RuleCalls {
 
     private Future<Reply> setLimits(Request request) {
         ListedInstrument instrument = instrument(request);
-        Fields body = request.body().notEmpty();
-        byte[] command = exchange.commands()
-                .setLimits(
-                        instrument.id(),
-                        PartialUpdate.limit(body, "maxOrderQuantity", instrument.lot()),
-                        PartialUpdate.limit(
-                                body, "maxOrderValue", instrument.quote().step()),
-                        PartialUpdate.limit(body, "maxPosition", instrument.lot()),
-                        PartialUpdate.limit(body, "maxDayVolume", instrument.lot()));
-        return exchange.change(command, answer -> RuleDocuments.limits(answer, instrument));
+        return exchange.change(
+                limits(exchange.commands(), instrument, request.body().notEmpty()),
+                answer -> RuleDocuments.limits(answer, instrument));
+    }
+
+    /** The command that sets the limits in a body. */
+    static byte[] limits(Commands commands, ListedInstrument instrument, Fields body) {
+        return commands.setLimits(
+                instrument.id(),
+                PartialUpdate.limit(body, "maxOrderQuantity", instrument.lot()),
+                PartialUpdate.limit(body, "maxOrderValue", instrument.quote().step()),
+                PartialUpdate.limit(body, "maxPosition", instrument.lot()),
+                PartialUpdate.limit(body, "maxDayVolume", instrument.lot()));
+    }
+
+    private Future<Reply> setBounds(Request request) {
+        ListedInstrument instrument = instrument(request);
+        return exchange.change(
+                bounds(exchange.commands(), instrument, request.body().notEmpty()),
+                answer -> RuleDocuments.bounds(answer, instrument));
+    }
+
+    /** The command that sets the bounds in a body. */
+    static byte[] bounds(Commands commands, ListedInstrument instrument, Fields body) {
+        long minValue =
+                PartialUpdate.limit(body, "minOrderValue", instrument.quote().step());
+        Bounds low = Bounds.LOWEST;
+        Bounds high = Bounds.HIGHEST;
+        Bounds change = new Bounds(
+                minValue == CommandWriter.KEEP ? minValue : Math.max(0, minValue),
+                PartialUpdate.whole(body, "maxIcebergParts", low.maxIcebergParts(), high.maxIcebergParts()),
+                PartialUpdate.whole(body, "maxTrailingStops", low.maxTrailingStops(), high.maxTrailingStops()),
+                PartialUpdate.whole(body, "maxTrades", low.maxTrades(), high.maxTrades()),
+                PartialUpdate.whole(body, "maxRoundOrders", low.maxRoundOrders(), high.maxRoundOrders()));
+        return commands.setBounds(instrument.id(), change);
     }
 
     private Future<Reply> setFees(Request request) {
@@ -112,7 +143,13 @@ final class RuleCalls {
 
     private Future<Reply> setPriceBand(Request request) {
         ListedInstrument instrument = instrument(request);
-        Fields body = request.body().notEmpty();
+        return exchange.change(
+                priceBand(exchange.commands(), instrument, request.body().notEmpty()),
+                answer -> RuleDocuments.bands(answer, instrument));
+    }
+
+    /** The command that sets the price band in a body. */
+    static byte[] priceBand(Commands commands, ListedInstrument instrument, Fields body) {
         boolean hasReference = body.all().containsKey("referencePrice");
         long reference = hasReference
                 ? instrument.tick().count("referencePrice", body.value("referencePrice"))
@@ -120,13 +157,11 @@ final class RuleCalls {
         if (hasReference && reference == 0) {
             throw body.invalid("referencePrice", "a price above 0");
         }
-        byte[] command = exchange.commands()
-                .setPriceBand(
-                        instrument.id(),
-                        PartialUpdate.distance(body, "bandBps", FULL_BPS),
-                        PartialUpdate.distance(body, "collarBps", FULL_BPS),
-                        reference);
-        return exchange.change(command, answer -> RuleDocuments.bands(answer, instrument));
+        return commands.setPriceBand(
+                instrument.id(),
+                PartialUpdate.distance(body, "bandBps", FULL_BPS),
+                PartialUpdate.distance(body, "collarBps", FULL_BPS),
+                reference);
     }
 
     private Future<Reply> cancelInstrument(Request request) {

@@ -29,7 +29,8 @@ public final class Account {
     final EventRing events = new EventRing();
     Kyc kyc = Kyc.NONE;
     boolean killed;
-    Limits limits = Limits.NONE;
+    Limits operatorLimits = Limits.NONE;
+    Limits firmLimits = Limits.NONE;
     boolean closed;
 
     @Nullable
@@ -39,6 +40,8 @@ public final class Account {
     boolean block;
     String name = "";
     long kycMicros;
+    long kycChange;
+    boolean frozen;
     /** Number of the newest event that was deleted, 0 if all are stored. */
     long forgotten;
     /** What happened up to this output is not known, only its result. */
@@ -81,6 +84,16 @@ public final class Account {
         return kycMicros;
     }
 
+    /** The number of the output that last set the verification state. It identifies a pending check. */
+    public long kycChange() {
+        return kycChange;
+    }
+
+    /** Returns true if the withdrawals of this very account or firm are frozen. */
+    public boolean isFrozen() {
+        return frozen;
+    }
+
     public boolean isKilled() {
         return killed;
     }
@@ -96,9 +109,19 @@ public final class Account {
                 || (firm != null && firm.massCancelledAfter(sequence, instrument));
     }
 
-    /** The limits for all orders of the account. */
-    public Limits limits() {
-        return limits;
+    /** The limits that the operator has set for all orders of the account. */
+    public Limits operatorLimits() {
+        return operatorLimits;
+    }
+
+    /** The limits that the account's firm has set. */
+    public Limits firmLimits() {
+        return firmLimits;
+    }
+
+    void setLimits(boolean ofFirm, Limits limits) {
+        firmLimits = ofFirm ? limits : firmLimits;
+        operatorLimits = ofFirm ? operatorLimits : limits;
     }
 
     /** Balances by asset number. */
@@ -220,9 +243,12 @@ public final class Account {
     void transfer(Snapshot snapshot) {
         kyc = snapshot.value("kyc", kyc);
         kycMicros = snapshot.number("kyc micros", kycMicros);
+        kycChange = snapshot.number("kyc change", kycChange);
+        frozen = snapshot.flag("frozen", frozen);
         killed = snapshot.flag("killed", killed);
         closed = snapshot.flag("closed", closed);
-        limits = snapshot.value("limits", limits);
+        operatorLimits = snapshot.value("limits of the operator", operatorLimits);
+        firmLimits = snapshot.value("limits of the firm", firmLimits);
         forgotten = snapshot.number("forgotten", forgotten);
         since = snapshot.number("since", since);
         snapshot.values("mass cancels", massCancels, int.class, long.class);

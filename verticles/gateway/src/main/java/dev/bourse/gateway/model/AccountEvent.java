@@ -23,12 +23,14 @@ public sealed interface AccountEvent {
     /**
      * The order was executed, in part or completely.
      *
+     * @param id never given twice, unlike the sequence after a restore
      * @param match id of the match, the same for both sides
      * @param value in quote units, without fee
      * @param fee in quote units
      * @param remaining open quantity after the execution
      */
     record Executed(
+            long id,
             long sequence,
             long timeMicros,
             Order order,

@@ -9,7 +9,6 @@ import dev.bourse.platform.http.problem.Problem;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,11 +19,11 @@ import java.util.stream.Stream;
 public final class FirmDirectory {
     final BlockTrades unallocated = new BlockTrades();
     private final ReadModel model;
-    private final int maxEnded;
+
     private final Map<Integer, Firm> firms = new TreeMap<>();
     private final Map<Long, Allocation> pending = new TreeMap<>();
-    /** In the order of their ends. */
-    private final LinkedHashMap<Long, Allocation> ended = new LinkedHashMap<>();
+    private final Map<Long, Allocation> ended = new HashMap<>();
+    private final FairHistory<Allocation> history;
 
     private final Map<Reference, Allocation> byReference = new HashMap<>();
 
@@ -36,7 +35,7 @@ public final class FirmDirectory {
 
     FirmDirectory(ReadModel model, int maxEnded) {
         this.model = model;
-        this.maxEnded = maxEnded;
+        history = new FairHistory<>(maxEnded, allocation -> firmOf(allocation.account()));
     }
 
     /** All firms by number. */
@@ -126,8 +125,9 @@ public final class FirmDirectory {
         (allocation.state() == AllocationState.PENDING ? pending : ended).put(allocation.id(), allocation);
         byReference.put(new Reference(allocation.account(), allocation.reference()), allocation);
         parties(allocation).forEach(firm -> firm.allocations.put(allocation.id(), allocation));
-        if (ended.size() > maxEnded) {
-            Allocation oldest = ended.pollFirstEntry().getValue();
+        Allocation oldest = allocation.state() == AllocationState.PENDING ? null : history.add(allocation);
+        if (oldest != null) {
+            ended.remove(oldest.id());
             byReference.remove(new Reference(oldest.account(), oldest.reference()), oldest);
             parties(oldest).forEach(firm -> firm.allocations.remove(oldest.id()));
         }
@@ -157,7 +157,7 @@ public final class FirmDirectory {
         unallocated.transfer(snapshot);
         snapshot.values(
                 "allocations",
-                Stream.concat(ended.values().stream(), pending.values().stream())
+                Stream.concat(history.list().stream(), pending.values().stream())
                         .toList(),
                 Allocation.class,
                 this::store);

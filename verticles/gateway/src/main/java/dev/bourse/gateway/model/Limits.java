@@ -1,5 +1,7 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.risk.AccountLimits;
+
 /**
  * The limits of an account over all instruments. 0 means no limit, and -1 allows nothing.
  *
@@ -18,4 +20,15 @@ public record Limits(
         long maxPositionLots,
         long maxDayLots) {
     static final Limits NONE = new Limits(0, 0, 0, 0, 0, 0);
+
+    /** For each limit, the stricter of the two. */
+    public Limits and(Limits other) {
+        return new Limits(
+                AccountLimits.stricter(maxOpenOrders, other.maxOpenOrders),
+                AccountLimits.stricter(maxOrdersPerSecond, other.maxOrdersPerSecond),
+                AccountLimits.stricter(maxOrderLots, other.maxOrderLots),
+                AccountLimits.stricter(maxOrderUnits, other.maxOrderUnits),
+                AccountLimits.stricter(maxPositionLots, other.maxPositionLots),
+                AccountLimits.stricter(maxDayLots, other.maxDayLots));
+    }
 }

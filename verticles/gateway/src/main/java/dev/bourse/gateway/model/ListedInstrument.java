@@ -4,6 +4,7 @@ import dev.bourse.exchange.book.MarketBook;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -31,6 +32,7 @@ public final class ListedInstrument {
     MatchingPolicy matchingPolicy = MatchingPolicy.PRICE_TIME;
     Phase phase = Phase.CLOSED;
     Rules rules = Rules.NONE;
+    Bounds bounds = Bounds.DEFAULT;
     boolean delisted;
 
     ListedInstrument(int id, String symbol, Asset base, Asset quote, long lotBaseUnits, long tickQuoteUnits) {
@@ -88,6 +90,11 @@ public final class ListedInstrument {
     /** The limits and price bands for orders. */
     public Rules rules() {
         return rules;
+    }
+
+    /** The bounds for the work of commands. */
+    public Bounds bounds() {
+        return bounds;
     }
 
     /** Returns true if the instrument was delisted, which is permanent. */
@@ -185,6 +192,7 @@ public final class ListedInstrument {
         makerFeeBps = snapshot.integer("maker fee bps", makerFeeBps);
         takerFeeBps = snapshot.integer("taker fee bps", takerFeeBps);
         matchingPolicy = snapshot.value("matching policy", matchingPolicy);
+        bounds = snapshot.value("bounds", bounds);
         phase = snapshot.value("phase", phase);
         delisted = snapshot.flag("delisted", delisted);
         rules = snapshot.value("rules", rules);

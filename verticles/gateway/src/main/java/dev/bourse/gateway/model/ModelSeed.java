@@ -32,6 +32,7 @@ final class ModelSeed implements ExchangeStateVisitor {
         exchangeState.visit(this);
         model.applied = exchangeState.number();
         model.since = exchangeState.number();
+        model.timelines = exchangeState.timelines();
     }
 
     @Override
@@ -40,9 +41,20 @@ final class ModelSeed implements ExchangeStateVisitor {
     }
 
     @Override
+    public void marketFrozen() {
+        model.transfers.setMarketFrozen(true);
+    }
+
+    @Override
+    public void frozen(int account) {
+        model.accountOf(account).frozen = true;
+    }
+
+    @Override
     public void rules(InstrumentRules state) {
         ListedInstrument instrument = Objects.requireNonNull(model.instruments.get(state.instrument()));
         instrument.delisted = state.delisted();
+        instrument.bounds = state.bounds();
         instrument.rules = new Rules(
                 state.collarBps(),
                 state.bandBps(),
@@ -55,13 +67,14 @@ final class ModelSeed implements ExchangeStateVisitor {
 
     @Override
     public void limits(AccountRiskLimits state) {
-        model.accountOf(state.account()).limits = new Limits(
+        Limits limits = new Limits(
                 state.maxOpenOrders(),
                 state.maxOrdersPerSecond(),
                 state.maxOrderQuantity(),
                 state.maxOrderValue(),
                 state.maxPosition(),
                 state.maxDayVolume());
+        model.accountOf(state.account()).setLimits(state.ofFirm(), limits);
     }
 
     @Override
@@ -110,6 +123,7 @@ final class ModelSeed implements ExchangeStateVisitor {
     public void account(ExchangeAccount state) {
         Account account = model.accountOf(state.id());
         account.killed = state.killed();
+        account.kycChange = state.kycChange();
         account.closed = state.closed();
         account.forgotten = exchangeState.number();
         account.since = exchangeState.number();

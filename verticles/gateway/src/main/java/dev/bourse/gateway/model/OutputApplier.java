@@ -10,6 +10,7 @@ import dev.bourse.exchange.protocol.AllocatedDecoder;
 import dev.bourse.exchange.protocol.AllocationChangedDecoder;
 import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
+import dev.bourse.exchange.protocol.BoundsSetDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
@@ -37,10 +38,14 @@ import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.PhaseChangedDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TimelineBeganDecoder;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransitionScheduledDecoder;
+import dev.bourse.exchange.protocol.WithdrawalFreezeSetDecoder;
+import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.exchange.state.Allocation;
 import dev.bourse.exchange.state.OutputListener;
+import dev.bourse.exchange.state.Timeline;
 import dev.bourse.gateway.model.Order.Status;
 import java.util.Objects;
 
@@ -63,6 +68,11 @@ final class OutputApplier implements OutputListener {
     @Override
     public void onHeader(long number, long timeMicros) {
         model.applied = number;
+    }
+
+    @Override
+    public void onTimelineBegan(TimelineBeganDecoder event) {
+        model.timelines = model.timelines.with(Timeline.of(event));
     }
 
     @Override
@@ -117,6 +127,7 @@ final class OutputApplier implements OutputListener {
             model.end(order);
         }
         model.publish(new AccountEvent.Executed(
+                model.timelines.current().idOf(event.outputNumber()),
                 event.outputNumber(),
                 event.timestamp(),
                 order,
@@ -220,11 +231,13 @@ final class OutputApplier implements OutputListener {
     @Override
     public void onAccountClosed(AccountClosedDecoder event) {
         model.accountOf(event.accountId()).closed = true;
+        model.pending.remove(model.accountOf(event.accountId()));
     }
 
     @Override
     public void onKycChanged(KycChangedDecoder event) {
         model.setKyc(model.accountOf(event.accountId()), event.kyc(), event.timestamp());
+        model.accountOf(event.accountId()).kycChange = event.outputNumber();
     }
 
     @Override
@@ -234,13 +247,14 @@ final class OutputApplier implements OutputListener {
 
     @Override
     public void onAccountLimitsSet(AccountLimitsSetDecoder event) {
-        model.accountOf(event.accountId()).limits = new Limits(
+        Limits limits = new Limits(
                 event.maxOpenOrders(),
                 event.maxOrdersPerSecond(),
                 event.maxOrderQuantity(),
                 event.maxOrderValue(),
                 event.maxPosition(),
                 event.maxDayVolume());
+        model.accountOf(event.accountId()).setLimits(event.firmId() != 0, limits);
     }
 
     @Override
@@ -252,6 +266,16 @@ final class OutputApplier implements OutputListener {
     @Override
     public void onApprovalLimitSet(ApprovalLimitSetDecoder event) {
         model.transfers.setApprovalLimit(event.assetId(), event.amount());
+    }
+
+    @Override
+    public void onWithdrawalFreezeSet(WithdrawalFreezeSetDecoder event) {
+        boolean frozen = event.frozen() == Flag.YES;
+        if (event.accountId() == WithdrawalFreezeSetDecoder.accountIdNullValue()) {
+            model.transfers.setMarketFrozen(frozen);
+        } else {
+            model.accountOf(event.accountId()).frozen = frozen;
+        }
     }
 
     @Override
@@ -283,6 +307,11 @@ final class OutputApplier implements OutputListener {
         ListedInstrument changed = instrument(event.instrumentId());
         changed.rules = changed.rules.withLimits(
                 event.maxOrderQuantity(), event.maxOrderValue(), event.maxPosition(), event.maxDayVolume());
+    }
+
+    @Override
+    public void onBoundsSet(BoundsSetDecoder event) {
+        instrument(event.instrumentId()).bounds = Bounds.after(event);
     }
 
     @Override

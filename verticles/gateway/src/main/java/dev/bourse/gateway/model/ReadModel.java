@@ -5,10 +5,10 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -31,13 +31,9 @@ import org.agrona.collections.Long2ObjectHashMap;
 /**
  * Accounts, orders, events and instruments after output {@link #applied} of the exchange. The model is built from all
  * outputs, or from the state of the exchange and the outputs after it. It stores everything that is open, and a limited
- * number of ended orders and events. Not thread-safe.
+ * number of ended orders and events, of which each account has a share. Not thread-safe.
  */
 public final class ReadModel implements ExchangeModel {
-    /** The version of the format of {@link #transfer}. Increase it with every change of the format. */
-    public static final int LAYOUT = 11;
-
-    private final Bounds bounds;
     private final Consumer<AccountEvent> listener;
     final TreeMap<Integer, Asset> assets = new TreeMap<>();
     final TreeMap<Integer, ListedInstrument> instruments = new TreeMap<>();
@@ -48,8 +44,8 @@ public final class ReadModel implements ExchangeModel {
     private final Set<Integer> quoteAssets = new HashSet<>();
     final Int2ObjectHashMap<Account> accounts = new Int2ObjectHashMap<>();
     final Long2ObjectHashMap<Order> orders = new Long2ObjectHashMap<>();
-    final ArrayDeque<Order> ended = new ArrayDeque<>();
-    final ArrayDeque<AccountEvent> events = new ArrayDeque<>();
+    private final FairHistory<Order> ended;
+    private final FairHistory<AccountEvent> events;
     final LinkedHashSet<Account> pending = new LinkedHashSet<>();
     final MarketPlan plan = new MarketPlan();
     final Transfers transfers;
@@ -58,21 +54,23 @@ public final class ReadModel implements ExchangeModel {
     long applied;
     int highestAccount;
     boolean halted;
+    Timelines timelines = Timelines.NONE;
     /** Only the result of the outputs up to this one is known, 0 if the history is complete. */
     long since;
 
     /**
      * How much history is stored.
      *
-     * @param orders ended orders, and also transfers that are paid or refused
+     * @param orders ended orders, and also transfers that have a final state
      * @param events events of all accounts
      */
     public record Bounds(int orders, int events) {}
 
     /** @param listener called with each event after it was applied */
     public ReadModel(Bounds bounds, Consumer<AccountEvent> listener) {
-        this.bounds = bounds;
-        transfers = new Transfers(assets, bounds.orders());
+        ended = new FairHistory<>(bounds.orders(), order -> holderOf(order.account));
+        events = new FairHistory<>(bounds.events(), event -> holderOf(event.order().account));
+        transfers = new Transfers(assets, new FairHistory<>(bounds.orders(), transfer -> holderOf(transfer.account())));
         firms = new FirmDirectory(this, bounds.orders());
         this.listener = listener;
     }
@@ -87,6 +85,7 @@ public final class ReadModel implements ExchangeModel {
         applied = snapshot.number("applied", applied);
         since = snapshot.number("since", since);
         highestAccount = snapshot.integer("highest account", highestAccount);
+        timelines = snapshot.value("timelines", timelines);
         plan.transfer(snapshot);
         halted = snapshot.flag("halted", halted);
         snapshot.values("assets", assets.values(), Asset.class, asset -> assets.put(asset.id(), asset));
@@ -108,10 +107,10 @@ public final class ReadModel implements ExchangeModel {
                 "accounts", sorted, int.class, Account::id, this::accountOf, account -> account.transfer(snapshot));
         snapshot.storeAsNumber(Account.class, Account::id, id -> accounts.get((int) id));
         snapshot.values("accounts to verify", pending, Account.class, pending::add);
-        transfers.transfer(snapshot);
         firms.transfer(snapshot);
+        transfers.transfer(snapshot);
         transferOrders(snapshot, sorted);
-        snapshot.values("events", events, AccountEvent.class, this::store);
+        snapshot.values("events", events.list(), AccountEvent.class, this::store);
     }
 
     @Override
@@ -127,6 +126,11 @@ public final class ReadModel implements ExchangeModel {
     /** The number of the last applied output. */
     public long applied() {
         return applied;
+    }
+
+    /** The id of the exchange, and the timelines that lead to this model. */
+    public Timelines timelines() {
+        return timelines;
     }
 
     /** The trading hours of the market. */
@@ -171,11 +175,6 @@ public final class ReadModel implements ExchangeModel {
         return quoteAssets.contains(id);
     }
 
-    /** The next free asset number. */
-    public int nextAsset() {
-        return assets.isEmpty() ? 1 : assets.lastKey() + 1;
-    }
-
     /** All instruments by symbol. */
     public Collection<ListedInstrument> instruments() {
         return Collections.unmodifiableCollection(bySymbol.values());
@@ -207,11 +206,6 @@ public final class ReadModel implements ExchangeModel {
                     .field("symbol");
         }
         return instrument;
-    }
-
-    /** The next free instrument number. */
-    public int nextInstrument() {
-        return instruments.isEmpty() ? 1 : instruments.lastKey() + 1;
     }
 
     /** The account with the given number. */
@@ -276,6 +270,12 @@ public final class ReadModel implements ExchangeModel {
         return accounts.computeIfAbsent(id, Account::new);
     }
 
+    /** The firm of an account, or the account itself if it has none. */
+    int holderOf(int account) {
+        int firm = firms.firmOf(account);
+        return firm == 0 ? account : firm;
+    }
+
     Order orderOf(long id) {
         Order order = orders.get(id);
         if (order == null) {
@@ -288,7 +288,7 @@ public final class ReadModel implements ExchangeModel {
         account.kyc = kyc;
         account.kycMicros = timeMicros;
         pending.remove(account);
-        if (kyc == Kyc.PENDING) {
+        if (kyc == Kyc.PENDING && !account.closed) {
             pending.add(account);
         }
     }
@@ -304,9 +304,9 @@ public final class ReadModel implements ExchangeModel {
 
     void end(Order order) {
         accountOf(order.account).end(order);
-        ended.add(order);
-        if (ended.size() > bounds.orders()) {
-            delete(ended.remove());
+        Order dropped = ended.add(order);
+        if (dropped != null) {
+            delete(dropped);
         }
     }
 
@@ -316,11 +316,10 @@ public final class ReadModel implements ExchangeModel {
     }
 
     void store(AccountEvent event) {
-        events.add(event);
         accountOf(event.order().account).store(event);
-        if (events.size() > bounds.events()) {
-            // The oldest event of all accounts is also the oldest of its own account.
-            AccountEvent oldest = events.remove();
+        // The oldest event of a firm is also the oldest of its own account.
+        AccountEvent oldest = events.add(event);
+        if (oldest != null) {
             accountOf(oldest.order().account).forgetOldest(oldest);
         }
     }
@@ -344,8 +343,8 @@ public final class ReadModel implements ExchangeModel {
     private void transferOrders(Snapshot snapshot, List<Account> sorted) {
         List<Order> open = new ArrayList<>();
         sorted.stream().filter(account -> !account.isFirm).forEach(account -> open.addAll(account.open.values()));
-        List<Order> endedOrders = new ArrayList<>(ended);
-        List<Order> ofEvents = events.stream()
+        List<Order> endedOrders = ended.list();
+        List<Order> ofEvents = events.list().stream()
                 .map(AccountEvent::order)
                 .filter(order -> !orders.containsKey(order.id()))
                 .distinct()

@@ -2,6 +2,7 @@ package dev.bourse.gateway.model;
 
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.exchange.state.ExchangeTransfer;
 
 /** A deposit or a withdrawal, with its current state. Not thread-safe. */
 public final class Transfer {
@@ -19,8 +20,9 @@ public final class Transfer {
      *
      * @param amount in the smallest units of the asset
      * @param correctedId id of the transfer that this one corrects, or 0
+     * @param destinationId number of the destination of a withdrawal, or 0
      */
-    public record Terms(TransferType type, Asset asset, long amount, long correctedId) {}
+    public record Terms(TransferType type, Asset asset, long amount, long correctedId, long destinationId) {}
 
     Transfer(long id, int account, String reference, Terms terms, TransferState state, long createdMicros) {
         this.id = id;
@@ -32,7 +34,7 @@ public final class Transfer {
         updatedMicros = createdMicros;
     }
 
-    /** The number of the first output about the transfer. */
+    /** The id that the exchange gave the transfer. */
     public long id() {
         return id;
     }
@@ -69,8 +71,8 @@ public final class Transfer {
         return reason;
     }
 
-    /** Returns true if the transfer is not paid or refused yet. */
+    /** Returns true if the transfer has no final state yet. */
     public boolean isOpen() {
-        return state == TransferState.REQUESTED || state == TransferState.APPROVED;
+        return ExchangeTransfer.isOpen(state);
     }
 }

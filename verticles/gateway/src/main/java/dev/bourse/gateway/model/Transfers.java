@@ -4,8 +4,11 @@ import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.state.ExchangeTransfer;
 import dev.bourse.market.snapshot.Snapshot;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -16,26 +19,41 @@ import java.util.TreeSet;
 /** All open transfers, the newest of the others, and the amounts that need no approval. Not thread-safe. */
 public final class Transfers {
     private final Map<Integer, Asset> assets;
-    private final int maxClosed;
+
     private final TreeMap<Long, Transfer> all = new TreeMap<>();
     private final TreeMap<Integer, TreeMap<Long, Transfer>> byAccount = new TreeMap<>();
-    /** The ids of the transfers that are paid or refused. */
-    private final TreeSet<Long> closed = new TreeSet<>();
+    /** The transfers that have a final state. */
+    private final FairHistory<Transfer> closed;
+
+    /** The ids of the transfers that are approved or sent. */
+    private final TreeSet<Long> payments = new TreeSet<>();
 
     private final TreeMap<Integer, Long> approvalLimits = new TreeMap<>();
+    private boolean marketFrozen;
 
     /**
      * @param assets all assets by number
-     * @param maxClosed maximum number of transfers that are paid or refused
+     * @param closed for the transfers that have a final state
      */
-    Transfers(Map<Integer, Asset> assets, int maxClosed) {
+    Transfers(Map<Integer, Asset> assets, FairHistory<Transfer> closed) {
         this.assets = assets;
-        this.maxClosed = maxClosed;
+        this.closed = closed;
     }
 
     /** The transfer with the given id, if it is stored. */
     public Optional<Transfer> find(long id) {
         return Optional.ofNullable(all.get(id));
+    }
+
+    /** The transfer with an id. Fails with status 404 if it is not stored. */
+    public Transfer get(long id) {
+        return find(id).orElseThrow(() -> unknown(id));
+    }
+
+    /** The error for a transfer that is not stored, or that the caller may not see. */
+    public static Problem unknown(long id) {
+        return Problem.of(ErrorCode.UNKNOWN_TRANSFER, "The transfer " + id + " is not stored here")
+                .field("id");
     }
 
     /** The newest transfer of an account with the given reference, if it is stored. */
@@ -60,6 +78,20 @@ public final class Transfers {
         return approvalLimits.getOrDefault(asset.id(), 0L);
     }
 
+    /** The ids of the transfers that wait for the bank, oldest first. */
+    public Collection<Long> payments() {
+        return Collections.unmodifiableCollection(payments);
+    }
+
+    /** Returns true if the withdrawals of the whole market are frozen. */
+    public boolean isMarketFrozen() {
+        return marketFrozen;
+    }
+
+    void setMarketFrozen(boolean freeze) {
+        marketFrozen = freeze;
+    }
+
     void setApprovalLimit(int asset, long amount) {
         approvalLimits.put(asset, amount);
     }
@@ -72,7 +104,11 @@ public final class Transfers {
                     event.accountId(),
                     event.reference(),
                     new Transfer.Terms(
-                            event.transferType(), asset(event.assetId()), event.amount(), event.correctedId()),
+                            event.transferType(),
+                            asset(event.assetId()),
+                            event.amount(),
+                            event.correctedId(),
+                            event.destinationId()),
                     event.state(),
                     event.requestTime());
             add(transfer);
@@ -80,7 +116,7 @@ public final class Transfers {
         transfer.state = event.state();
         transfer.updatedMicros = event.timestamp();
         transfer.reason = event.reason();
-        close(transfer);
+        file(transfer);
     }
 
     void seed(ExchangeTransfer state) {
@@ -88,22 +124,26 @@ public final class Transfers {
                 state.id(),
                 state.account(),
                 state.reference(),
-                new Transfer.Terms(state.type(), asset(state.asset()), state.amount(), state.correctedId()),
+                new Transfer.Terms(
+                        state.type(), asset(state.asset()), state.amount(), state.correctedId(), state.destinationId()),
                 state.state(),
                 state.requestTime());
         transfer.updatedMicros = state.changeTime();
         add(transfer);
-        close(transfer);
+        file(transfer);
     }
 
     void transfer(Snapshot snapshot) {
         snapshot.values("approval limits", approvalLimits, int.class, long.class);
-        snapshot.objects("transfers", all.values(), Saved.class, Saved::of, Saved::transfer, transfer -> {
+        marketFrozen = snapshot.flag("withdrawals frozen", marketFrozen);
+        List<Transfer> saved = closed.list();
+        all.values().stream().filter(Transfer::isOpen).forEach(saved::add);
+        snapshot.objects("transfers", saved, Saved.class, Saved::of, Saved::transfer, transfer -> {
             transfer.updatedMicros = snapshot.number("time of the change", transfer.updatedMicros);
             transfer.reason = snapshot.text("reason", transfer.reason);
             if (snapshot.isLoading()) {
                 add(transfer);
-                close(transfer);
+                file(transfer);
             }
         });
     }
@@ -124,14 +164,19 @@ public final class Transfers {
         byAccount.computeIfAbsent(transfer.account(), added -> new TreeMap<>()).put(transfer.id(), transfer);
     }
 
-    /** Counts a transfer that is paid or refused. If there are too many of them, deletes the oldest. */
-    private void close(Transfer transfer) {
+    /** Files a transfer under its state. If there are too many with a final state, deletes one. */
+    private void file(Transfer transfer) {
+        if (transfer.state == TransferState.APPROVED || transfer.state == TransferState.SENT) {
+            payments.add(transfer.id());
+        } else {
+            payments.remove(transfer.id());
+        }
         if (transfer.isOpen()) {
             return;
         }
-        closed.add(transfer.id());
-        if (closed.size() > maxClosed) {
-            Transfer oldest = Objects.requireNonNull(all.remove(closed.removeFirst()));
+        Transfer oldest = closed.add(transfer);
+        if (oldest != null) {
+            all.remove(oldest.id());
             byAccount.computeIfPresent(oldest.account(), (account, transfers) -> {
                 transfers.remove(oldest.id());
                 return transfers.isEmpty() ? null : transfers;

@@ -4,18 +4,29 @@ import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.AllocationState;
+import dev.bourse.exchange.protocol.CancelAllOfAccountEncoder;
+import dev.bourse.exchange.protocol.CancelAllOfInstrumentEncoder;
+import dev.bourse.exchange.protocol.CancelOrderEncoder;
 import dev.bourse.exchange.protocol.DayOverride;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.ReplaceOrderEncoder;
+import dev.bourse.exchange.protocol.SetCancelTimerEncoder;
+import dev.bourse.exchange.protocol.SetKillSwitchEncoder;
+import dev.bourse.exchange.protocol.SetMarketHaltEncoder;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.Store;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.exchange.risk.Bounds;
+import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.state.Allocation;
 import dev.bourse.gateway.model.Limits;
 import java.util.Arrays;
+import java.util.OptionalInt;
+import java.util.function.ToIntFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes the commands of the gateway, each as a new array. Not thread-safe. */
@@ -69,6 +80,19 @@ public final class Commands {
     /** Cancels all orders of an account in an instrument. */
     public byte[] cancelAll(int account, int instrument) {
         return copy(writer.cancelAllOfAccount(++correlationId, account, instrument));
+    }
+
+    /** Returns true if a command ends orders or trading. */
+    public static boolean cancels(byte[] command) {
+        return switch (Messages.templateId(new UnsafeBuffer(command), 0)) {
+            case CancelOrderEncoder.TEMPLATE_ID,
+                    CancelAllOfAccountEncoder.TEMPLATE_ID,
+                    CancelAllOfInstrumentEncoder.TEMPLATE_ID,
+                    SetCancelTimerEncoder.TEMPLATE_ID,
+                    SetKillSwitchEncoder.TEMPLATE_ID,
+                    SetMarketHaltEncoder.TEMPLATE_ID -> true;
+            default -> false;
+        };
     }
 
     /** Opens an account. */
@@ -133,20 +157,40 @@ public final class Commands {
     }
 
     /** Requests a withdrawal. */
-    public byte[] withdraw(int account, int asset, long units, String reference) {
-        return copy(writer.withdraw(++correlationId, account, asset, units, reference));
+    public byte[] withdraw(int account, int asset, long units, String reference, long destinationId) {
+        return copy(writer.withdraw(++correlationId, account, asset, units, reference, destinationId));
     }
 
-    /** Adds an asset. */
-    public byte[] addAsset(int asset, int decimals, String symbol) {
-        return copy(writer.addAsset(++correlationId, asset, decimals, symbol));
+    /** Freezes or releases the withdrawals of an account or a firm, or without one those of the whole market. */
+    public byte[] freezeWithdrawals(OptionalInt account, boolean frozen) {
+        return copy(writer.setWithdrawalFreeze(++correlationId, account, frozen));
     }
 
-    /** Adds an instrument. */
-    public byte[] addInstrument(int instrument, NewInstrument terms) {
+    /** Answers the identity check that the output with the given number has requested. */
+    public byte[] answerCheck(int account, Kyc kyc, long check) {
+        return copy(writer.answerCheck(++correlationId, account, kyc, check));
+    }
+
+    /** Says whether the money is play money. The answer has the number of the last output. */
+    public byte[] declareMarket(boolean simulated) {
+        return copy(writer.declareMarket(++correlationId, simulated ? Flag.YES : Flag.NO));
+    }
+
+    /** Says which store belongs to the exchange and how far it has got, or replaces the known one. */
+    public byte[] declareStore(Store kind, long id, long progress, long settled, boolean replace) {
+        return copy(writer.declareStore(++correlationId, kind, id, progress, settled, replace ? Flag.YES : Flag.NO));
+    }
+
+    /** Adds an asset, whose number the core chooses. */
+    public byte[] addAsset(int decimals, String symbol) {
+        return copy(writer.addAsset(++correlationId, CommandWriter.NEXT_ID, decimals, symbol));
+    }
+
+    /** Adds an instrument, whose number the core chooses. */
+    public byte[] addInstrument(NewInstrument terms) {
         return copy(writer.addInstrument(
                 ++correlationId,
-                instrument,
+                CommandWriter.NEXT_ID,
                 terms.base().id(),
                 terms.quote().id(),
                 terms.makerFeeBps(),
@@ -181,9 +225,9 @@ public final class Commands {
         return copy(writer.closeAccount(++correlationId, account));
     }
 
-    /** Sets the limits of an account, with values of {@link PartialUpdate}. */
-    public byte[] setLimits(int account, Limits limits) {
-        return copy(writer.setAccountLimits(
+    /** Sets an account's limits of its firm, or of the operator for firm 0, with values of {@link PartialUpdate}. */
+    public byte[] setLimits(int account, int firm, Limits limits) {
+        writer.setAccountLimits(
                 ++correlationId,
                 account,
                 PartialUpdate.toInt(limits.maxOpenOrders()),
@@ -191,13 +235,19 @@ public final class Commands {
                 limits.maxOrderLots(),
                 limits.maxOrderUnits(),
                 limits.maxPositionLots(),
-                limits.maxDayLots()));
+                limits.maxDayLots());
+        return copy(writer.byFirm(firm));
     }
 
     /** Sets the limits of an instrument, with values of {@link PartialUpdate}. */
     public byte[] setLimits(int instrument, long orderQuantity, long orderValue, long position, long dayVolume) {
         return copy(writer.setInstrumentLimits(
                 ++correlationId, instrument, orderQuantity, orderValue, position, dayVolume));
+    }
+
+    /** Sets the bounds of an instrument, with values of {@link PartialUpdate}. */
+    public byte[] setBounds(int instrument, Bounds bounds) {
+        return copy(writer.setBounds(++correlationId, instrument, bounds));
     }
 
     /** Sets the fees of an instrument. */
@@ -215,9 +265,16 @@ public final class Commands {
         return copy(writer.cancelAllOfInstrument(++correlationId, instrument));
     }
 
-    /** Sets the capacities of the exchange. A value of 0 stays as it is. */
-    public byte[] setCapacities(int orders, int ordersPerSide, int ordersPerAccount, int accounts, int holdings) {
-        return copy(writer.setCapacities(++correlationId, orders, ordersPerSide, ordersPerAccount, accounts, holdings));
+    /** Sets the capacities of the exchange, which the function gives by their names. A value of 0 stays as it is. */
+    public byte[] setCapacities(ToIntFunction<String> capacity) {
+        writer.setCapacities(
+                ++correlationId,
+                capacity.applyAsInt("orders"),
+                capacity.applyAsInt("ordersPerSide"),
+                capacity.applyAsInt("ordersPerAccount"),
+                capacity.applyAsInt("accounts"),
+                capacity.applyAsInt("holdings"));
+        return copy(writer.withIds(capacity.applyAsInt("idsPerSecond"), capacity.applyAsInt("idSeconds")));
     }
 
     /** Halts the whole market, or resumes it. */

@@ -31,10 +31,6 @@ public record NewInstrument(
     /** Reads an instrument. The request has tick and lot as decimal numbers. */
     public static NewInstrument of(Fields fields, ReadModel model) {
         String symbol = symbol(fields, "symbol");
-        if (model.instrument(symbol).isPresent()) {
-            throw Problem.of(ErrorCode.INSTRUMENT_EXISTS, "The instrument '" + symbol + "' exists already")
-                    .field("symbol");
-        }
         Asset base = asset(fields, "base", model);
         Asset quote = asset(fields, "quote", model);
         long lot = base.step().count("lotSize", fields.value("lotSize"));

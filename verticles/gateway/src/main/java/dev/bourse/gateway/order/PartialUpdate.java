@@ -43,7 +43,12 @@ public final class PartialUpdate {
 
     /** Basis points that cannot be removed. */
     public static int bps(Fields fields, String name, int max) {
-        return fields.all().containsKey(name) ? (int) fields.whole(name, 0, max) : CommandWriter.KEEP_INT;
+        return whole(fields, name, 0, max);
+    }
+
+    /** A whole number that cannot be removed. */
+    public static int whole(Fields fields, String name, int min, int max) {
+        return fields.all().containsKey(name) ? (int) fields.whole(name, min, max) : CommandWriter.KEEP_INT;
     }
 
     static int toInt(long limit) {

@@ -20,7 +20,7 @@ public final class Rejections {
         String limit = allowed <= 0
                 ? ""
                 : switch (reason) {
-                    case PRICE_COLLAR ->
+                    case PRICE_COLLAR, KEY_PRICE_COLLAR ->
                         (buy ? "at most " : "at least ") + instrument.tick().text(allowed);
                     case MAX_ORDER_QUANTITY,
                             MAX_POSITION,
@@ -29,8 +29,11 @@ public final class Rejections {
                             FIRM_MAX_POSITION,
                             FIRM_MAX_DAY_VOLUME,
                             EXCEEDS_UNALLOCATED -> "at most " + instrument.lot().text(allowed);
-                    case MAX_ORDER_VALUE, FIRM_MAX_ORDER_VALUE ->
+                    case MAX_ORDER_VALUE, FIRM_MAX_ORDER_VALUE, KEY_MAX_ORDER_VALUE, KEY_MAX_DAY_VALUE ->
                         "at most " + instrument.quote().text(allowed);
+                    case MIN_ORDER_VALUE -> "at least " + instrument.quote().text(allowed);
+                    case MIN_DISPLAY_QUANTITY -> "at least " + instrument.lot().text(allowed);
+                    case MAX_TRAILING_STOPS, MAX_TRADES -> "at most " + allowed;
                     case MAX_OPEN_ORDERS, ORDER_RATE, FIRM_MAX_OPEN_ORDERS, FIRM_ORDER_RATE -> "at most " + allowed;
                     default -> "";
                 };
@@ -40,7 +43,12 @@ public final class Rejections {
     private static Problem problem(RejectReason reason, String limit) {
         ErrorCode code = code(reason);
         Problem problem = Problem.of(code, code.meaning() + limit)
-                .retryAfter(reason == RejectReason.ORDER_RATE || reason == RejectReason.FIRM_ORDER_RATE ? 1 : 0);
+                .retryAfter(
+                        switch (reason) {
+                            case ORDER_RATE, FIRM_ORDER_RATE, CLIENT_ID_RATE -> 1;
+                            case REFERENCE_RATE -> 60;
+                            default -> 0;
+                        });
         String field = field(reason);
         return field == null ? problem : problem.field(field);
     }
@@ -52,14 +60,22 @@ public final class Rejections {
     private static ErrorCode code(RejectReason reason) {
         return switch (reason) {
             case NOT_THE_OWNER -> ErrorCode.UNKNOWN_ORDER;
-            case MALFORMED, UNKNOWN_TEMPLATE, UNKNOWN_VERSION, NULL_VAL -> ErrorCode.INTERNAL;
+            case MALFORMED,
+                    OTHER_KIND_OF_MARKET,
+                    INVALID_TIMELINE,
+                    OTHER_STORE,
+                    STORE_BEHIND,
+                    UNKNOWN_TEMPLATE,
+                    UNKNOWN_VERSION,
+                    NULL_VAL -> ErrorCode.INTERNAL;
             default -> ErrorCode.valueOf(reason.name());
         };
     }
 
     private static @Nullable String field(RejectReason reason) {
         return switch (reason) {
-            case INVALID_PRICE, PRICE_COLLAR, WOULD_TRADE -> "price";
+            case INVALID_PRICE, PRICE_COLLAR, KEY_PRICE_COLLAR, KEY_NEEDS_PRICE, WOULD_TRADE -> "price";
+            case KEY_MAX_ORDER_VALUE, KEY_MAX_DAY_VALUE -> "quantity";
             case INVALID_QUANTITY, MAX_ORDER_QUANTITY, MAX_POSITION, MAX_DAY_VOLUME, INSUFFICIENT_SHARES, CANNOT_FILL ->
                 "quantity";
             case FIRM_MAX_ORDER_QUANTITY, FIRM_MAX_POSITION, FIRM_MAX_DAY_VOLUME, EXCEEDS_UNALLOCATED -> "quantity";
@@ -67,7 +83,8 @@ public final class Rejections {
             case INVALID_RECEIVER -> "receiver";
             case INVALID_STOP_LIMIT_PRICE -> "stopLimitPrice";
             case INVALID_STOP_PRICE, INVALID_OCO -> "stopPrice";
-            case INVALID_DISPLAY_QUANTITY -> "displayQuantity";
+            case MIN_ORDER_VALUE, MAX_TRADES -> "quantity";
+            case INVALID_DISPLAY_QUANTITY, MIN_DISPLAY_QUANTITY -> "displayQuantity";
             case INVALID_MINIMUM_QUANTITY, BELOW_MINIMUM_QUANTITY -> "minimumQuantity";
             case INVALID_TIME_IN_FORCE -> "timeInForce";
             case INVALID_EXPIRE_TIME -> "expireTime";
@@ -75,12 +92,16 @@ public final class Rejections {
             case INVALID_FUNDS -> "funds";
             case INVALID_CLIENT_ORDER_ID, DUPLICATE_CLIENT_ORDER_ID -> "clientOrderId";
             case PHASE_REFUSES_ORDER_TYPE -> "orderType";
-            case UNKNOWN_INSTRUMENT, PHASE_REFUSES_ORDERS, INSTRUMENT_DELISTED, INSTRUMENT_EXISTS, INVALID_SYMBOL ->
-                "symbol";
+            case UNKNOWN_INSTRUMENT,
+                    PHASE_REFUSES_ORDERS,
+                    INSTRUMENT_DELISTED,
+                    INSTRUMENT_EXISTS,
+                    ASSET_EXISTS,
+                    INVALID_SYMBOL -> "symbol";
             case UNKNOWN_ORDER, NOT_THE_OWNER -> "id";
             case INVALID_AMOUNT, INVALID_ORDER_AMOUNT, AMOUNT_OVERFLOW -> "amount";
             case DUPLICATE_REFERENCE, TRANSFER_REPEATED, INVALID_REFERENCE -> "reference";
-            case INVALID_TRANSFER_STATE -> "state";
+            case INVALID_TRANSFER_STATE, TRANSFER_SENT -> "status";
             case INVALID_PHASE -> "phase";
             case DATE_NOT_SCHEDULED -> "date";
             case INVALID_OVERRIDE -> "action";

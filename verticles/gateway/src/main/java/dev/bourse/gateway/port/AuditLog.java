@@ -14,6 +14,12 @@ public interface AuditLog {
     Future<Long> add(AuditEntry entry);
 
     /**
+     * As {@link #add}, and leaves out numbers after the entry. A restored log does so, because its lost entries had
+     * them.
+     */
+    Future<Long> addAndSkip(AuditEntry entry, long skipped);
+
+    /**
      * Adds an entry, and completes once it is stored. While the database does not answer, it completes at once, and the
      * entry is stored later. Fails if too many entries wait.
      */

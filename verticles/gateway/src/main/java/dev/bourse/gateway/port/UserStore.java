@@ -24,6 +24,9 @@ public interface UserStore {
     /** Deletes a user, if this is its newest version. */
     Future<Void> remove(User user);
 
+    /** Reserves an account number above the given one, which no gateway gives out again. */
+    Future<Integer> nextAccount(int above);
+
     /** Receives the stored users and their changes. */
     interface Listener {
         /** A user was created or changed. */

@@ -4,6 +4,7 @@ import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.users.identity.Sessions;
 import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.gateway.users.identity.Signatures.Signed;
+import dev.bourse.gateway.webhooks.ServiceOptions;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -13,16 +14,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the caller of a request by its access token or its signature. Without either, the caller is the public. Runs on
- * the gateway's context.
+ * Finds the caller of a request by its access token, its signature or a service's key. Without them, the caller is the
+ * public. Runs on the gateway's context.
  */
 public final class Authentication {
     private static final String BEARER = "Bearer ";
 
     private final Sessions sessions;
     private final Signatures signatures;
+    private final ServiceOptions.Both services;
 
-    public Authentication(Sessions sessions, Signatures signatures) {
+    public Authentication(Sessions sessions, Signatures signatures, ServiceOptions.Both services) {
+        this.services = services;
         this.sessions = sessions;
         this.signatures = signatures;
     }
@@ -76,7 +79,8 @@ public final class Authentication {
         if (!authorization.startsWith(BEARER)) {
             throw invalidToken("Authorization must be 'Bearer' and an access token");
         }
-        return token(authorization.substring(BEARER.length()), nowMillis);
+        String token = authorization.substring(BEARER.length());
+        return services.principal(token).orElseGet(() -> token(token, nowMillis));
     }
 
     private static Optional<Signed> signed(

@@ -3,8 +3,10 @@ package dev.bourse.gateway.rest;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.users.identity.Codes;
 import dev.bourse.platform.http.AllowedOrigins;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
@@ -19,10 +21,10 @@ import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
@@ -30,11 +32,10 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /**
- * The REST API under {@code /v1}. A request passes the limits of its address, the body handler, authentication, the
- * limits of its caller, authorization and the contract, before its handler is called. Runs on the gateway's context.
+ * The REST API under {@code /v1}. A request passes the body handler, authentication, the rate limits, authorization and
+ * the contract, before its handler is called. Runs on the gateway's context.
  */
 public final class GatewayApi {
     /** The group whose calls in the contract are answered here. */
@@ -43,14 +44,13 @@ public final class GatewayApi {
     /** Path on which WebSockets are opened. */
     public static final String SOCKETS = "/v1/stream";
 
-    private static final String ADDRESS = "address";
+    private static final String COUNTED = "counted";
     private static final String PRINCIPAL = "principal";
 
     private final Calls calls;
     private final Authentication authentication;
     private final RateLimiter rateLimiter;
-    private final ConnectionGuard guard;
-    private final AllowedOrigins origins;
+
     private final Clock clock;
     private final Sizes sizes;
     private final Map<Call, Counter> answered = new EnumMap<>(Call.class);
@@ -68,16 +68,13 @@ public final class GatewayApi {
             Calls calls,
             Authentication authentication,
             RateLimiter rateLimiter,
-            ConnectionGuard guard,
-            AllowedOrigins origins,
             Clock clock,
             Sizes sizes,
             Telemetry telemetry) {
         this.calls = calls;
         this.authentication = authentication;
         this.rateLimiter = rateLimiter;
-        this.guard = guard;
-        this.origins = origins;
+
         this.clock = clock;
         this.sizes = sizes;
         for (Call call : Call.values()) {
@@ -89,24 +86,31 @@ public final class GatewayApi {
     /**
      * Adds the routes of all operations of the contract, each of which is a {@link Call}, and of WebSockets.
      *
-     * @param sockets opens a WebSocket for a client with the given address
+     * @param sockets opens a WebSocket. The table of WebSockets limits that, and not the rate of the address
      */
-    public void mount(Router router, Vertx vertx, Contract contract, BiConsumer<HttpServerRequest, Address> sockets) {
-        router.route().handler(this::admit);
+    public void mount(Router router, Vertx vertx, Contract contract, Handler<RoutingContext> sockets) {
+        router.route().handler(GatewayApi::secure);
         router.options().handler(GatewayApi::answerPreflight);
-        router.get(SOCKETS)
-                .handler(context ->
-                        sockets.accept(context.request(), Objects.requireNonNull(context.<Address>get(ADDRESS))));
-        new Uploads(authentication, clock).mount(router, sizes.document());
+        router.get(SOCKETS).handler(sockets);
+        new Uploads(authentication, rateLimiter, clock).mount(router, sizes.document());
         router.route().handler(BodyHandler.create(false).setBodyLimit(sizes.body()));
         router.delete(SessionCookie.PATH).handler(GatewayApi::deleteCookie);
         router.route().handler(this::authenticate);
         router.route().subRouter(ContractRouter.create(vertx, contract, this::answer));
-        router.route().failureHandler(GatewayApi::fail);
+        router.route().failureHandler(this::fail);
     }
 
     /** Before authentication, the only unexpected failure is a body that violates HTTP. */
-    private static void fail(RoutingContext context) {
+    private void fail(RoutingContext context) {
+        try {
+            // A request that has become no call counts, too.
+            if (context.get(COUNTED) == null) {
+                admit(context, Objects.requireNonNullElse(context.get(PRINCIPAL), Principal.PUBLIC), false);
+            }
+        } catch (Problem tooMany) {
+            Responses.fail(context, tooMany);
+            return;
+        }
         int status = context.statusCode();
         boolean known = context.get(PRINCIPAL) != null || context.failure() instanceof Problem;
         if (known || (status >= 400 && status < 500)) {
@@ -116,27 +120,24 @@ public final class GatewayApi {
         }
     }
 
-    private void admit(RoutingContext context) {
+    private static void secure(RoutingContext context) {
         context.response()
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
                 .putHeader("X-Content-Type-Options", "nosniff")
                 .putHeader("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
-        Address address = guard.address(context.request());
-        if (!guard.begin(context.request()) || !guard.admits(address)) {
-            context.request().connection().close();
-            return;
-        }
-        context.put(ADDRESS, address);
-        boolean admitted = origins.admits(context.request());
-        try {
-            rateLimiter.admit(address);
-        } finally {
-            rateLimiter.report(address, context.response());
-        }
-        if (!admitted) {
-            throw AllowedOrigins.refusal();
-        }
         context.next();
+    }
+
+    private void admit(RoutingContext context, Principal principal, boolean cancels) {
+        Address address = ConnectionGuard.of(context).client();
+        context.put(COUNTED, true);
+        context.addBodyEndHandler(sent ->
+                rateLimiter.answered(principal, address, context.response().bytesWritten()));
+        try {
+            rateLimiter.admit(principal, address, cancels);
+        } finally {
+            rateLimiter.report(principal, address, context.response());
+        }
     }
 
     private static void answerPreflight(RoutingContext context) {
@@ -155,18 +156,15 @@ public final class GatewayApi {
 
     private void authenticate(RoutingContext context) {
         Buffer body = context.body().buffer();
+        ConnectionGuard.Guarded connection = ConnectionGuard.of(context);
         Principal principal = authentication.principal(
                 context.request().headers(),
                 context.request().method().name(),
                 context.request().uri(),
                 body == null ? new byte[0] : body.getBytes(),
-                Objects.requireNonNull(context.<Address>get(ADDRESS)),
+                connection.client(),
                 clock.millis());
-        try {
-            rateLimiter.admit(principal);
-        } finally {
-            rateLimiter.report(principal, context.response());
-        }
+        ConnectionGuard.usedBy(context, rateLimiter.party(principal, connection.client()));
         context.put(PRINCIPAL, principal);
         context.next();
     }
@@ -174,9 +172,12 @@ public final class GatewayApi {
     private Future<Reply> answer(String operation, RoutingContext context) {
         Call call = Call.of(operation).orElseThrow();
         Principal principal = Objects.requireNonNull(context.<Principal>get(PRINCIPAL));
-        Address address = Objects.requireNonNull(context.<Address>get(ADDRESS));
+        Address address = ConnectionGuard.of(context).client();
         Future<Reply> reply;
         try {
+            if (!call.limitsItself()) {
+                admit(context, principal, cancels(call, principal, context));
+            }
             Fields parameters = new Fields(Requests.parameters(context));
             // A caller that may not make the call gets that error first, even if the body is invalid.
             Fields body = call.admits(principal) ? Fields.of(Requests.body(context)) : Fields.ABSENT;
@@ -184,10 +185,11 @@ public final class GatewayApi {
             if (call == Call.REFRESH && cookie.isPresent()) {
                 body = cookie.get().refreshBody();
             }
-            reply = calls.answer(call, new Request(principal, address, parameters, body));
+            String code = Objects.requireNonNullElse(context.request().getHeader(Codes.HEADER), "");
+            reply = calls.answer(call, new Request(principal, address, parameters, body, 0, code));
             if (call == Call.ORDER_BATCH) {
                 // Each of its commands has counted as a call.
-                rateLimiter.report(principal, context.response());
+                rateLimiter.report(principal, address, context.response());
             }
             if (cookie.isPresent()) {
                 reply = reply.map(answer -> cookie.get().store(answer, authentication));
@@ -196,6 +198,17 @@ public final class GatewayApi {
             reply = Future.failedFuture(fault);
         }
         return reply.onComplete(result -> count(answered, call), fault -> count(refused, call));
+    }
+
+    /** A batch with an invalid body gets its error after it has counted. */
+    private static boolean cancels(Call call, Principal principal, RoutingContext context) {
+        try {
+            return (call == Call.ORDER_BATCH && call.admits(principal))
+                    ? call.cancels(Fields.of(Requests.body(context)).all())
+                    : call.cancels();
+        } catch (Problem invalid) {
+            return false;
+        }
     }
 
     private static void count(Map<Call, Counter> counters, Call call) {

@@ -2,7 +2,12 @@ package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.call.RateLimiter;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.RateLimitHeaders;
+import dev.bourse.platform.http.Responses;
+import dev.bourse.platform.http.limit.Connections;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -14,7 +19,8 @@ import io.vertx.ext.web.handler.BodyHandler;
 
 /**
  * Accepts the large bodies of KYC documents and preferences. To protect the memory, only users with a session can send
- * them, and few documents at a time. Runs on the gateway's context.
+ * them, and few at a time. An unfinished upload gives way to newer ones, see {@link Connections}. Runs on the gateway's
+ * context.
  */
 final class Uploads {
     /** The most characters of a preference, as the contract has it. */
@@ -22,7 +28,10 @@ final class Uploads {
 
     private static final String PATH = "/v1/account/documents/:sha256";
     private static final String PREFERENCE = "/v1/preferences/:name";
-    private static final int MAX_AT_A_TIME = 8;
+    private static final int MAX_DOCUMENTS = 32;
+    private static final int DOCUMENTS_OF_PARTY = 10;
+    private static final int MAX_PREFERENCES = 256;
+    private static final int PREFERENCES_OF_PARTY = 64;
     private static final double PER_SECOND = 0.2;
     private static final int BURST = 20;
     private static final int REMEMBERED = 10_000;
@@ -32,21 +41,24 @@ final class Uploads {
     private final Authentication authentication;
     private final Clock clock;
     private final TokenBuckets<String> rates = new TokenBuckets<>(PER_SECOND, BURST, REMEMBERED);
-    private int active;
+    private final RateLimiter rateLimiter;
+    private final Connections<RoutingContext> documents =
+            new Connections<>(MAX_DOCUMENTS, DOCUMENTS_OF_PARTY, Uploads::evict);
+    private final Connections<RoutingContext> preferences =
+            new Connections<>(MAX_PREFERENCES, PREFERENCES_OF_PARTY, Uploads::evict);
 
-    Uploads(Authentication authentication, Clock clock) {
+    Uploads(Authentication authentication, RateLimiter rateLimiter, Clock clock) {
         this.authentication = authentication;
         this.clock = clock;
+        this.rateLimiter = rateLimiter;
     }
 
     /** @param maxDocument maximum number of bytes of a file, which is a third longer as Base64 */
     void mount(Router router, int maxDocument) {
         router.put(PATH).handler(this::admit);
         router.put(PATH).handler(BodyHandler.create(false).setBodyLimit(maxDocument / 3 * 4 + OTHER_BYTES));
-        router.put(PREFERENCE).handler(context -> {
-            authorize(Call.SAVE_PREFERENCE, context);
-            context.next();
-        });
+        router.put(PREFERENCE)
+                .handler(context -> receive(context, authorize(Call.SAVE_PREFERENCE, context), preferences));
         // A character takes up to three bytes.
         router.put(PREFERENCE).handler(BodyHandler.create(false).setBodyLimit(3 * MAX_PREFERENCE_LENGTH + OTHER_BYTES));
     }
@@ -60,16 +72,31 @@ final class Uploads {
     }
 
     private void admit(RoutingContext context) {
+        Principal principal = authorize(Call.SEND_DOCUMENT, context);
         rates.admit(
-                authorize(Call.SEND_DOCUMENT, context).user(),
-                clock.nanos(),
-                quota -> RateLimitHeaders.report(quota, context.response()));
-        if (active >= MAX_AT_A_TIME) {
-            throw Problem.of(ErrorCode.OVERLOADED, "Too many documents arrive at the moment. Retry the request")
-                    .retryAfter(1);
-        }
-        active++;
-        context.addEndHandler(ended -> active--);
+                principal.user(), clock.monotonicNanos(), quota -> RateLimitHeaders.report(quota, context.response()));
+        receive(context, principal, documents);
+    }
+
+    private void receive(RoutingContext context, Principal principal, Connections<RoutingContext> uploads) {
+        ConnectionGuard.Guarded connection = ConnectionGuard.of(context);
+        Party party = rateLimiter.party(principal, connection.client());
+        connection.usedBy(party);
+        uploads.put(context, party);
+        context.addEndHandler(ended -> uploads.remove(context));
         context.next();
+    }
+
+    /** An upload that has arrived is about to be stored, and may end. */
+    private static void evict(RoutingContext upload, Connections.Limit limit) {
+        if (!upload.request().isEnded()) {
+            Responses.fail(
+                    upload,
+                    Problem.of(
+                                    ErrorCode.TOO_MANY_REQUESTS,
+                                    "Too many uploads are unfinished, and this was the oldest. Retry the request")
+                            .retryAfter(1));
+            ConnectionGuard.of(upload).abort();
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.bourse.gateway.routing;
 import dev.bourse.exchange.book.MarketBook;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.Side;
@@ -44,6 +45,10 @@ final class OwnVenue implements VenueConnector {
             RejectReason.PHASE_REFUSES_ORDER_TYPE,
             RejectReason.ORDER_RATE,
             RejectReason.FIRM_ORDER_RATE,
+            RejectReason.CLIENT_ID_RATE,
+            // What is too small for a slice is added to the next one.
+            RejectReason.MIN_ORDER_VALUE,
+            RejectReason.KEY_PRICE_COLLAR,
             RejectReason.PRICE_COLLAR);
 
     private final Commands commands = new Commands();
@@ -58,9 +63,10 @@ final class OwnVenue implements VenueConnector {
         this.model = model;
         this.exchange = exchange;
         confirmed = new RecentFetch<>(clock, () -> {
-            long sent = clock.nanos() / 1_000;
+            long sent = clock.micros();
+            long began = clock.monotonicNanos();
             return exchange.apply(commands.tick()).map(answer -> {
-                roundTrip.record(Math.max(0, clock.nanos() / 1_000 - sent));
+                roundTrip.record((clock.monotonicNanos() - began) / 1_000);
                 return sent;
             });
         });
@@ -112,7 +118,13 @@ final class OwnVenue implements VenueConnector {
                 .quantity(instrument.lot().count("quantity", ticket.child().quantity()))
                 .set(OrderField.EXPIRE_TIME, ticket.slice().deadline())
                 .build();
-        return exchange.apply(commands.place(parent.owner().account(), order))
+        ParentInstruction.Owner owner = parent.owner();
+        OrderKey key = owner.limits()
+                .forOrder(
+                        owner.credential(),
+                        instrument.symbol(),
+                        instrument.quote().symbol());
+        return exchange.apply(key.limit(commands.place(owner.account(), order)))
                 .map(answer -> find(ticket)
                         .map(OwnVenue::result)
                         .or(() -> CommandOutcome.of(answer, 0).rejection().map(OwnVenue::rejected))

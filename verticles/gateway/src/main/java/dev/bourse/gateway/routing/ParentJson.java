@@ -4,6 +4,7 @@ import static dev.bourse.gateway.routing.VenueJson.constant;
 import static dev.bourse.gateway.routing.VenueJson.decimal;
 import static dev.bourse.gateway.routing.VenueJson.putUnlessEmpty;
 
+import dev.bourse.gateway.json.KeyLimitsJson;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.ParentStore;
 import dev.bourse.gateway.routing.algorithm.Algorithm;
@@ -53,7 +54,7 @@ final class ParentJson {
                 .put("next", progress.next())
                 .put("schedule", writeSchedule(progress.schedule()));
         progress.working().ifPresent(slice -> json.put("slice", writeSlice(slice)));
-        return json.encode();
+        return KeyLimitsJson.addTo(json, instruction.owner().limits()).encode();
     }
 
     static ParentOrder read(ParentStore.Stored stored) {
@@ -117,7 +118,8 @@ final class ParentJson {
                         json.getString("user"),
                         json.getString("credential"),
                         json.getString("clientOrderId", ""),
-                        json.getLong("sequence")),
+                        json.getLong("sequence"),
+                        KeyLimitsJson.of(json)),
                 json.getString("symbol"),
                 json.getString("side").equals("buy"),
                 constant(json, "algorithm", Algorithm.class),

@@ -176,6 +176,6 @@ final class ParentRunner {
     }
 
     private long now() {
-        return clock.nanos() / 1_000;
+        return clock.micros();
     }
 }

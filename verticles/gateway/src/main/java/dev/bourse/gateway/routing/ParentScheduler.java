@@ -57,7 +57,7 @@ final class ParentScheduler {
     /** Returns the time until the next poll. */
     private Future<Long> poll() {
         return store.nextDue().compose(due -> {
-            long now = clock.nanos() / 1_000;
+            long now = clock.micros();
             if (due.isEmpty() || !current.getAsBoolean()) {
                 return Future.succeededFuture(IDLE_MILLIS);
             }

@@ -20,8 +20,8 @@ final class RecentFetch<T> {
     }
 
     Future<T> get() {
-        if (answer == null || (answer.isComplete() && Math.abs(clock.millis() - askedMillis) >= VALID_MILLIS)) {
-            askedMillis = clock.millis();
+        if (answer == null || (answer.isComplete() && clock.monotonicMillis() - askedMillis >= VALID_MILLIS)) {
+            askedMillis = clock.monotonicMillis();
             answer = request.get();
         }
         return answer;

@@ -2,6 +2,8 @@ package dev.bourse.gateway.routing;
 
 import static dev.bourse.gateway.routing.VenueJson.array;
 
+import dev.bourse.exchange.order.OrderKey;
+import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.access.Principal;
@@ -12,6 +14,7 @@ import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.Rejections;
 import dev.bourse.gateway.port.ParentStore;
 import dev.bourse.gateway.routing.algorithm.ParentInstruction;
 import dev.bourse.gateway.routing.algorithm.ParentOrder;
@@ -19,10 +22,13 @@ import dev.bourse.gateway.routing.algorithm.ParentRequests;
 import dev.bourse.gateway.routing.venue.VenueQuotes;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.TokenBuckets;
+import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -33,10 +39,16 @@ final class RoutingCalls {
     private static final int MAX_DECISIONS = 100;
     private static final int CANCEL_PAGE = 32;
 
+    private static final int MAX_REMEMBERED = 100_000;
+
+    /** Parent orders are kept for years, so a user can add far fewer of them than of plain orders. */
+    private final TokenBuckets<String> placed = new TokenBuckets<>(5, 500, MAX_REMEMBERED);
+
     private final ExchangeService exchange;
     private final AccountAccess accounts;
     private final ParentStore store;
     private final Clock clock;
+    private final boolean simulated;
     private final int maxOpen;
     private final Venues venues;
     private final DecisionRecords records;
@@ -54,6 +66,7 @@ final class RoutingCalls {
         exchange = gateway.exchange();
         accounts = gateway.accounts();
         clock = gateway.clock();
+        simulated = gateway.simulated();
         this.store = store;
         this.maxOpen = maxOpen;
         this.venues = venues;
@@ -87,6 +100,7 @@ final class RoutingCalls {
 
     /** Asks the exchange for its sequence, so that an earlier mass cancel at another gateway spares the order. */
     private Future<Reply> place(Request request) {
+        placed.admit(request.principal().user(), clock.monotonicNanos());
         return exchange.submitAndApply(exchange.commands().tick())
                 .compose(answer -> place(request, answer.lastOutput()));
     }
@@ -94,10 +108,19 @@ final class RoutingCalls {
     private Future<Reply> place(Request request, long sequence) {
         Fields body = request.body();
         Principal caller = request.principal();
+        if (body.flag("paper") && !simulated) {
+            throw body.invalid("paper", "false, because a real market simulates no executions");
+        }
         String clientOrderId = body.has("clientOrderId") ? body.clientId("clientOrderId") : "";
         ParentInstruction.Owner owner = new ParentInstruction.Owner(
-                accounts.trading(request), caller.user(), caller.credential(), clientOrderId, sequence);
+                accounts.trading(request),
+                caller.user(),
+                caller.credential(),
+                clientOrderId,
+                sequence,
+                caller.limits());
         ParentOrder order = ParentRequests.create(body, owner, instrument(body), now());
+        checkKey(caller, order, instrument(body));
         ParentStore.Draft draft = new ParentStore.Draft(
                 owner.account(),
                 exchange.model().firms().firmOf(owner.account()),
@@ -121,12 +144,33 @@ final class RoutingCalls {
     }
 
     private Future<Reply> change(Request request) {
-        Consumer<ParentOrder> change = order -> ParentRequests.change(
-                order,
-                request.body(),
-                exchange.model().listed(order.instruction().symbol()),
-                now());
+        Consumer<ParentOrder> change = order -> {
+            ListedInstrument instrument =
+                    exchange.model().listed(order.instruction().symbol());
+            ParentRequests.change(order, request.body(), instrument, now());
+            checkKey(request.principal(), order, instrument);
+        };
         return modify(request, FirmRight.TRADE, id -> runner.change(id, change));
+    }
+
+    /**
+     * The exchange checks each child order against the limits of the key that placed the parent. It cannot know the
+     * value of the whole order, or that another key has changed it.
+     */
+    private static void checkKey(Principal caller, ParentOrder order, ListedInstrument instrument) {
+        OrderKey key = AccountAccess.keyLimits(caller, instrument);
+        if (key.id() != 0
+                && !caller.credential().equals(order.instruction().owner().credential())) {
+            throw Problem.of(ErrorCode.KEY_RESTRICTED, "An API key with limits may only change its own parent orders")
+                    .field("id");
+        }
+        BigDecimal last = instrument.tick().times(instrument.lastPrice());
+        BigDecimal limit = order.terms().limit().orElse(last);
+        boolean buy = order.instruction().buy();
+        BigDecimal value = order.terms().quantity().multiply(buy ? limit : limit.max(last));
+        if (key.maxOrderValue() != 0 && value.compareTo(caller.limits().maxOrderValue()) > 0) {
+            throw Rejections.problem(RejectReason.KEY_MAX_ORDER_VALUE, key.maxOrderValue(), instrument, buy);
+        }
     }
 
     private Future<Reply> cancel(Request request) {
@@ -204,6 +248,6 @@ final class RoutingCalls {
     }
 
     private long now() {
-        return clock.nanos() / 1_000;
+        return clock.micros();
     }
 }

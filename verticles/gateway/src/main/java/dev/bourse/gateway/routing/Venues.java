@@ -82,7 +82,7 @@ final class Venues {
         return Future.all(others)
                 .compose(all -> own.quotes(symbol)
                         .map(bourse -> new GlobalBook(
-                                clock.nanos() / 1_000,
+                                clock.micros(),
                                 Stream.concat(Stream.of(bourse), all.<VenueQuotes>list().stream())
                                         .toList())));
     }
@@ -113,7 +113,7 @@ final class Venues {
         long latency = Math.min(maxAge, book.getLong("latencyMicros", maxAge));
         return new VenueQuotes(
                 market.venue(),
-                clock.nanos() / 1_000 - time > maxAge ? VenueQuotes.Access.STALE : access,
+                clock.micros() - time > maxAge ? VenueQuotes.Access.STALE : access,
                 time,
                 latency,
                 market.feeBps(),

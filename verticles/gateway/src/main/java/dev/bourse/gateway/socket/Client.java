@@ -7,6 +7,7 @@ import dev.bourse.gateway.trading.CancelOnDisconnect;
 import dev.bourse.gateway.trading.EventStreams.EventSink;
 import dev.bourse.gateway.trading.EventStreams.EventStream;
 import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.socket.WebSocketConnection;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,8 @@ public final class Client implements EventSink {
     }
 
     /** @param expires when the login ends, 0 if it does not expire */
-    void logIn(Principal authenticated, long expires) {
+    void logIn(Principal authenticated, Party party, long expires) {
+        connection.usedBy(party);
         principal = authenticated;
         expiresMillis = expires;
     }

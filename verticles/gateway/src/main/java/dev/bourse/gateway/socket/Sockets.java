@@ -4,12 +4,12 @@ import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.rest.GatewayApi;
-import dev.bourse.gateway.rest.RateLimiter;
 import dev.bourse.gateway.trading.CancelOnDisconnect;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.gateway.users.identity.Signatures.Signed;
@@ -25,6 +25,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the messages of WebSocket clients: logins, calls and subscriptions. Runs on the gateway's context. */
@@ -57,14 +58,25 @@ public final class Sockets implements SocketServer.Service<Client> {
 
     /** Creates the client of a new connection. */
     public Client open(WebSocketConnection connection, Address address) {
-        return new Client(connection, address, new CancelOnDisconnect(exchange, clock), clock.millis());
+        return new Client(connection, address, new CancelOnDisconnect(exchange, clock), clock.monotonicMillis());
     }
 
     @Override
-    public void admit(Client client) {
-        client.received(clock.millis());
-        rateLimiter.admit(client.address());
-        rateLimiter.admit(client.principal());
+    public void admit(Client client, Map<String, @Nullable Object> message) {
+        client.received(clock.monotonicMillis());
+        Object type = message.get("type");
+        if ("login".equals(type)) {
+            // It counts when it is known whose it is.
+            return;
+        }
+        Optional<Call> call = "call".equals(type) && message.get("call") instanceof String operation
+                ? Call.of(operation)
+                : Optional.empty();
+        Map<?, ?> body = message.get("body") instanceof Map<?, ?> fields ? fields : Map.of();
+        rateLimiter.admit(
+                client.principal(),
+                client.address(),
+                call.isPresent() && call.get().cancels(body));
     }
 
     @Override
@@ -83,6 +95,11 @@ public final class Sockets implements SocketServer.Service<Client> {
         };
     }
 
+    @Override
+    public void answered(Client client, int length) {
+        rateLimiter.answered(client.principal(), client.address(), length);
+    }
+
     /** Closes a client that has not logged in in time, or whose session or key has ended. Others get a heartbeat. */
     @Override
     public void check(Client client, long nowMillis) {
@@ -90,10 +107,10 @@ public final class Sockets implements SocketServer.Service<Client> {
             if (nowMillis - client.openedMillis() > loginTimeout.toMillis()) {
                 client.close(WebSocketConnection.NOT_LOGGED_IN, "no login in time");
             }
-        } else if (client.isExpired(nowMillis) || !authentication.isValid(client.principal(), nowMillis)) {
+        } else if (client.isExpired(clock.millis()) || !authentication.isValid(client.principal(), clock.millis())) {
             client.close(WebSocketConnection.SESSION_ENDED, "the session or key has ended, log in again and resume");
         } else {
-            client.sendHeartbeat(nowMillis);
+            client.sendHeartbeat(clock.millis());
         }
         client.checkTimers(nowMillis);
     }
@@ -116,31 +133,31 @@ public final class Sockets implements SocketServer.Service<Client> {
 
     private Reply logIn(Client client, Fields message) {
         long now = clock.millis();
-        Principal principal;
-        long expires = 0;
-        if (message.has("token")) {
-            if (message.has("key")) {
-                throw message.invalid("key", "a token or a signature, not both");
-            }
-            String token = message.text("token", 1_024);
-            principal = authentication.token(token, now);
-            expires = authentication.expiryMillis(token, now);
-        } else {
-            Signed signed = new Signed(
-                    message.text("key", 64),
-                    String.valueOf(message.whole("timestamp", 0, Long.MAX_VALUE)),
-                    message.text("nonce", 64),
-                    message.text("signature", 128));
-            principal = authentication.signed(signed, "GET", GatewayApi.SOCKETS, client.address(), now);
+        if (message.has("token") && message.has("key")) {
+            throw message.invalid("key", "a token or a signature, not both");
         }
+        Principal principal = rateLimiter.logIn(client.address(), () -> authenticate(client, message, now));
+        long expires = message.has("token") ? authentication.expiryMillis(message.text("token", 1_024), now) : 0;
         if (client.principal().role() != Role.PUBLIC
                 && !client.principal().user().equals(principal.user())) {
             throw Problem.of(ErrorCode.NOT_ALLOWED, "A connection belongs to one user. Open another one");
         }
-        client.logIn(principal, expires);
+        client.logIn(principal, rateLimiter.party(principal, client.address()), expires);
         return Reply.ok(new JsonObject()
                 .put("user", principal.user())
                 .put("role", principal.role().word()));
+    }
+
+    private Principal authenticate(Client client, Fields message, long now) {
+        if (message.has("token")) {
+            return authentication.token(message.text("token", 1_024), now);
+        }
+        Signed signed = new Signed(
+                message.text("key", 64),
+                String.valueOf(message.whole("timestamp", 0, Long.MAX_VALUE)),
+                message.text("nonce", 64),
+                message.text("signature", 128));
+        return authentication.signed(signed, "GET", GatewayApi.SOCKETS, client.address(), now);
     }
 
     private Future<Reply> subscribe(Client client, Fields message) {
@@ -148,12 +165,15 @@ public final class Sockets implements SocketServer.Service<Client> {
         exchange.requireCurrent();
         Account account = events.account(client.principal(), message);
         long after = message.whole("after", 0, Long.MAX_VALUE, exchange.model().applied());
-        return events.above(account, after).map(reached -> {
-            if (!client.isClosed()) {
-                client.subscribe(events.open(account, after, client));
-            }
-            return Reply.ok(new JsonObject().put("after", after));
-        });
+        return events.above(account, after, message.has("after") ? EventStreams.timeline(message) : 0)
+                .map(reached -> {
+                    if (!client.isClosed()) {
+                        client.subscribe(events.open(account, after, client));
+                    }
+                    int timeline = exchange.model().timelines().current().number();
+                    JsonObject answer = new JsonObject().put("after", after);
+                    return Reply.ok(timeline == 0 ? answer : answer.put("timeline", timeline));
+                });
     }
 
     private Future<Reply> call(Client client, Fields message) {
@@ -170,6 +190,7 @@ public final class Sockets implements SocketServer.Service<Client> {
                         client.address(),
                         message.fields("parameters"),
                         message.fields("body"),
-                        client.cancelOnDisconnect().connectionId()));
+                        client.cancelOnDisconnect().connectionId(),
+                        message.text("code", 64, "")));
     }
 }

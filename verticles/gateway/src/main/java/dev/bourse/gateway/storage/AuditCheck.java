@@ -55,10 +55,12 @@ final class AuditCheck {
         for (Row row : links) {
             AuditLink link = AuditRows.link(row);
             long number = link.entry().number();
-            if (number != last + 1) {
+            boolean follows = link.follows(hash, secret);
+            // After a restore, the chain itself leaves out numbers.
+            if (number != last + 1 && !follows) {
                 return new Check(last, hash, 0, "The entries " + (last + 1) + " to " + (number - 1) + " are missing");
             }
-            if (!link.follows(hash, secret)) {
+            if (!follows) {
                 return new Check(
                         last, hash, 0, "The entry " + number + " was changed, or an entry before it was removed");
             }

@@ -35,14 +35,28 @@ final class DatabaseAuditLog implements AuditLog {
     private Head head = Head.UNKNOWN;
     /** The last link of the batch that is written. Its hash shows whether an earlier attempt has stored the batch. */
     private Head attempt = Head.UNKNOWN;
+    /** Whether the database has left an attempt to store this batch without an answer. */
+    private boolean unanswered;
 
     /** The newest entry. */
     private record Head(long number, String hash) {
         static final Head UNKNOWN = new Head(-1, "");
     }
 
-    /** @param eventually whether the entry may be stored later */
-    private record Pending(AuditEntry entry, long resultOf, boolean eventually, Promise<Long> stored) {}
+    /**
+     * @param eventually whether the entry may be stored later
+     * @param skipped numbers that are left out between the entry and its result, or 0 if it has no row for its result
+     */
+    private record Pending(AuditEntry entry, long resultOf, boolean eventually, long skipped, Promise<Long> stored) {
+        Pending(AuditEntry entry, long resultOf, boolean eventually, Promise<Long> stored) {
+            this(entry, resultOf, eventually, 0, stored);
+        }
+
+        /** How many numbers it takes. */
+        long numbers() {
+            return skipped == 0 ? 1 : skipped + 2;
+        }
+    }
 
     /** @param secret the gateway's secret, from which the key of the hashes is derived */
     DatabaseAuditLog(Tables tables, Secret secret) {
@@ -53,8 +67,14 @@ final class DatabaseAuditLog implements AuditLog {
 
     @Override
     public Future<Long> add(AuditEntry entry) {
+        return addAndSkip(entry, 0);
+    }
+
+    /** The entry takes the next number all the same, so another gateway that wants this one notices the new end. */
+    @Override
+    public Future<Long> addAndSkip(AuditEntry entry, long skipped) {
         return tables.isAvailable()
-                ? add(new Pending(entry, 0, false, Promise.promise()))
+                ? add(new Pending(entry, 0, false, skipped, Promise.promise()))
                 : Future.failedFuture(Problem.of(ErrorCode.AUDIT_UNAVAILABLE).retryAfter(1));
     }
 
@@ -67,8 +87,11 @@ final class DatabaseAuditLog implements AuditLog {
 
     @Override
     public void end(AuditEntry entry) {
-        AuditEntry result = new AuditEntry(0, entry.timeMillis(), entry.caller(), entry.call(), "{}", entry.outcome());
-        entries.add(new Pending(result, entry.number(), true, Promise.promise()));
+        entries.add(new Pending(resultOf(entry), entry.number(), true, Promise.promise()));
+    }
+
+    private static AuditEntry resultOf(AuditEntry entry) {
+        return new AuditEntry(0, entry.timeMillis(), entry.caller(), entry.call(), "{}", entry.outcome());
     }
 
     @Override
@@ -122,18 +145,26 @@ final class DatabaseAuditLog implements AuditLog {
     private Future<?> write(List<Pending> batch) {
         return newest().compose(newest -> newest.equals(attempt) ? Future.succeededFuture() : append(batch, newest))
                 .onSuccess(stored -> {
-                    long first = attempt.number() - batch.size() + 1;
-                    for (int i = 0; i < batch.size(); i++) {
-                        batch.get(i).stored().tryComplete(first + i);
+                    long next = attempt.number()
+                            + 1
+                            - batch.stream().mapToLong(Pending::numbers).sum();
+                    for (Pending pending : batch) {
+                        pending.stored().tryComplete(next);
+                        next += pending.numbers();
                     }
                     head = attempt;
                     attempt = Head.UNKNOWN;
+                    unanswered = false;
                 })
                 .recover(failure -> {
                     head = Head.UNKNOWN;
                     if (Tables.isDuplicate(failure)) {
+                        // Another gateway was first. Its entry has our hash if it got the same request at the same
+                        // time.
+                        attempt = unanswered ? attempt : Head.UNKNOWN;
                         return write(batch).mapEmpty();
                     }
+                    unanswered = true;
                     batch.forEach(DatabaseAuditLog::notStored);
                     return Future.failedFuture(failure);
                 });
@@ -163,8 +194,14 @@ final class DatabaseAuditLog implements AuditLog {
         for (Pending pending : batch) {
             number++;
             AuditLink link = AuditLink.after(hash, pending.entry().numbered(number), pending.resultOf(), secret);
-            hash = link.hash();
             rows.add(AuditRows.of(link));
+            if (pending.skipped() > 0) {
+                long first = number;
+                number += pending.skipped() + 1;
+                link = AuditLink.after(link.hash(), resultOf(pending.entry()).numbered(number), first, secret);
+                rows.add(AuditRows.of(link));
+            }
+            hash = link.hash();
         }
         attempt = new Head(number, hash);
         return tables.executeBatch(AuditRows.INSERT, rows);

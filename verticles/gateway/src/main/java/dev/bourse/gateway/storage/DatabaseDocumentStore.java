@@ -12,10 +12,13 @@ import java.util.Optional;
 
 /** The files of KYC documents in the database, encrypted. Runs on the gateway's context. */
 final class DatabaseDocumentStore implements DocumentStore {
+    /** The lock keeps a file from arriving just after the application that names it was replaced. */
     private static final String SAVE = """
-        INSERT INTO gateway.documents (user_name, sha256, content) VALUES ($1, $2, $3)
+        INSERT INTO gateway.documents (user_name, sha256, content)
+        SELECT name, $2, $3 FROM gateway.users WHERE name = $1 AND gateway.names_document(content, $2) FOR SHARE
         ON CONFLICT (user_name, sha256) DO UPDATE SET content = excluded.content\
         """;
+
     private static final String READ = "SELECT content FROM gateway.documents WHERE user_name = $1 AND sha256 = $2";
 
     private final Vertx vertx;
@@ -31,12 +34,12 @@ final class DatabaseDocumentStore implements DocumentStore {
     }
 
     @Override
-    public Future<Void> save(String user, String sha256, byte[] file) {
+    public Future<Boolean> save(String user, String sha256, byte[] file) {
         byte[] nonce = new byte[EncryptionKey.NONCE_BYTES];
         random.nextBytes(nonce);
         return vertx.executeBlocking(() -> Buffer.buffer(key.encrypt(file, label(user, sha256), nonce)), false)
                 .compose(encrypted -> tables.execute(SAVE, Tuple.of(user, sha256, encrypted)))
-                .mapEmpty();
+                .map(rows -> rows.rowCount() == 1);
     }
 
     @Override

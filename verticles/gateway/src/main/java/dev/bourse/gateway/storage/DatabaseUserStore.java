@@ -39,6 +39,9 @@ final class DatabaseUserStore implements UserStore {
         WHERE name = $1 AND version = $2 AND content IS NOT NULL\
         """;
 
+    private static final String NEXT_ACCOUNT =
+            "UPDATE gateway.market SET last_account = greatest(last_account, $1) + 1 RETURNING last_account";
+
     private final Tables tables;
     private final Supplier<Future<Void>> catchUp;
     private final Supplier<Future<Void>> load;
@@ -80,6 +83,12 @@ final class DatabaseUserStore implements UserStore {
     @Override
     public Future<Void> remove(User user) {
         return stored(user, tables.execute(REMOVE, Tuple.of(user.name(), user.version())));
+    }
+
+    @Override
+    public Future<Integer> nextAccount(int above) {
+        return tables.execute(NEXT_ACCOUNT, Tuple.of(above))
+                .map(rows -> rows.iterator().next().getInteger(0));
     }
 
     /** Takes a change that a gateway has stored. */

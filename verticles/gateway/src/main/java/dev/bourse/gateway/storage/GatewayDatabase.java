@@ -3,15 +3,20 @@ package dev.bourse.gateway.storage;
 import dev.bourse.database.Database;
 import dev.bourse.gateway.audit.AuditEntry;
 import dev.bourse.gateway.port.AuditLog;
+import dev.bourse.gateway.port.DeliveryStore;
+import dev.bourse.gateway.port.DestinationStore;
 import dev.bourse.gateway.port.DocumentStore;
+import dev.bourse.gateway.port.MarketStore;
 import dev.bourse.gateway.port.ParentStore;
 import dev.bourse.gateway.port.PreferenceStore;
+import dev.bourse.gateway.port.ProposalStore;
 import dev.bourse.gateway.port.SessionStore;
 import dev.bourse.gateway.port.UserStore;
 import dev.bourse.gateway.users.identity.SeenSignatures;
 import dev.bourse.gateway.users.identity.SessionState;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.bus.Retry;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -26,6 +31,7 @@ import io.vertx.sqlclient.Tuple;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +57,23 @@ public final class GatewayDatabase {
         ON CONFLICT (only_row) DO UPDATE SET fingerprint = first.fingerprint RETURNING fingerprint\
         """;
 
+    /** What the earlier secret has encrypted can no longer be read. */
+    private static final String REPLACE_SECRET = """
+        WITH destinations AS (UPDATE gateway.destinations SET removed = true),
+            proposals AS (
+                UPDATE gateway.proposals SET status = 'REFUSED', decider = '~gateway', body = NULL
+                WHERE status = 'OPEN')
+        UPDATE gateway.secret SET fingerprint = $1\
+        """;
+
+    /** The first gateway stores the kind of market. The others get that one. */
+    private static final String KIND = """
+        INSERT INTO gateway.market AS first (simulated) VALUES ($1)
+        ON CONFLICT (only_row) DO UPDATE SET simulated = first.simulated RETURNING simulated\
+        """;
+
     private static final List<String> EXPIRED = List.of(
+            DatabaseDeliveryStore.DELETE_OLD,
             "DELETE FROM gateway.sessions WHERE expires_millis < $1",
             "DELETE FROM gateway.signatures WHERE expires_millis < $1");
     private static final String OLD_ENTRIES =
@@ -59,6 +81,7 @@ public final class GatewayDatabase {
     private static final String DELETE_ENTRIES = "DELETE FROM gateway.audit WHERE number <= $1";
 
     private final String url;
+    private final String address;
     private final Tables tables;
     private final Clock clock;
     private final Duration auditRetention;
@@ -67,6 +90,8 @@ public final class GatewayDatabase {
     private final SharedSignatures signatures;
     private final DatabaseAuditLog audit;
     private final DatabaseDocumentStore documents;
+    private final DatabaseProposalStore proposals;
+    private final DestinationStore destinations;
     private final ChangeFeed feed;
     private final List<Long> timers = new ArrayList<>();
     private ObjLongConsumer<SessionState> sessionListener = (session, number) -> {};
@@ -81,27 +106,50 @@ public final class GatewayDatabase {
         this.clock = clock;
         this.auditRetention = auditRetention;
         url = database.options().url();
+        address = database.options().address();
         tables = new Tables(database.pool());
         feed = new ChangeFeed(tables, new Changes());
         users = new DatabaseUserStore(tables, feed::catchUp, () -> untilAvailable(database.vertx(), feed::catchUp));
+        destinations = new DatabaseDestinationStore(tables, secret);
         sessions = new DatabaseSessionStore(tables, run);
         signatures = new SharedSignatures(tables, maxSignatures);
+        proposals = new DatabaseProposalStore(tables, secret, clock);
         audit = new DatabaseAuditLog(tables, secret);
         documents = new DatabaseDocumentStore(database.vertx(), tables, secret);
     }
 
-    /** Creates or updates the tables. Fails if the other gateways have another secret. */
-    public static Future<Void> prepare(Database database, Secret secret) {
-        String fingerprint = secret.derive("fingerprint").text();
+    /** What the database keeps of the gateways' secret, to recognise it. */
+    public static String fingerprint(Secret secret) {
+        return secret.derive("fingerprint").text();
+    }
+
+    /** Creates or updates the tables. Returns the fingerprint of the gateways' secret, if it is not the given one. */
+    public static Future<Optional<String>> prepare(Database database, Secret secret) {
+        String fingerprint = fingerprint(secret);
         Tables tables = new Tables(database.pool());
         return database.migrate(SCHEMA)
                 .compose(ready ->
                         untilAvailable(database.vertx(), () -> tables.probe(FINGERPRINT, Tuple.of(fingerprint))))
-                .compose(rows -> fingerprint.equals(rows.iterator().next().getString(0))
+                .map(rows ->
+                        Optional.of(rows.iterator().next().getString(0)).filter(stored -> !stored.equals(fingerprint)));
+    }
+
+    /** Makes a secret that of all gateways, after the audit log has an entry that says so. */
+    public static Future<?> replaceSecret(Database database, Secret secret, AuditEntry entry) {
+        Tables tables = new Tables(database.pool());
+        return new DatabaseAuditLog(tables, secret)
+                .add(entry)
+                .compose(recorded -> tables.execute(REPLACE_SECRET, Tuple.of(fingerprint(secret))));
+    }
+
+    /** Stores the kind of market at the first start. Fails if the database belongs to the other kind. */
+    public static Future<Void> declare(Database database, MarketOptions market) {
+        Tables tables = new Tables(database.pool());
+        return untilAvailable(database.vertx(), () -> tables.probe(KIND, Tuple.of(market.simulated())))
+                .compose(rows -> rows.iterator().next().getBoolean(0) == market.simulated()
                         ? Future.succeededFuture()
-                        : Future.failedFuture(new StartFailure("the users in the database "
-                                + database.options().address()
-                                + " belong to gateways with another secret. Use their file in gateway.secret-file")));
+                        : Future.failedFuture(new StartFailure(market.otherKind(
+                                "the database " + database.options().address()))));
     }
 
     private static <T> Future<T> untilAvailable(Vertx vertx, Supplier<Future<T>> call) {
@@ -130,8 +178,24 @@ public final class GatewayDatabase {
         return documents;
     }
 
+    public ProposalStore proposals() {
+        return proposals;
+    }
+
+    public DestinationStore destinations() {
+        return destinations;
+    }
+
+    public DeliveryStore deliveries() {
+        return new DatabaseDeliveryStore(tables, clock);
+    }
+
     public PreferenceStore preferences() {
         return new DatabasePreferenceStore(tables);
+    }
+
+    public MarketStore market() {
+        return new DatabaseMarketStore(tables, address);
     }
 
     public ParentStore parents() {
@@ -227,6 +291,7 @@ public final class GatewayDatabase {
         EXPIRED.forEach(sql -> tables.execute(sql, Tuple.of(clock.millis())).onFailure(GatewayDatabase::report));
         tables.execute(DatabaseParentStore.DELETE_OLD, Tuple.of((clock.millis() - auditRetention.toMillis()) * 1_000))
                 .onFailure(GatewayDatabase::report);
+        proposals.clean().onFailure(GatewayDatabase::report);
         deleteOldEntries().onFailure(GatewayDatabase::report);
     }
 
@@ -242,14 +307,7 @@ public final class GatewayDatabase {
                     .put("last", String.valueOf(last.getLong("number")))
                     .put("hash", last.getString("hash"))
                     .encode();
-            AuditEntry entry = new AuditEntry(
-                    0,
-                    clock.millis(),
-                    new AuditEntry.Caller("~gateway", "", "", ""),
-                    AuditCheck.DELETED,
-                    parameters,
-                    new AuditEntry.Outcome(200, "", "", ""));
-            return audit.add(entry)
+            return audit.add(AuditEntry.ofGateway(clock.millis(), AuditCheck.DELETED, parameters))
                     .compose(stored -> tables.execute(DELETE_ENTRIES, Tuple.of(last.getLong("number"))))
                     .mapEmpty();
         });

@@ -2,10 +2,12 @@ package dev.bourse.gateway.storage;
 
 import dev.bourse.gateway.access.FirmRole;
 import dev.bourse.gateway.access.Scope;
+import dev.bourse.gateway.json.KeyLimitsJson;
 import dev.bourse.gateway.users.identity.AccountClaim;
 import dev.bourse.gateway.users.identity.FirmMembership;
 import dev.bourse.gateway.users.identity.Key;
 import dev.bourse.gateway.users.identity.KycDocument;
+import dev.bourse.gateway.users.identity.SecondFactor;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.UserCredentials;
 import dev.bourse.platform.access.Role;
@@ -14,6 +16,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Converts users to JSON and back. */
@@ -36,12 +40,14 @@ final class UserJson {
                         new JsonArray(
                                 credentials.keys().stream().map(UserJson::key).toList()))
                 .put("addresses", new JsonArray(credentials.addresses()));
+        credentials.secondFactor().ifPresent(factor -> json.put("secondFactor", secondFactor(factor)));
         user.claim()
                 .ifPresent(claim -> json.put(
                         "claim",
                         new JsonObject()
                                 .put("account", claim.account())
                                 .put("time", claim.timeMillis())
+                                .put("legalName", claim.legalName())
                                 .put("documents", documents(claim.documents()))
                                 .put("decision", claim.decision())
                                 .put("operator", claim.operator())
@@ -74,14 +80,15 @@ final class UserJson {
                         text(json, "hash"),
                         json.getLong("generation"),
                         objects(json, "keys").stream().map(UserJson::key).toList(),
-                        texts(json, "addresses")),
+                        texts(json, "addresses"),
+                        Optional.ofNullable(json.getJsonObject("secondFactor")).map(UserJson::secondFactor)),
                 claim == null
                         ? Optional.ofNullable(json.getJsonObject("membership")).map(UserJson::membership)
                         : Optional.of(claim(claim)));
     }
 
     private static JsonObject key(Key key) {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("key", key.id())
                 .put("label", key.label())
                 .put("created", key.createdMillis())
@@ -94,6 +101,7 @@ final class UserJson {
                         new JsonArray(
                                 key.networks().stream().map(Network::toString).toList()))
                 .put("expires", key.expiresMillis());
+        return KeyLimitsJson.addTo(json, key.limits());
     }
 
     private static Key key(JsonObject json) {
@@ -105,7 +113,39 @@ final class UserJson {
                         .map(word -> Scope.ofKey(word).orElseThrow())
                         .collect(Collectors.toSet()),
                 texts(json, "networks").stream().map(Network::parse).toList(),
-                json.getLong("expires"));
+                json.getLong("expires"),
+                KeyLimitsJson.of(json));
+    }
+
+    private static JsonObject secondFactor(SecondFactor factor) {
+        JsonArray guesses = new JsonArray();
+        new TreeMap<>(factor.guesses())
+                .forEach((source, each) ->
+                        guesses.add(JsonObject.of("source", source, "wrong", each.wrong(), "last", each.lastMillis())));
+        JsonArray repeatable = new JsonArray();
+        new TreeMap<>(factor.repeatable())
+                .forEach((hash, until) -> repeatable.add(JsonObject.of("hash", hash, "until", until)));
+        return new JsonObject()
+                .put("secret", factor.secret())
+                .put("recoveryCodes", new JsonArray(factor.recoveryCodes()))
+                .put("spent", new JsonArray(factor.spent().stream().sorted().toList()))
+                .put("lastStep", factor.lastStep())
+                .put("guesses", guesses)
+                .put("repeatable", repeatable);
+    }
+
+    private static SecondFactor secondFactor(JsonObject json) {
+        return new SecondFactor(
+                text(json, "secret"),
+                texts(json, "recoveryCodes"),
+                Set.copyOf(texts(json, "spent")),
+                json.getLong("lastStep"),
+                objects(json, "guesses").stream()
+                        .collect(Collectors.toMap(
+                                each -> text(each, "source"),
+                                each -> new SecondFactor.Guesses(each.getInteger("wrong"), each.getLong("last")))),
+                objects(json, "repeatable").stream()
+                        .collect(Collectors.toMap(each -> text(each, "hash"), each -> each.getLong("until"))));
     }
 
     private static FirmMembership membership(JsonObject json) {
@@ -119,6 +159,7 @@ final class UserJson {
         return new AccountClaim(
                 json.getInteger("account"),
                 json.getLong("time"),
+                text(json, "legalName"),
                 objects(json, "documents").stream().map(UserJson::document).toList(),
                 text(json, "decision"),
                 text(json, "operator"),

@@ -63,7 +63,7 @@ public final class CancelOnDisconnect {
     }
 
     private Future<CommittedAnswer> restart() {
-        restartedMillis = clock.millis();
+        restartedMillis = clock.monotonicMillis();
         return exchange.execute(exchange.commands().cancelConnectionAfter(account, connectionId, seconds));
     }
 }

@@ -1,5 +1,7 @@
 package dev.bourse.gateway.trading;
 
+import dev.bourse.exchange.state.Timeline;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.ExchangeService;
@@ -78,8 +80,11 @@ public final class EventStreams {
     /**
      * Waits until the model has reached a sequence. Rejects a sequence whose next events were deleted, or that the
      * exchange has not reached yet. A client would miss events after such a sequence.
+     *
+     * @param timeline on which the client got the sequence, or 0 if it does not say
      */
-    public Future<Void> above(Account account, long after) {
+    public Future<Void> above(Account account, long after, int timeline) {
+        requireOnHistory(after, timeline);
         return reached(after).map(reached -> {
             if (after < account.forgotten()) {
                 throw Problem.of(
@@ -89,6 +94,28 @@ public final class EventStreams {
             }
             return null;
         });
+    }
+
+    /** The timeline that the fields of a request name, or 0. */
+    public static int timeline(Fields fields) {
+        return (int) fields.whole("timeline", 1, Timeline.MAX_NUMBER, 0);
+    }
+
+    /** A restore gives the lost sequences to other events, so a client that has one of them must read all anew. */
+    void requireOnHistory(long after, int timeline) {
+        Timelines timelines = exchange.model().timelines();
+        if (timeline != 0 && !timelines.includes(timeline, after)) {
+            throw Problem.of(
+                            ErrorCode.EXCHANGE_RESTORED,
+                            "Sequence %d of timeline %d is lost. Timeline %d has begun after sequence %d, so read the"
+                                            .formatted(
+                                                    after,
+                                                    timeline,
+                                                    timelines.current().number(),
+                                                    timelines.current().fork())
+                                    + " account and its orders again")
+                    .field("after");
+        }
     }
 
     /** Waits until the model has reached a sequence. Rejects one that the exchange has not reached yet. */

@@ -2,18 +2,19 @@ package dev.bourse.gateway.trading;
 
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.CommandBatches;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.PreparedCommand;
+import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.ListedInstrument;
@@ -32,18 +33,16 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Places, changes and cancels orders of the caller's accounts. What an answer contains is committed. */
 final class OrderCalls {
     private final ExchangeService exchange;
     private final AccountAccess accounts;
-    private final Consumer<Principal> rateLimit;
+    private final RateLimiter rateLimiter;
 
-    /** @param rateLimit counts a command of a batch, and throws if there are too many */
-    OrderCalls(ExchangeService exchange, AccountAccess accounts, Consumer<Principal> rateLimit) {
-        this.rateLimit = rateLimit;
+    OrderCalls(ExchangeService exchange, AccountAccess accounts, RateLimiter rateLimiter) {
+        this.rateLimiter = rateLimiter;
         this.exchange = exchange;
         this.accounts = accounts;
     }
@@ -74,7 +73,8 @@ final class OrderCalls {
         int account = accounts.trading(request);
         ListedInstrument instrument = instrument(request.body());
         NewOrder order = OrderReader.read(request.body(), instrument, request.connectionId());
-        return exchange.submit(exchange.commands().preview(account, order))
+        OrderKey key = AccountAccess.keyLimits(request.principal(), instrument);
+        return exchange.submit(key.limit(exchange.commands().preview(account, order)))
                 .map(answer -> Reply.ok(OrderDocuments.preview(instrument, order.isBuy(), answer)));
     }
 
@@ -97,7 +97,8 @@ final class OrderCalls {
         int account = accounts.named(request, body, FirmRight.TRADE);
         ListedInstrument instrument = instrument(body);
         NewOrder order = OrderReader.read(body, instrument, request.connectionId());
-        return new PreparedCommand(exchange.commands().place(account, order), answer -> {
+        OrderKey key = AccountAccess.keyLimits(request.principal(), instrument);
+        return new PreparedCommand(key.limit(exchange.commands().place(account, order)), answer -> {
             boolean duplicate = CommandOutcome.of(answer, 0)
                     .rejection()
                     .filter(reason -> reason == RejectReason.DUPLICATE_CLIENT_ORDER_ID)
@@ -151,7 +152,8 @@ final class OrderCalls {
                         body.steps("price", tick),
                         body.steps("quantity", order.instrument().lot()),
                         body.steps("stopPrice", tick));
-        return new PreparedCommand(command, answer -> {
+        OrderKey key = AccountAccess.keyLimits(request.principal(), order.instrument());
+        return new PreparedCommand(key.limit(command), answer -> {
             throwIfRejected(CommandOutcome.of(answer, order.id()), order.instrument(), order.side() == Side.BUY);
             return fromModel(order.id(), answer).map(Reply::ok);
         });
@@ -218,7 +220,8 @@ final class OrderCalls {
             throw request.body().invalid("commands", "one of place, replace and cancel in each command");
         }
         // The call itself has counted for the first command.
-        commands.stream().skip(1).forEach(command -> rateLimit.accept(request.principal()));
+        boolean cancels = Call.ORDER_BATCH.cancels(request.body().all());
+        commands.stream().skip(1).forEach(command -> rateLimiter.admit(request.principal(), cancels));
         boolean needsModel = commands.stream().anyMatch(command -> command.has("replace"));
         return needsModel
                 ? exchange.caughtUp().compose(caughtUp -> execute(request, commands))

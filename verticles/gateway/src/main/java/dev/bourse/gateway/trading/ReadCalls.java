@@ -47,10 +47,11 @@ final class ReadCalls {
     void addTo(Calls calls) {
         calls.put(Call.ORDER, request -> exchange.caughtUp().map(caughtUp -> order(request)))
                 .put(Call.ORDERS, request -> exchange.caughtUp().map(caughtUp -> orders(request)))
-                .put(
-                        Call.EXECUTIONS,
-                        request -> events.reached(request.parameters().whole("after", 0, Long.MAX_VALUE, 0))
-                                .map(caughtUp -> executions(request)))
+                .put(Call.EXECUTIONS, request -> {
+                    long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
+                    events.requireOnHistory(after, EventStreams.timeline(request.parameters()));
+                    return events.reached(after).map(caughtUp -> executions(request));
+                })
                 .put(Call.EVENTS, this::events)
                 .put(Call.POSITIONS, request -> exchange.caughtUp().map(caughtUp -> positions(request)));
     }
@@ -126,7 +127,7 @@ final class ReadCalls {
         Account account = accounts.read(request.principal(), parameters);
         long after = parameters.whole("after", 0, Long.MAX_VALUE, account.forgotten());
         int limit = parameters.pageLimit();
-        return events.above(account, after).map(reached -> {
+        return events.above(account, after, EventStreams.timeline(parameters)).map(reached -> {
             EventRing ring = account.events();
             int first = ring.firstAfter(after);
             int end = Math.min(ring.size(), first + limit);

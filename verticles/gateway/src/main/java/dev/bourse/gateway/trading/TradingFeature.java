@@ -1,27 +1,26 @@
 package dev.bourse.gateway.trading;
 
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
-import java.util.function.Consumer;
+import dev.bourse.gateway.call.RateLimiter;
 
 /** Orders, executions, positions, and the events of orders. */
 public final class TradingFeature implements Feature {
     private final FeatureContext gateway;
-    private final Consumer<Principal> rateLimit;
+    private final RateLimiter rateLimiter;
     private final EventStreams events;
 
-    /** @param rateLimit counts a command of a batch, and throws if there are too many */
-    public TradingFeature(FeatureContext gateway, Consumer<Principal> rateLimit) {
+    /** @param rateLimiter counts the commands of batches */
+    public TradingFeature(FeatureContext gateway, RateLimiter rateLimiter) {
         this.gateway = gateway;
-        this.rateLimit = rateLimit;
+        this.rateLimiter = rateLimiter;
         events = new EventStreams(gateway.exchange(), gateway.accounts());
     }
 
     @Override
     public void addTo(Calls calls) {
-        new OrderCalls(gateway.exchange(), gateway.accounts(), rateLimit).addTo(calls);
+        new OrderCalls(gateway.exchange(), gateway.accounts(), rateLimiter).addTo(calls);
         new ReadCalls(gateway.exchange(), gateway.accounts(), events).addTo(calls);
     }
 

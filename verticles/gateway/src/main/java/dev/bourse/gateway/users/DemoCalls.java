@@ -14,15 +14,14 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Creates a user with a verified account and play money, for people who try the exchange on their own machine. It makes
- * the same calls as a trader and an operator, so the audit log has them, too.
+ * Creates a user with a verified account, play money and a destination, for people who try the exchange on their own
+ * machine. It makes the same calls as a trader and an operator, so the audit log has them, too.
  */
 final class DemoCalls {
     private static final String MONEY = "100000.00";
@@ -32,6 +31,8 @@ final class DemoCalls {
     private static final Principal OPERATOR = Principal.ofSession("~demo", Role.OPERATOR, "demo");
     private static final Map<String, Object> PASSPORT =
             Map.of("type", "passport", "country", "CH", "fileName", "demo.pdf", "bytes", "1", "sha256", "0".repeat(64));
+    private static final Map<String, Object> BANK_ACCOUNT =
+            Map.of("label", "Demo bank", "type", "other", "address", "simulated");
 
     private final boolean enabled;
     private final Calls calls;
@@ -42,7 +43,7 @@ final class DemoCalls {
     private final Clock clock;
     private final TokenBuckets<Address> rateLimit = new TokenBuckets<>(PER_SECOND, BURST, REMEMBERED);
 
-    /** @param enabled {@code gateway.demo} */
+    /** @param enabled whether the market is simulated */
     DemoCalls(
             boolean enabled,
             Calls calls,
@@ -65,15 +66,19 @@ final class DemoCalls {
     }
 
     private Future<Reply> begin(Request request) {
-        if (!enabled || !isLocal(request.address())) {
+        if (!enabled || !request.address().isLoopback()) {
             throw Problem.of(ErrorCode.DEMO_CLOSED);
         }
-        rateLimit.admit(request.address().counted(), clock.nanos());
+        rateLimit.admit(request.address().counted(), clock.monotonicNanos());
         String name = "demo-" + Integer.toHexString(random.nextInt());
         Principal trader = Principal.ofSession(name, Role.TRADER, name);
         return changes.create(User.created(name, Role.TRADER, clock.millis(), passwords.unmatchable(), true))
-                .compose(created ->
-                        call(Call.OPEN_ACCOUNT, request, trader, Map.of(), Map.of("documents", List.of(PASSPORT))))
+                .compose(created -> call(
+                        Call.OPEN_ACCOUNT,
+                        request,
+                        trader,
+                        Map.of(),
+                        Map.of("legalName", "Demo Trader", "documents", List.of(PASSPORT))))
                 .map(opened -> String.valueOf(opened.body().getInteger("account")))
                 .compose(account -> call(
                                 Call.VERIFY,
@@ -87,7 +92,8 @@ final class DemoCalls {
                                 OPERATOR,
                                 Map.of(),
                                 Map.of("account", account, "asset", "USD", "amount", MONEY, "reference", "1"))))
-                .map(paid -> Reply.created(identity.begin(name)));
+                .compose(paid -> call(Call.ADD_DESTINATION, request, trader, Map.of(), BANK_ACCOUNT))
+                .map(added -> Reply.created(identity.begin(name)));
     }
 
     private Future<Reply> call(
@@ -95,9 +101,5 @@ final class DemoCalls {
         // The contract replaces texts by numbers in the maps that it checks.
         Fields query = new Fields(new HashMap<>(parameters));
         return calls.answer(call, new Request(principal, request.address(), query, new Fields(new HashMap<>(body))));
-    }
-
-    private static boolean isLocal(Address address) {
-        return InetAddress.ofLiteral(address.toString()).isLoopbackAddress();
     }
 }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FirstOperator {
     private static final Logger LOG = LoggerFactory.getLogger(FirstOperator.class);
-    private static final String NAME = "operator";
+    static final String NAME = "operator";
 
     private FirstOperator() {}
 

@@ -20,7 +20,10 @@ public record FirstPassword(Optional<String> given, Password.Cost cost) {
     static FirstPassword from(Settings settings, Password.Cost cost) {
         Optional<String> given = settings.secret(KEY);
         try {
-            given.ifPresent(password -> Password.check(KEY, password));
+            given.ifPresent(password -> {
+                Password.check(KEY, password);
+                Password.checkUncommon(KEY, password, FirstOperator.NAME);
+            });
         } catch (Problem refused) {
             settings.fault(KEY, "the password is not allowed: " + refused.detail());
         }

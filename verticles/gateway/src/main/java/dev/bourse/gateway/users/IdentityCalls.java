@@ -2,6 +2,7 @@ package dev.bourse.gateway.users;
 
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.SessionStore;
@@ -27,34 +28,43 @@ import java.util.regex.Pattern;
 final class IdentityCalls {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{2,31}");
     private static final int MAX_REMEMBERED = 100_000;
+    private static final double REFRESHES_PER_SECOND = 1;
+    private static final int REFRESH_BURST = 100;
 
     private final Users users;
     private final UserChanges changes;
     private final Sessions sessions;
     private final SessionStore sessionStore;
     private final Passwords passwords;
+    private final SecondFactors factors;
     private final SecureRandom random;
     private final Clock clock;
     private final IdentityOptions options;
-    private final TokenBuckets<Address> attempts;
+    private final TokenBuckets<Source> attempts;
+    private final TokenBuckets<String> refreshes =
+            new TokenBuckets<>(REFRESHES_PER_SECOND, REFRESH_BURST, MAX_REMEMBERED);
     private final LoginGuard guard = new LoginGuard(MAX_REMEMBERED);
 
+    /** @param user empty unless a verified user has a session, or has logged in from the address before */
+    private record Source(Address address, String user) {}
+
     IdentityCalls(
-            Users users,
+            FeatureContext gateway,
             UserChanges changes,
             Sessions sessions,
             SessionStore sessionStore,
             Passwords passwords,
+            SecondFactors factors,
             SecureRandom random,
-            Clock clock,
             IdentityOptions options) {
-        this.users = users;
+        users = gateway.users();
         this.changes = changes;
         this.sessions = sessions;
         this.sessionStore = sessionStore;
         this.passwords = passwords;
+        this.factors = factors;
         this.random = random;
-        this.clock = clock;
+        clock = gateway.clock();
         this.options = options;
         double perSecond = options.passwords().attemptsPerSecond();
         attempts = new TokenBuckets<>(perSecond, (int) Math.max(1, 10 * perSecond), MAX_REMEMBERED);
@@ -78,14 +88,23 @@ final class IdentityCalls {
         Fields body = request.body();
         String name = newName(body, users);
         String password = newPassword(body, "password");
+        int share = options.registration().maxUnverifiedOfAddress();
+        if (users.registeredFrom(request.address()) >= share) {
+            throw Problem.of(
+                            ErrorCode.TOO_MANY_REQUESTS,
+                            "An address can register " + share + " users that are not verified yet. Try again when"
+                                    + " one of them is verified")
+                    .retryAfter(3_600);
+        }
         if (users.registered() >= options.registration().maxUnverified()) {
             throw Problem.of(
                             ErrorCode.TOO_MANY_USERS, "Too many registered users are not verified yet. Try again later")
                     .retryAfter(3_600);
         }
         return passwords
-                .hash(password)
-                .compose(hash -> changes.create(User.created(name, Role.TRADER, clock.millis(), hash, true)))
+                .hashOfStranger("password", password, name)
+                .compose(hash -> changes.create(User.registered(
+                        name, clock.millis(), hash, request.address().counted().toString())))
                 .map(added -> Reply.created(new JsonObject().put("user", name).put("role", Role.TRADER.word())));
     }
 
@@ -96,7 +115,9 @@ final class IdentityCalls {
         User user = users.user(name).orElse(null);
         String from = request.address().counted().toString();
         boolean known = user != null && user.credentials().addresses().contains(from);
-        admit(request.address());
+        // Others at the same address must not use up the attempts of a regular, or its places for hashing.
+        boolean regular = known && users.isVerified(name);
+        admit(new Source(request.address().counted(), regular ? name : ""));
         admit(request.address(), name, known);
         return passwords
                 .matches(
@@ -104,18 +125,30 @@ final class IdentityCalls {
                         user == null
                                 ? passwords.unmatchable()
                                 : user.credentials().passwordHash(),
-                        known)
+                        regular)
                 .compose(correct -> {
                     if (!correct || user == null) {
-                        throw wrongPassword("password");
+                        throw Problem.of(ErrorCode.WRONG_PASSWORD).field("password");
                     }
                     guard.succeeded(request.address(), name);
                     if (!users.user(name).map(User::enabled).orElse(false)) {
                         throw Problem.of(ErrorCode.USER_DISABLED, "The user is disabled. Ask an operator");
                     }
-                    return known ? Future.succeededFuture() : remember(name, from);
-                })
-                .map(stored -> Reply.created(begin(name)));
+                    return factors.signIn(name, request.code(), known)
+                            .compose(used -> known ? Future.succeededFuture() : remember(name, from))
+                            .map(stored -> Reply.created(beginIfUnchanged(user)));
+                });
+    }
+
+    /** A password or a second factor that was changed while the login was checked must not let the old one in. */
+    private JsonObject beginIfUnchanged(User checked) {
+        if (users.user(checked.name())
+                .filter(now ->
+                        now.credentials().generation() == checked.credentials().generation())
+                .isEmpty()) {
+            throw Problem.of(ErrorCode.CONFLICT, "The user was changed during the login. Log in again");
+        }
+        return begin(checked.name());
     }
 
     /** Adds an address to a user. Without the database, the next login from there does it. */
@@ -129,6 +162,7 @@ final class IdentityCalls {
 
     private Future<Reply> refresh(Request request) {
         String token = request.body().text("refreshToken", 256);
+        sessions.sessionOf(token).ifPresent(session -> refreshes.admit(session, clock.monotonicNanos()));
         SessionState next = sessions.refresh(token, clock.millis());
         return sessionStore.refresh(next).map(first -> {
             if (!first && !sessions.isReusable(token)) {
@@ -154,16 +188,34 @@ final class IdentityCalls {
         Fields body = request.body();
         String next = newPassword(body, "newPassword");
         boolean keepKeys = body.has("keepKeys") && body.flag("keepKeys");
+        String name = request.principal().user();
+        return checkPassword(request)
+                .compose(user -> passwords.hashNew("newPassword", next, name))
+                .compose(hash -> changes.change(name, newest -> newest.withPassword(hash, keepKeys)))
+                .map(changed -> Reply.ok(new JsonObject()));
+    }
+
+    /** The user of a session, if the request also has the user's password. Wrong ones count as at a login. */
+    Future<User> checkPassword(Request request) {
         User user = users.user(request.principal().user()).orElseThrow();
-        admit(request.address());
-        admit(request.address(), user.name(), true);
+        boolean known = user.credentials()
+                .addresses()
+                .contains(request.address().counted().toString());
+        boolean verified = users.isVerified(user.name());
+        admit(new Source(request.address().counted(), verified ? user.name() : ""));
+        admit(request.address(), user.name(), known);
         return passwords
-                .matches(body.text("password", 1_000), user.credentials().passwordHash(), true)
-                .compose(correct -> correct ? passwords.hash(next) : Future.failedFuture(wrongPassword("password")))
-                .compose(hash -> changes.change(user.name(), newest -> newest.withPassword(hash, keepKeys)))
-                .map(changed -> {
+                .matches(
+                        request.body().text("password", 1_000),
+                        user.credentials().passwordHash(),
+                        verified)
+                .map(correct -> {
+                    if (!correct) {
+                        throw Problem.of(ErrorCode.WRONG_PASSWORD, "The password is wrong")
+                                .field("password");
+                    }
                     guard.succeeded(request.address(), user.name());
-                    return Reply.ok(new JsonObject());
+                    return user;
                 });
     }
 
@@ -187,11 +239,15 @@ final class IdentityCalls {
     }
 
     private void admit(Address address) {
-        rejectIfEarly(attempts.take(address.counted(), clock.nanos()) / 1_000_000);
+        admit(new Source(address.counted(), ""));
+    }
+
+    private void admit(Source source) {
+        rejectIfEarly(attempts.take(source, clock.monotonicNanos()) / 1_000_000);
     }
 
     private void admit(Address address, String user, boolean known) {
-        rejectIfEarly(guard.take(address, user, known, clock.millis()));
+        rejectIfEarly(guard.take(address, user, known, clock.monotonicMillis()));
     }
 
     private static void rejectIfEarly(long waitMillis) {
@@ -207,17 +263,14 @@ final class IdentityCalls {
     }
 
     private JsonObject tokens(String user, Sessions.Tokens tokens) {
-        return new JsonObject()
+        User known = users.user(user).orElseThrow();
+        JsonObject document = new JsonObject()
                 .put("user", user)
-                .put("role", users.user(user).orElseThrow().role().word())
+                .put("role", known.role().word())
                 .put("accessToken", tokens.accessToken())
                 .put("refreshToken", tokens.refreshToken())
                 .put("tokenType", "Bearer")
                 .put("expiresInSeconds", tokens.expiresInSeconds());
-    }
-
-    private static RuntimeException wrongPassword(String field) {
-        return Problem.of(ErrorCode.WRONG_PASSWORD, "The user does not exist or the password is wrong")
-                .field(field);
+        return users.mustEnrol(known) ? document.put("mustEnrol", true) : document;
     }
 }

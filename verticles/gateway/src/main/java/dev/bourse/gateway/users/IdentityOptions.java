@@ -47,18 +47,14 @@ public record IdentityOptions(
      *
      * @param open {@code gateway.registration}: whether people can register as traders
      * @param maxUnverified {@code gateway.max-unverified}: registered users that are not verified yet
+     * @param maxUnverifiedOfAddress {@code gateway.max-unverified-of-address}: those that one address has registered
      * @param unverifiedLifetime {@code gateway.unverified-lifetime}: time after which those users are deleted
-     * @param demo {@code gateway.demo}: whether clients on this machine can get a demo account with money
      */
-    public record Registration(boolean open, int maxUnverified, Duration unverifiedLifetime, boolean demo) {}
+    public record Registration(
+            boolean open, int maxUnverified, int maxUnverifiedOfAddress, Duration unverifiedLifetime) {}
 
-    /**
-     * Reads the options.
-     *
-     * @param local whether only clients on this machine can connect
-     * @param demo default of {@code gateway.demo} if {@code local}
-     */
-    public static IdentityOptions from(Settings settings, boolean local, boolean demo) {
+    /** Reads the options. */
+    public static IdentityOptions from(Settings settings) {
         Password.Cost cost = new Password.Cost(
                 settings.integer("gateway.password-memory", Password.Cost.DEFAULT.memoryKib(), 64, 1_048_576),
                 settings.integer("gateway.password-passes", Password.Cost.DEFAULT.passes(), 1, 20));
@@ -74,23 +70,17 @@ public record IdentityOptions(
                         cost,
                         settings.integer("gateway.max-passwords", 64, 1, 10_000),
                         settings.integer("gateway.attempts-per-minute", 60, 1, 1_000_000) / 60.0),
-                registration(settings, local, demo),
+                registration(settings),
                 settings.integer("gateway.max-users", 100_000, 1, 10_000_000),
                 settings.duration("gateway.login-timeout", "10s", "100ms", "5m"),
                 FirstPassword.from(settings, cost));
     }
 
-    private static Registration registration(Settings settings, boolean local, boolean defaultDemo) {
-        boolean demo = settings.flag("gateway.demo", defaultDemo && local);
-        if (demo && !local) {
-            settings.fault(
-                    "gateway.demo",
-                    "'true' is allowed only if gateway.host is loopback, because it gives money to every client");
-        }
+    private static Registration registration(Settings settings) {
         return new Registration(
                 settings.flag("gateway.registration", true),
                 settings.integer("gateway.max-unverified", 10_000, 1, 10_000_000),
-                settings.duration("gateway.unverified-lifetime", "30d", "1m", "3650d"),
-                demo);
+                settings.integer("gateway.max-unverified-of-address", 100, 1, 10_000_000),
+                settings.duration("gateway.unverified-lifetime", "30d", "1m", "3650d"));
     }
 }

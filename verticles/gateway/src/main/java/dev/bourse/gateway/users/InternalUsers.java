@@ -18,7 +18,6 @@ import java.util.Set;
  * them. Their passwords are unknown, and they sign requests with a key. Runs on the gateway's context.
  */
 public final class InternalUsers {
-    private static final String PREFIX = "~";
     private static final String LABEL = "internal";
     private static final Set<Scope> SCOPES = Set.of(Scope.READ, Scope.TRADE, Scope.OPERATE);
 
@@ -48,13 +47,13 @@ public final class InternalUsers {
     }
 
     /** Returns true if the user belongs to a program in this process. */
-    static boolean isInternal(User user) {
-        return user.name().startsWith(PREFIX);
+    public static boolean isInternal(String user) {
+        return user.startsWith(Users.INTERNAL_PREFIX);
     }
 
     /** The credentials of a program. The first call creates its user and key. */
     public Future<Credentials> credentials(String name, Role role) {
-        String user = PREFIX + name;
+        String user = Users.INTERNAL_PREFIX + name;
         Future<Void> created = users.user(user).isPresent()
                 ? Future.succeededFuture()
                 : changes.create(User.created(user, role, clock.millis(), passwords.unmatchable(), false));

@@ -1,10 +1,13 @@
 package dev.bourse.gateway.users;
 
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.KeyLimits;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.access.Scope;
 import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.KeyLimitsJson;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.users.identity.Key;
 import dev.bourse.gateway.users.identity.Signatures;
@@ -35,13 +38,21 @@ final class KeyCalls {
     private final Signatures signatures;
     private final SecureRandom random;
     private final Clock clock;
+    private final ExchangeService exchange;
 
-    KeyCalls(Users users, UserChanges changes, Signatures signatures, SecureRandom random, Clock clock) {
+    KeyCalls(
+            Users users,
+            UserChanges changes,
+            Signatures signatures,
+            SecureRandom random,
+            Clock clock,
+            ExchangeService exchange) {
         this.users = users;
         this.changes = changes;
         this.signatures = signatures;
         this.random = random;
         this.clock = clock;
+        this.exchange = exchange;
     }
 
     void addTo(Calls calls) {
@@ -58,13 +69,15 @@ final class KeyCalls {
                     ErrorCode.TOO_MANY_KEYS, "A user has " + User.MAX_KEYS + " keys at most. Revoke one first");
         }
         long now = clock.millis();
+        Set<Scope> scopes = scopes(body, user);
         Key key = new Key(
                 RandomIds.next(random),
                 body.text("label", 64, ""),
                 now,
-                scopes(body, user),
+                scopes,
                 networks(body),
-                body.has("expireTime") ? body.whole("expireTime", 1_000 * now + 1, MAX_EXPIRE_TIME) / 1_000 : 0);
+                body.has("expireTime") ? body.whole("expireTime", 1_000 * now + 1, MAX_EXPIRE_TIME) / 1_000 : 0,
+                limits(body, scopes));
         return changes.change(user.name(), newest -> newest.withKey(key))
                 .map(added -> Reply.created(document(key)
                         .put("secret", signatures.secretOf(key.id()).text())));
@@ -103,7 +116,7 @@ final class KeyCalls {
         EnumSet<Scope> allowed = switch (user.role()) {
             case TRADER -> EnumSet.of(Scope.READ, Scope.TRADE, Scope.WITHDRAW);
             case OPERATOR -> EnumSet.of(Scope.READ, Scope.OPERATE);
-            case AUDITOR, PUBLIC -> EnumSet.of(Scope.READ);
+            case AUDITOR, PUBLIC, BANK, IDENTITY -> EnumSet.of(Scope.READ);
         };
         if (!body.has("scopes")) {
             allowed.remove(Scope.WITHDRAW);
@@ -122,6 +135,22 @@ final class KeyCalls {
             throw body.invalid("scopes", "at least one scope");
         }
         return requested;
+    }
+
+    /** A key that can withdraw or manage a firm would get around limits on its orders. */
+    private KeyLimits limits(Fields body, Set<Scope> scopes) {
+        if (!body.has("limits")) {
+            return KeyLimits.NONE;
+        }
+        if (!scopes.contains(Scope.TRADE) || !Set.of(Scope.READ, Scope.TRADE).containsAll(scopes)) {
+            throw body.invalid("scopes", "trade, with or without read, for a key with limits");
+        }
+        exchange.requireCurrent();
+        KeyLimits limits = KeyLimitsReader.read(body.fields("limits"), exchange.model());
+        if (limits.isNone()) {
+            throw body.invalid("limits", "an object with at least one limit");
+        }
+        return limits;
     }
 
     private static List<Network> networks(Fields body) {
@@ -154,6 +183,7 @@ final class KeyCalls {
                         "addresses",
                         new JsonArray(
                                 key.networks().stream().map(Network::toString).toList()));
+        KeyLimitsJson.addTo(document, key.limits());
         return key.expiresMillis() == 0 ? document : document.put("expireTime", key.expiresMillis() * 1_000);
     }
 }

@@ -29,14 +29,30 @@ final class Passwords {
         telemetry.gauge("gateway.passwords.waiting", "passwords that are hashed or wait to be hashed", () -> waiting);
     }
 
-    Future<String> hash(String password) {
+    /** Hashes the new password of a user. Fails if it is a common one, naming the field that it came in. */
+    Future<String> hashNew(String field, String password, String user) {
+        return hashNew(field, password, user, maxWaiting);
+    }
+
+    /** As {@link #hashNew}, for a registration, which can only use half of the places. */
+    Future<String> hashOfStranger(String field, String password, String user) {
+        return hashNew(field, password, user, maxWaiting - maxWaiting / 2);
+    }
+
+    private Future<String> hashNew(String field, String password, String user, int places) {
         byte[] salt = new byte[Password.SALT];
         random.nextBytes(salt);
-        return run(() -> Password.hash(password, salt, cost), maxWaiting);
+        return run(
+                () -> {
+                    Password.checkUncommon(field, password, user);
+                    return Password.hash(password, salt, cost);
+                },
+                places);
     }
 
     /**
-     * @param known whether the user has logged in from the address before. Other logins can only use half of the places
+     * @param known whether a verified user has logged in from the address before. Other logins can only use half of the
+     *     places
      */
     Future<Boolean> matches(String password, String hash, boolean known) {
         return run(() -> Password.matches(password, hash), known ? maxWaiting : maxWaiting - maxWaiting / 2);

@@ -77,7 +77,7 @@ final class PreferenceCalls {
     /** Returns the user. Each call reaches the database, so the limit is far below that of orders. */
     private String admit(Request request) {
         String user = request.principal().user();
-        rates.admit(user, clock.nanos());
+        rates.admit(user, clock.monotonicNanos());
         return user;
     }
 

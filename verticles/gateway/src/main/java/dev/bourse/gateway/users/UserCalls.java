@@ -58,6 +58,7 @@ final class UserCalls {
                 .putIndependent(Call.CHANGE_USER, this::change)
                 .putIndependent(Call.CHANGE_ROLE, this::changeRole)
                 .putIndependent(Call.RESET_PASSWORD, this::resetPassword)
+                .putIndependent(Call.RESET_SECOND_FACTOR, this::resetSecondFactor)
                 .putIndependent(Call.END_SESSIONS, this::endSessions)
                 .putIndependent(
                         Call.REVOKE_USER_KEY,
@@ -85,7 +86,7 @@ final class UserCalls {
             throw Problem.of(ErrorCode.TOO_MANY_USERS, "The maximum number of users is reached (gateway.max-users)");
         }
         return passwords
-                .hash(password)
+                .hashNew("password", password, name)
                 .map(hash -> ofNameAndHash.apply(name, hash))
                 .compose(user -> changes.create(user).map(user));
     }
@@ -123,7 +124,7 @@ final class UserCalls {
         if (isLastOperator(user)) {
             throw Problem.of(ErrorCode.LAST_OPERATOR, "The last operator must stay one. Create another one first");
         }
-        if (user.affiliation().isPresent() || InternalUsers.isInternal(user)) {
+        if (user.affiliation().isPresent() || InternalUsers.isInternal(user.name())) {
             throw Problem.of(
                             ErrorCode.CONFLICT,
                             "Owners of accounts, members of firms and programs keep their roles. Create another user")
@@ -151,9 +152,21 @@ final class UserCalls {
         String password = generated ? RandomIds.next(random) : IdentityCalls.newPassword(body, "newPassword");
         boolean keepKeys = body.has("keepKeys") && body.flag("keepKeys");
         return passwords
-                .hash(password)
+                .hashNew("newPassword", password, user.name())
                 .compose(hash -> changes.change(user.name(), newest -> newest.withPassword(hash, keepKeys)))
                 .map(changed -> Reply.ok(generated ? new JsonObject().put("password", password) : new JsonObject()));
+    }
+
+    private Future<Reply> resetSecondFactor(Request request) {
+        User user = requestedUser(request);
+        if (user.credentials().secondFactor().isEmpty()) {
+            throw Problem.of(ErrorCode.NO_SECOND_FACTOR, user.name() + " has no second factor")
+                    .field("user");
+        }
+        return changes.change(
+                        user.name(),
+                        newest -> newest.recovered(newest.credentials().passwordHash()))
+                .map(changed -> Reply.ok(details(requestedUser(request))));
     }
 
     private Future<Reply> endSessions(Request request) {
@@ -177,7 +190,7 @@ final class UserCalls {
                         .noneMatch(other -> other.role() == Role.OPERATOR
                                 && other.enabled()
                                 && !other.name().equals(user.name())
-                                && !InternalUsers.isInternal(other));
+                                && !InternalUsers.isInternal(other.name()));
     }
 
     private JsonObject details(User user) {
@@ -190,6 +203,7 @@ final class UserCalls {
                 .put("role", user.role().word())
                 .put("creationTime", user.createdMillis() * 1_000)
                 .put("enabled", user.enabled())
+                .put("secondFactor", user.credentials().secondFactor().isPresent())
                 .put("keys", user.credentials().keys().size());
         user.claim().ifPresent(claim -> json.put("account", claim.account()));
         user.membership().ifPresent(member -> json.put("firm", member.firm()));

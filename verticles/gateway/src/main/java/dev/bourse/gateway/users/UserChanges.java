@@ -35,6 +35,11 @@ public final class UserChanges {
         return change(name, change, MAX_ATTEMPTS);
     }
 
+    /** Reserves an account number above the given one, which no gateway gives out again. */
+    public Future<Integer> nextAccount(int above) {
+        return store.nextAccount(above);
+    }
+
     /** Deletes a user, unless it is changed at the same time. */
     public Future<Void> remove(User user) {
         return store.remove(user);

@@ -4,11 +4,13 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.call.SecondFactorCheck;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.SessionStore;
 import dev.bourse.gateway.storage.Folder;
 import dev.bourse.gateway.storage.GatewayDatabase;
+import dev.bourse.gateway.users.identity.Codes;
 import dev.bourse.gateway.users.identity.FirmMembership;
 import dev.bourse.gateway.users.identity.Sessions;
 import dev.bourse.gateway.users.identity.Signatures;
@@ -24,7 +26,7 @@ import java.security.SecureRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Users with their passwords, sessions, API keys and preferences. Runs on the gateway's context. */
+/** Users with their passwords, second factors, sessions, API keys and preferences. Runs on the gateway's context. */
 public final class UsersFeature implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(UsersFeature.class);
     private static final long EXPIRY_INTERVAL_MILLIS = 1_000;
@@ -41,6 +43,8 @@ public final class UsersFeature implements Feature {
     private final Sessions sessions;
     private final Signatures signatures;
     private final Passwords passwords;
+    private final Codes codes;
+    private final SecondFactors factors;
     private final UserCalls userCalls;
     private final InternalUsers programs;
 
@@ -72,6 +76,12 @@ public final class UsersFeature implements Feature {
                 options.passwords().cost(),
                 options.passwords().maxWaiting(),
                 telemetry);
+        codes = new Codes(secret, length -> {
+            byte[] bytes = new byte[length];
+            random.nextBytes(bytes);
+            return bytes;
+        });
+        factors = new SecondFactors(users, changes, codes, gateway.clock());
         userCalls = new UserCalls(users, changes, sessions, passwords, random, gateway.clock(), options.maxUsers());
         programs = new InternalUsers(users, changes, passwords, signatures, random, gateway.clock());
         telemetry.gauge("gateway.sessions", "sessions that have not ended", sessions::size);
@@ -86,13 +96,15 @@ public final class UsersFeature implements Feature {
     public void addTo(Calls calls) {
         Clock clock = gateway.clock();
         IdentityCalls identity =
-                new IdentityCalls(users, changes, sessions, sessionStore, passwords, random, clock, options);
+                new IdentityCalls(gateway, changes, sessions, sessionStore, passwords, factors, random, options);
         identity.addTo(calls);
+        new SecondFactorCalls(users, changes, codes, factors, identity, clock).addTo(calls);
         userCalls.addTo(calls);
-        new DemoCalls(options.registration().demo(), calls, changes, passwords, identity, random, clock).addTo();
-        new KeyCalls(users, changes, signatures, random, clock).addTo(calls);
+        new DemoCalls(gateway.simulated(), calls, changes, passwords, identity, random, clock).addTo();
+        new KeyCalls(users, changes, signatures, random, clock, gateway.exchange()).addTo(calls);
         new PreferenceCalls(database.preferences(), users, clock).addTo(calls);
         gateway.vertx().setPeriodic(CLEANUP_INTERVAL_MILLIS, timer -> deleteUnverified());
+        gateway.vertx().setPeriodic(EXPIRY_INTERVAL_MILLIS, timer -> factors.storeUnstored());
     }
 
     /**
@@ -108,16 +120,31 @@ public final class UsersFeature implements Feature {
         return database.users().follow(new UserChangeListener(users, sessions, gateway.clock(), closeUnauthenticated));
     }
 
-    /** Creates the first operator if there is no user. Call it once the users are loaded. */
-    public Future<Void> createFirstOperator(Folder folder) {
-        return FirstOperator.create(
-                gateway.vertx(),
-                folder,
-                users,
-                changes,
-                random,
-                options.firstPassword(),
-                gateway.clock().millis());
+    /**
+     * Creates the first operator if there is no user, and lets the owner of the folder recover one. Call it once the
+     * users are loaded.
+     */
+    public Future<Void> ensureOperator(Folder folder) {
+        new OperatorRecovery(
+                        gateway.vertx(), folder, users, changes, passwords, database.audit(), random, gateway.clock())
+                .watch();
+        // A password without its user hints at a lost database. It stays until the exchange has accepted this one.
+        return gateway.vertx()
+                .executeBlocking(() -> folder.read(FirstPassword.FILE).isPresent())
+                .compose(earlier ->
+                        earlier && users.all().isEmpty() ? gateway.exchange().declared() : Future.succeededFuture())
+                .compose(checked -> FirstOperator.create(
+                        gateway.vertx(),
+                        folder,
+                        users,
+                        changes,
+                        random,
+                        options.firstPassword(),
+                        gateway.clock().millis()));
+    }
+
+    public SecondFactorCheck secondFactors() {
+        return factors;
     }
 
     public Sessions sessions() {
@@ -151,7 +178,7 @@ public final class UsersFeature implements Feature {
 
     /** Deletes registered users that were not verified in time, so that others can register. */
     private void deleteUnverified() {
-        if (users.registered() == 0) {
+        if (users.registered() == 0 || !gateway.exchange().isCurrent()) {
             return;
         }
         gateway.exchange().caughtUp().onSuccess(caughtUp -> {
@@ -165,7 +192,14 @@ public final class UsersFeature implements Feature {
                     gateway.clock().millis()
                             - options.registration().unverifiedLifetime().toMillis());
             review.verified().forEach(user -> changes.change(user.name(), User::permanent));
-            review.expired().forEach(changes::remove);
+            review.expired().forEach(user -> changes.remove(user).onSuccess(removed -> closeAccount(user)));
         });
+    }
+
+    /** The exchange then has room for another account. It keeps one that is not empty. */
+    private void closeAccount(User user) {
+        user.claim()
+                .ifPresent(claim ->
+                        gateway.exchange().submit(gateway.exchange().commands().close(claim.account())));
     }
 }

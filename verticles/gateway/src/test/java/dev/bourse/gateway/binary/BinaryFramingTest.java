@@ -31,25 +31,25 @@ class BinaryFramingTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 9, 1_000})
     void requestsCanArriveInAnyPiecesAndHaveMoreFields(int piece) {
-        Buffer bytes = message(16, 2, 22).appendBuffer(message(40, 10, 22));
+        Buffer bytes = message(20, 2, 22).appendBuffer(message(40, 10, 22));
 
         for (int at = 0; at < bytes.length(); at += piece) {
             parser.handle(bytes.getBuffer(at, Math.min(bytes.length(), at + piece)));
         }
 
-        assertThat(seen).containsExactly("2 with 16", "10 with 40");
+        assertThat(seen).containsExactly("2 with 20", "10 with 40");
     }
 
     @ParameterizedTest
     @CsvSource({
         "0, 2, 22, blockLength 0",
-        "15, 2, 22, blockLength 15",
+        "19, 2, 22, blockLength 19",
         "65535, 2, 22, blockLength 65535",
-        "16, 11, 22, templateId 11",
-        "16, 2, 21, schemaId 21"
+        "20, 11, 22, templateId 11",
+        "20, 2, 21, schemaId 21"
     })
     void nothingIsReadAfterAWrongHeader(int length, int template, int schema, String fault) {
-        parser.handle(message(length, template, schema).appendBuffer(message(16, 2, 22)));
+        parser.handle(message(length, template, schema).appendBuffer(message(20, 2, 22)));
 
         assertThat(seen).singleElement().asString().startsWith(fault + " is not allowed");
     }

@@ -13,6 +13,7 @@ import net.jqwik.api.Property;
 /** A model from a snapshot, or from the exchange's state, has the same data as one that has applied all outputs. */
 class ModelSnapshotTest {
     private static final ReadModel.Bounds BOUNDS = new ReadModel.Bounds(30, 200);
+    private static final ReadModel.Bounds WIDE = new ReadModel.Bounds(100_000, 100_000);
 
     @Property(tries = 30)
     @Label("A snapshot and the outputs after it give the same model as all outputs")
@@ -21,7 +22,7 @@ class ModelSnapshotTest {
         exchange.trade(500);
         int at = exchange.outputs.size();
         ReadModel first = exchange.apply(new ReadModel(BOUNDS, event -> {}), 0);
-        ReadModel loaded = load(save(first));
+        ReadModel loaded = load(save(first), BOUNDS);
         assertThat(ModelText.of(loaded)).isEqualTo(ModelText.of(first));
         exchange.trade(300);
 
@@ -38,9 +39,10 @@ class ModelSnapshotTest {
         TradedExchange exchange = new TradedExchange(seed);
         exchange.trade(500);
         int at = exchange.outputs.size();
-        ReadModel seeded = new ReadModel(BOUNDS, event -> {});
+        // What a full model drops depends on its past, so these two have room for all.
+        ReadModel seeded = new ReadModel(WIDE, event -> {});
         seeded.seed(exchange.core.view().exchangeState());
-        ReadModel all = exchange.apply(new ReadModel(BOUNDS, event -> {}), 0);
+        ReadModel all = exchange.apply(new ReadModel(WIDE, event -> {}), 0);
         assertThat(ModelText.present(seeded)).isEqualTo(ModelText.present(all));
         assertThat(seeded.since()).isEqualTo(at);
         assertThat(seeded.account(1).orElseThrow().forgotten()).isEqualTo(at);
@@ -50,7 +52,7 @@ class ModelSnapshotTest {
         exchange.apply(all, at);
 
         assertThat(ModelText.present(seeded)).isEqualTo(ModelText.present(all));
-        assertThat(ModelText.present(load(save(seeded)))).isEqualTo(ModelText.present(all));
+        assertThat(ModelText.present(load(save(seeded), WIDE))).isEqualTo(ModelText.present(all));
         assertThat(ModelText.eventsAfter(seeded, at)).isEqualTo(ModelText.eventsAfter(all, at));
     }
 
@@ -62,10 +64,10 @@ class ModelSnapshotTest {
         return bytes.toByteArray();
     }
 
-    private static ReadModel load(byte[] bytes) {
+    private static ReadModel load(byte[] bytes, ReadModel.Bounds bounds) {
         ByteArrayInputStream in = new ByteArrayInputStream(bytes);
         SnapshotReader reader = new SnapshotReader((into, length) -> in.readNBytes(into, 0, length));
-        ReadModel model = new ReadModel(BOUNDS, event -> {});
+        ReadModel model = new ReadModel(bounds, event -> {});
         model.transfer(reader);
         reader.finish();
         return model;

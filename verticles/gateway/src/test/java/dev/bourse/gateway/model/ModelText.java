@@ -12,8 +12,7 @@ final class ModelText {
     /** All data. */
     static List<String> of(ReadModel model) {
         List<String> lines = new ArrayList<>();
-        lines.add(model.applied() + " " + model.orderCount() + " " + model.eventCount() + " " + model.highestAccount()
-                + " " + model.nextAsset() + " " + model.nextInstrument());
+        lines.add(model.applied() + " " + model.orderCount() + " " + model.eventCount() + " " + model.highestAccount());
         model.pending().forEach(account -> lines.add("pending " + account.id()));
         for (Account account : accounts(model)) {
             lines.add(account.id() + " " + account.kyc() + " since " + account.kycMicros() + " forgotten "

@@ -14,11 +14,13 @@ import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.protocol.TransferState;
+import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.exchange.simulation.RandomOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -66,6 +68,7 @@ final class TradedExchange {
         for (int i = 1; i < ASSETS; i++) {
             send(writer.addAsset(2, i + 1, i, "S" + i));
             send(writer.addInstrument(3, 6 + i, i + 1, 1, 10, 20, 1, 1, "S" + i + "/USD"));
+            send(writer.setBounds(3, 6 + i, new Bounds(i, 100, 20, 10, 3)));
             send(writer.changePhase(4, 6 + i, Phase.CONTINUOUS));
         }
         for (int account = 1; account <= ACCOUNTS; account++) {
@@ -109,8 +112,12 @@ final class TradedExchange {
                 }
                 case 8 ->
                     send(writer.changeTransfer(
-                            9, transfer, TransferState.get((short) (1 + random.nextInt(3))), "by chance"));
-                case 9 -> send(writer.setApprovalLimit(9, 1, random.nextInt(1_000)));
+                            9, transfer, TransferState.get((short) (1 + random.nextInt(6))), "by chance"));
+                case 9 -> {
+                    send(writer.setApprovalLimit(9, 1, random.nextInt(3_000)));
+                    OptionalInt frozen = account == 1 ? OptionalInt.empty() : OptionalInt.of(account);
+                    send(writer.setWithdrawalFreeze(9, frozen, random.nextInt(4) == 0));
+                }
                 case 10 -> allocate();
                 default -> place(account);
             }

@@ -127,10 +127,13 @@ class SchemaTest {
 
     @Test
     void anErrorInsideAListHasItsPath() {
-        assertThat(fault("openAccount", "{\"documents\":[{\"type\":\"passport\",\"country\":\"de\"}]}")
+        assertThat(fault(
+                                "openAccount",
+                                "{\"legalName\":\"Ada\",\"documents\":[{\"type\":\"passport\",\"country\":\"de\"}]}")
                         .getMessage())
                 .startsWith("documents.0.fileName is missing");
-        assertThat(fault("openAccount", "{\"documents\":[]}").getMessage())
+        assertThat(fault("openAccount", "{\"legalName\":\"Ada\",\"documents\":[]}")
+                        .getMessage())
                 .isEqualTo("documents is 0 entries long, allowed is 1 to 10 entries");
     }
 

@@ -2,16 +2,21 @@ package dev.bourse.gateway.routing;
 
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
+import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TickDecoder;
+import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.simulation.SimulatedSession;
+import dev.bourse.gateway.access.KeyLimits;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.ParentStore;
@@ -76,7 +81,10 @@ final class AlgorithmMarket {
     /** Starts an order with fields such as {@code side=buy quantity=5}. */
     void start(String fields) {
         ParentOrder order = ParentRequests.create(
-                fields(fields), new ParentInstruction.Owner(TRADER, "ann", "", "", 0), instrument(), now);
+                fields(fields),
+                new ParentInstruction.Owner(TRADER, "ann", "", "", 0, KeyLimits.NONE),
+                instrument(),
+                now);
         store.add(new ParentStore.Draft(TRADER, 0, "", "", ParentJson.write(order), now), 1);
         executions.clear();
         middles.clear();
@@ -134,6 +142,17 @@ final class AlgorithmMarket {
     /** Applies the command that {@link #writer} has written. */
     void send(int length) {
         apply(Arrays.copyOf(buffer.byteArray(), length));
+    }
+
+    /** The trader sends an immediate order that does not trade. */
+    void miss() {
+        NewOrder order = NewOrder.of(instrument().id())
+                .side(Side.BUY)
+                .timeInForce(TimeInForce.IOC)
+                .price(instrument().book().price(true, 0))
+                .quantity(1)
+                .build();
+        apply(new Commands().place(TRADER, order));
     }
 
     void trade(int commands) {

@@ -197,11 +197,15 @@ class AlgorithmsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1000, filled", "6000, failed unknown-outcome"})
-    void aSliceWithoutAnAnswerIsNotRepeatedEvenIfItsEventsAreGone(int commands, String status) {
+    @CsvSource({"0, filled", "6000, failed unknown-outcome"})
+    void aSliceWithoutAnAnswerIsNotRepeatedEvenIfItsEventsAreGone(int ownOrders, String status) {
         market.start("side=buy quantity=10");
         market.exchangeFaults.set(() -> Fault.LOST_ANSWER);
-        market.run(1, commands);
+        // Only the account's own events can push out those of the slice.
+        market.run(1, 6_000);
+        for (int i = 0; i < ownOrders; i++) {
+            market.miss();
+        }
         market.exchangeFaults.set(() -> Fault.NONE);
         market.run(10, 0);
 

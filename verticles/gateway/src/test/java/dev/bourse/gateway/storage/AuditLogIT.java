@@ -110,6 +110,19 @@ class AuditLogIT {
     }
 
     @Test
+    void theSameEntryAtTheSameTimeFromTwoGatewaysIsStoredTwice() {
+        GatewayDatabase first = database;
+        add(now, "ann");
+        database = new GatewayDatabase(connections, SECRET, "other", 100, Duration.ofDays(3_653), Clock.SYSTEM);
+        add(now, "bob");
+        database = first;
+
+        add(now, "bob");
+
+        assertThat(read()).containsExactly("ann", "bob", "bob");
+    }
+
+    @Test
     void textsWithSqlQuotesAndOtherScriptsAreStoredAsTheyAre() {
         List<String> names = List.of("'); DROP TABLE gateway.audit; --", "\"\\$1 %s {}", "名前 🏦", "\ud800");
         names.forEach(name -> add(now, name));

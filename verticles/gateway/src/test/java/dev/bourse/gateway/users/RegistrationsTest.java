@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RegistrationsTest {
-    private final Users users = new Users();
+    private final Users users = new Users(false);
 
     @Test
     void aUserWhomAnIdentityServiceHasVerifiedDoesNotExpire() {
@@ -24,7 +24,7 @@ class RegistrationsTest {
     }
 
     private User register(String name, int account, long millis) {
-        User user = User.created(name, Role.TRADER, millis, "hash", true).withClaim(account, millis, List.of());
+        User user = User.created(name, Role.TRADER, millis, "hash", true).withClaim(account, millis, name, List.of());
         users.put(user);
         return user;
     }

@@ -28,10 +28,17 @@ public final class HistoryDatabase implements AutoCloseable {
     private static final int ATTEMPTS = 5;
 
     private final HistoryFolder history;
+    private final boolean checked;
     private final AtomicReference<@Nullable Sandbox> idle = new AtomicReference<>();
 
     public HistoryDatabase(HistoryFolder history) {
+        this(history, true);
+    }
+
+    /** @param checked false lets a test run any statement on any file */
+    HistoryDatabase(HistoryFolder history, boolean checked) {
         this.history = history;
+        this.checked = checked;
     }
 
     /**
@@ -74,6 +81,11 @@ public final class HistoryDatabase implements AutoCloseable {
     /** Frees the memory that is kept between queries. */
     @Override
     public void close() {
+        reset();
+    }
+
+    /** Gives the next query a new database. */
+    void reset() {
         CloseHelper.close(idle.getAndSet(null));
     }
 
@@ -99,7 +111,7 @@ public final class HistoryDatabase implements AutoCloseable {
         Sandbox sandbox = idle.getAndSet(null);
         if (sandbox == null || !sandbox.suits(limits) || !writable.isEmpty()) {
             CloseHelper.close(sandbox);
-            sandbox = new Sandbox(history, limits, writable);
+            sandbox = new Sandbox(history, limits, writable, checked);
         }
         boolean keep = false;
         try (Statement statement = sandbox.prepare(sql)) {

@@ -17,32 +17,44 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
- * A database in memory with views of a history. It can read the history's tables only, and cannot change files or
- * settings. Methods block. Used by one thread at a time.
+ * A database in memory with views of a history. It refuses statements that write, other files than those of the tables,
+ * and changes of settings. That gives clear errors, but does not stop an attacker: {@link QueryProcess} does. Methods
+ * block. Used by one thread at a time.
  */
 final class Sandbox implements AutoCloseable {
+    /** In a parsed query: a statement inside WITH, and functions that run SQL from a text or write logs. */
+    private static final String WRITING = "\"type\":\"\\w+_QUERY_NODE\""
+            + "|(?i:\"function_name\":\"(query|json_execute_serialized_sql|enable_logging|enable_profiling)\")";
+
     private final HistoryFolder history;
+    private final boolean checked;
     private final QueryLimits limits;
     private final Connection connection;
     private final Map<String, String> views = new HashMap<>();
     private boolean reusable;
 
-    /** @param writable files that a query may write */
-    Sandbox(HistoryFolder history, QueryLimits limits, List<String> writable) throws SQLException, IOException {
+    /**
+     * @param writable files that a query may write
+     * @param checked false lets a test run any statement on any file
+     */
+    Sandbox(HistoryFolder history, QueryLimits limits, List<String> writable, boolean checked)
+            throws SQLException, IOException {
         for (HistoryTable table : HistoryTable.values()) {
             history.requireColumns(table);
         }
         this.history = history;
         this.limits = limits;
+        this.checked = checked;
         reusable = writable.isEmpty();
         connection = DuckDb.open(limits.megabytes(), limits.threads());
         try (Statement statement = connection.createStatement()) {
             // An idle database would keep these pages.
             statement.execute("SET enable_external_file_cache = false");
-            lock(statement, writable);
+            if (checked) {
+                lock(statement, writable);
+            }
         } catch (SQLException failure) {
             connection.close();
             throw failure;
@@ -56,7 +68,9 @@ final class Sandbox implements AutoCloseable {
 
     /** Checks a query, updates the views of its tables, and returns a statement for it. */
     Statement prepare(String sql) throws SQLException {
-        check(sql);
+        if (checked) {
+            check(sql);
+        }
         createViews(sql.toLowerCase(Locale.ROOT));
         return connection.createStatement();
     }
@@ -70,7 +84,7 @@ final class Sandbox implements AutoCloseable {
     private void check(String sql) throws SQLException {
         try (PreparedStatement parser = connection.prepareStatement(
                 "SELECT parsed ->> 'error', parsed ->> 'error_message', json_array_length(parsed -> 'statements'),"
-                        + " contains(parsed, 'TABLE_FUNCTION')"
+                        + " contains(parsed, 'TABLE_FUNCTION'), regexp_matches(parsed, " + DuckDb.literal(WRITING) + ")"
                         + " FROM (SELECT json_serialize_sql(?::VARCHAR) AS parsed)")) {
             parser.setString(1, sql);
             try (ResultSet parsed = parser.executeQuery()) {
@@ -84,6 +98,9 @@ final class Sandbox implements AutoCloseable {
                 }
                 if (parsed.getInt(3) != 1) {
                     throw new QueryException(Reason.INVALID, "only one SELECT is allowed, not " + parsed.getInt(3));
+                }
+                if (parsed.getBoolean(5)) {
+                    throw new QueryException(Reason.INVALID, "only one SELECT is allowed, and nothing in it may write");
                 }
             }
         }
@@ -119,9 +136,7 @@ final class Sandbox implements AutoCloseable {
     }
 
     private void lock(Statement statement, List<String> writable) throws SQLException {
-        // The folder also has snapshots of the order books, with hidden quantities.
-        List<String> tables = HistoryFolder.tables().stream()
-                .flatMap(table -> Stream.of(history.table(table), history.journal(table)))
+        List<String> tables = history.tableFolders().stream()
                 .map(folder -> folder.toAbsolutePath().toString())
                 .toList();
         statement.execute("SET allowed_directories = " + HistorySql.list(tables));

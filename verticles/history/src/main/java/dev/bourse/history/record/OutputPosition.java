@@ -1,28 +1,25 @@
 package dev.bourse.history.record;
 
+import dev.bourse.exchange.state.Timelines;
+
 /**
  * What the history has of the exchange's outputs.
  *
  * @param number the last output
- * @param origin the time of output 1 in microseconds, which identifies the exchange. 0 if it is not known
+ * @param timelines those of the exchange up to that output
  */
-public record OutputPosition(long number, long origin) {
+public record OutputPosition(long number, Timelines timelines) {
     /** Reads a position. An empty text is the position before output 1. */
     public static OutputPosition parse(String text) {
         int slash = text.indexOf('/');
         return slash < 0
-                ? new OutputPosition(0, 0)
+                ? new OutputPosition(0, Timelines.NONE)
                 : new OutputPosition(
-                        Long.parseLong(text.substring(0, slash)), Long.parseLong(text.substring(slash + 1)));
-    }
-
-    /** Whether the history has this output of the exchange with this origin. */
-    boolean has(long output, long ofOrigin) {
-        return output <= number && (origin == 0 || ofOrigin == 0 || origin == ofOrigin);
+                        Long.parseLong(text.substring(0, slash)), Timelines.parse(text.substring(slash + 1)));
     }
 
     @Override
     public String toString() {
-        return number + "/" + origin;
+        return number + "/" + timelines.text();
     }
 }

@@ -30,9 +30,6 @@ import org.agrona.collections.Int2ObjectHashMap;
  * it changes the best price of a side or the quantity there. Used by one thread.
  */
 public final class RecordedMarket implements ExchangeModel, OutputListener {
-    /** The version of the format of {@link #transfer}. Increase it with each change of the format. */
-    public static final int LAYOUT = 1;
-
     private final RowBuilder trades = new RowBuilder();
     private final RowBuilder books = new RowBuilder();
     private final OutputDecoder decoder = new OutputDecoder(this);
@@ -41,12 +38,11 @@ public final class RecordedMarket implements ExchangeModel, OutputListener {
     private long number;
     private long time;
     private long since;
-    private long origin;
-    private OutputPosition writtenTrades = new OutputPosition(0, 0);
-    private OutputPosition writtenBooks = new OutputPosition(0, 0);
+    private long writtenTrades;
+    private long writtenBooks;
 
     /** Leaves out the rows of trades and best prices up to these outputs, because the history has them. */
-    public void skip(OutputPosition ofTrades, OutputPosition ofBooks) {
+    public void skip(long ofTrades, long ofBooks) {
         writtenTrades = ofTrades;
         writtenBooks = ofBooks;
     }
@@ -64,11 +60,6 @@ public final class RecordedMarket implements ExchangeModel, OutputListener {
     /** The time of the last output in microseconds. */
     public long time() {
         return time;
-    }
-
-    /** The time of output 1 in microseconds, which identifies the exchange. 0 if this output was not read. */
-    public long origin() {
-        return origin;
     }
 
     @Override
@@ -90,7 +81,6 @@ public final class RecordedMarket implements ExchangeModel, OutputListener {
     public void onHeader(long of, long timeMicros) {
         number = of;
         time = timeMicros;
-        origin = of == 1 ? timeMicros : origin;
     }
 
     @Override
@@ -135,7 +125,7 @@ public final class RecordedMarket implements ExchangeModel, OutputListener {
         of.book().execute(event.orderId(), event.quantity());
         boolean buy = event.side() == Side.BUY;
         boolean auction = event.liquidity() == Liquidity.AUCTION;
-        if ((!auction || !buy) && !writtenTrades.has(number, origin)) {
+        if ((!auction || !buy) && number > writtenTrades) {
             trades.row(time)
                     .put(number)
                     .put(event.matchId())
@@ -169,7 +159,7 @@ public final class RecordedMarket implements ExchangeModel, OutputListener {
     }
 
     private void write(RecordedBook of) {
-        if (of.update() && !writtenBooks.has(number, origin)) {
+        if (of.update() && number > writtenBooks) {
             of.write(number, time, books);
         }
     }
@@ -231,6 +221,8 @@ public final class RecordedMarket implements ExchangeModel, OutputListener {
                 }
             }
         });
+        // The next row of a book is its next change, not its present state.
+        instruments.values().forEach(RecordedBook::update);
     }
 
     @Override
@@ -238,7 +230,6 @@ public final class RecordedMarket implements ExchangeModel, OutputListener {
         number = snapshot.number("number", number);
         time = snapshot.number("time", time);
         since = snapshot.number("since", since);
-        origin = snapshot.number("origin", origin);
         snapshot.values("assets", assets, int.class, AssetDefinition.class);
         snapshot.objects(
                 "instruments",

@@ -72,6 +72,13 @@ public record HistoryFolder(Path path) {
         return path.resolve(table);
     }
 
+    /** The folders with the files of all tables. Beside them are snapshots of the books, with hidden quantities. */
+    public List<Path> tableFolders() {
+        return tables().stream()
+                .flatMap(table -> Stream.of(table(table), journal(table)))
+                .toList();
+    }
+
     /** The folder of a day. */
     public Path day(String table, String day) {
         return table(table).resolve(HistoryFiles.dayFolder(day));
@@ -88,6 +95,16 @@ public record HistoryFolder(Path path) {
         return paths.isEmpty() || !Files.exists(types)
                 ? paths
                 : Stream.concat(Stream.of(types.toString()), paths.stream()).toList();
+    }
+
+    /** The folder for the rows of a timeline that a restore has abandoned after an output. No query reads it. */
+    public Path abandoned(int timeline, long fork) {
+        return path.resolve("abandoned").resolve("timeline-" + timeline + "-after-" + fork);
+    }
+
+    /** Notes that trades and books lack the rows of these outputs, as an empty file with their numbers as its name. */
+    public void noteGap(long first, long last) throws IOException {
+        PrivateFiles.replace(PrivateFiles.folder(path.resolve("gaps")).resolve(first + "-" + last), "");
     }
 
     /** The folder of files that are being written. */

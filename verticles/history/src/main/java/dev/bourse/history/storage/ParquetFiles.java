@@ -20,11 +20,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
  * Writes the Parquet files. A file is written to a staging folder, then moved. A crash at any moment neither loses nor
- * repeats a row, because a text file counts until it is deleted. Methods block. Used by one thread.
+ * repeats a row, because a text file counts until it is deleted. Methods block. Safe for all threads.
  */
 public final class ParquetFiles {
     private static final int MEGABYTES = 256;
@@ -39,7 +40,7 @@ public final class ParquetFiles {
             " JOIN cancelled c ON r.symbol = c.symbol AND date_trunc('minute', r.time) = c.minute";
 
     private final HistoryFolder history;
-    private long bytes;
+    private final AtomicLong bytes = new AtomicLong();
 
     public ParquetFiles(HistoryFolder history) {
         this.history = history;
@@ -47,7 +48,7 @@ public final class ParquetFiles {
 
     /** Bytes of all files that were written. */
     public long bytes() {
-        return bytes;
+        return bytes.get();
     }
 
     /**
@@ -55,23 +56,59 @@ public final class ParquetFiles {
      *
      * @param today the current day, whose files may grow
      */
-    public int convert(LocalDate today) throws IOException, SQLException {
+    public synchronized int convert(LocalDate today) throws IOException, SQLException {
         int converted = 0;
         for (HistoryTable table : HistoryTable.values()) {
-            List<String> names = history.journalNames(table.word());
-            // The last one is still written.
-            for (String name : names.subList(0, Math.max(0, names.size() - 1))) {
-                convert(table, name);
-                converted++;
-            }
+            converted += convert(table);
             merge(table.word(), today);
         }
         merge(HistorySql.BARS, today);
         return converted;
     }
 
+    private int convert(HistoryTable table) throws IOException, SQLException {
+        List<String> names = history.journalNames(table.word());
+        // The last one is still written.
+        List<String> complete = names.subList(0, Math.max(0, names.size() - 1));
+        for (String name : complete) {
+            convert(table, name);
+        }
+        return complete.size();
+    }
+
+    /**
+     * Moves the rows of outputs after the fork to Parquet files in another folder. The table's newest text file must
+     * have none of them. Can be repeated after a crash.
+     */
+    public synchronized void setAside(HistoryTable table, long fork, Path folder) throws IOException, SQLException {
+        convert(table);
+        try (Connection connection = DuckDb.open(MEGABYTES, 1);
+                Statement statement = connection.createStatement()) {
+            spillIntoHistory(statement);
+            for (String day : history.days(table.word())) {
+                deleteMerged(table.word(), day);
+                for (Segments file : history.segments(table.word(), day)) {
+                    setAside(statement, table.word(), day, file, fork, folder);
+                }
+            }
+        }
+    }
+
+    private void setAside(Statement statement, String table, String day, Segments file, long fork, Path folder)
+            throws IOException, SQLException {
+        String rows = rows(table, day, List.of(file));
+        String abandoned = rows + " WHERE number > " + fork;
+        if (exists(statement, abandoned)) {
+            String dayFolder = HistoryFiles.dayFolder(day);
+            move(
+                    stage(statement, table, abandoned),
+                    folder.resolve(table).resolve(dayFolder).resolve(file.fileName() + HistoryFiles.PARQUET));
+            publish(statement, stage(statement, table, rows + " WHERE number <= " + fork), table, dayFolder, file);
+        }
+    }
+
     /** Deletes the days before {@code oldest}. Returns their number. */
-    public int deleteBefore(LocalDate oldest) throws IOException {
+    public synchronized int deleteBefore(LocalDate oldest) throws IOException {
         int deleted = 0;
         for (String table : HistoryFolder.tables()) {
             for (String day : history.days(table)) {
@@ -217,7 +254,7 @@ public final class ParquetFiles {
         Path file = table.equals(HistorySql.BARS)
                 ? NarrowDecimals.of(statement, written, history.types(table), format(table) + ")")
                 : written;
-        bytes += Files.size(file);
+        bytes.addAndGet(Files.size(file));
         return move(file, history.table(table).resolve(dayFolder).resolve(segments.fileName() + HistoryFiles.PARQUET));
     }
 

@@ -9,6 +9,9 @@ public final class FeedLine {
 
     long messages;
     long first;
+    /** The timeline in the last heartbeat, 0 before the first. */
+    int timeline;
+
     long gaps;
 
     FeedLine(SnapshotAssembler snapshots) {

@@ -27,6 +27,7 @@ public final class FeedPublisher {
     private final RetransmitRequestDecoder request = new RetransmitRequestDecoder();
     private @Nullable MarketModel market;
     private long requests;
+    private int timeline;
 
     /** The streams of a sector's events, retransmitted events and snapshots. */
     public record SectorStreams(MessageStream live, MessageStream repair, MessageStream snapshots) {}
@@ -78,6 +79,14 @@ public final class FeedPublisher {
         market = followed;
         publishers.forEach(publisher -> publisher.begin(followed.number()));
         followed.instruments().forEach(instrument -> encoder.assign(instrument.definition()));
+    }
+
+    /** Sets the timeline of the exchange. A heartbeat announces a new one before any further event. */
+    public void timeline(int number) {
+        if (number != timeline) {
+            timeline = number;
+            publishers.forEach(publisher -> publisher.timeline(number));
+        }
     }
 
     /** Skips all events so far, because they were read from history. They are sent on request only. */

@@ -53,6 +53,7 @@ public final class FeedReceiver {
 
     private long indicatedNumber;
     private long losses;
+    private int timeline;
 
     /** A sector, as its heartbeat describes it. */
     public record SectorDescription(String name, int instruments, int sectors, int sectorsHash) {}
@@ -118,6 +119,12 @@ public final class FeedReceiver {
             return;
         }
         lines.get(line).messages++;
+        if (template != HeartbeatDecoder.TEMPLATE_ID
+                && lines.get(line).timeline < timeline
+                && lines.get(line).timeline > 0) {
+            // The sender of this line has not followed a restore yet.
+            return;
+        }
         if (template >= InstrumentListedDecoder.TEMPLATE_ID && template <= DayClosedDecoder.TEMPLATE_ID) {
             onEvent(line, buffer, offset, length);
         } else if (template >= SnapshotStartedDecoder.TEMPLATE_ID && template <= SnapshotEndedDecoder.TEMPLATE_ID) {
@@ -142,12 +149,35 @@ public final class FeedReceiver {
     }
 
     private void onHeartbeat(int line, HeartbeatDecoder message) {
+        lines.get(line).timeline = message.timeline();
+        if (message.timeline() < timeline) {
+            return;
+        }
+        if (timeline > 0 && message.timeline() > timeline) {
+            startAgain();
+        }
+        timeline = message.timeline();
         if (sector != null && sector.sectorsHash() != message.sectorsHash()) {
             throw new IllegalStateException("the senders have different sectors, or the sectors have changed");
         }
         int instruments = Math.max(message.instruments(), sector == null ? 0 : sector.instruments());
         sector = new SectorDescription(message.sector(), instruments, message.sectors(), message.sectorsHash());
         advance(line, message.number(), message.number());
+    }
+
+    /** After a restore of the exchange, the same numbers can stand for other events. */
+    private void startAgain() {
+        losses++;
+        started = false;
+        sector = null;
+        known = 0;
+        indicatedNumber = 0;
+        pending.clear();
+        recent.clear();
+        recovery.abandon();
+        lines.forEach(each -> each.number = -1);
+        applier.instruments().clear();
+        listener.lost();
     }
 
     /** A sender that starts counts from an output that need not be an event. That looks like a gap. */

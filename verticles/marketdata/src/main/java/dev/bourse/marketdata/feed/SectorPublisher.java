@@ -45,6 +45,8 @@ final class SectorPublisher {
     private long sentNumber;
     private long lastHeartbeat = Long.MIN_VALUE;
     private long rejections;
+    private int timeline;
+    private boolean announced = true;
 
     /** The indexes of events to retransmit, without {@code end}. */
     private record Repair(long first, long end) {}
@@ -71,6 +73,10 @@ final class SectorPublisher {
     }
 
     int work(long nowNanos, MarketModel market, int snapshotMessages) {
+        if (!announced) {
+            announced = true;
+            sendHeartbeat(market);
+        }
         int done = sendEvents() + sendRepairs();
         if (lastHeartbeat == Long.MIN_VALUE || nowNanos - lastHeartbeat >= SECOND) {
             lastHeartbeat = nowNanos;
@@ -86,6 +92,11 @@ final class SectorPublisher {
         snapshots.restart();
         repairs.clear();
         skip();
+    }
+
+    void timeline(int number) {
+        timeline = number;
+        announced = false;
     }
 
     void skip() {
@@ -174,7 +185,8 @@ final class SectorPublisher {
                 .instruments(instrumentIds.size())
                 .sectors(sectors.count())
                 .sectorsHash(sectors.hash())
-                .sector(sectors.name(sector));
+                .sector(sectors.name(sector))
+                .timeline(timeline);
         live.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + HeartbeatEncoder.BLOCK_LENGTH);
         for (int id : instrumentIds) {
             InstrumentMarket instrument = Objects.requireNonNull(market.instrument(id));

@@ -41,9 +41,6 @@ import org.jspecify.annotations.Nullable;
  * thread, without clock or I/O.
  */
 public final class MarketModel implements ExchangeModel, OutputListener {
-    /** The version of the format of {@link #transfer}. Increase it with each change of the format. */
-    public static final int LAYOUT = 2;
-
     private final MarketLimits limits;
     private final MarketListener listener;
     private final OutputDecoder decoder = new OutputDecoder(this);

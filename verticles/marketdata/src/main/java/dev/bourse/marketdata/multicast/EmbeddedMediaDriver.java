@@ -1,5 +1,6 @@
 package dev.bourse.marketdata.multicast;
 
+import dev.bourse.exchange.client.AeronContexts;
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
@@ -18,14 +19,13 @@ public final class EmbeddedMediaDriver implements AutoCloseable {
 
     /** Starts the driver and connects the client. */
     public EmbeddedMediaDriver() {
-        driver = MediaDriver.launchEmbedded(new MediaDriver.Context()
+        driver = MediaDriver.launchEmbedded(AeronContexts.driver()
                 .threadingMode(ThreadingMode.SHARED)
                 .sharedIdleStrategy(idle())
                 .dirDeleteOnShutdown(true));
-        aeron = Aeron.connect(new Aeron.Context()
-                .aeronDirectoryName(driver.aeronDirectoryName())
-                .idleStrategy(idle())
-                .errorHandler(failure -> LOG.error("Aeron reported an error", failure)));
+        aeron = Aeron.connect(AeronContexts.client(
+                        driver.aeronDirectoryName(), failure -> LOG.error("Aeron reported an error", failure))
+                .idleStrategy(idle()));
     }
 
     public Aeron aeron() {

@@ -79,6 +79,11 @@ public final class MulticastSender implements MarketReader.Sender {
     }
 
     @Override
+    public void timeline(int number) {
+        publisher.timeline(number);
+    }
+
+    @Override
     public void skipHistory() {
         publisher.skip();
     }

@@ -60,7 +60,7 @@ public final class JournalOutputs {
             try {
                 boolean read = journal.next();
                 if (read) {
-                    core.apply(journal.buffer(), journal.offset(), journal.length(), journal.timestamp(), output);
+                    journal.applyTo(core, output);
                 }
                 return read;
             } catch (IOException | JournalException damaged) {

@@ -22,6 +22,7 @@ public final class LatestSnapshots {
     private final Predicate<TradeBatch> trades;
     private final AtomicLong undelivered = new AtomicLong();
     private volatile int size;
+    private volatile int generation;
 
     /**
      * @param maxInstruments number of instruments to publish, further ones are left out
@@ -53,6 +54,18 @@ public final class LatestSnapshots {
     /** Trades that were not delivered, because the receiver was full or too many trades arrived at once. */
     public long undelivered() {
         return undelivered.get();
+    }
+
+    /** Counts the calls of {@link #withdraw}. A position means another instrument in each generation. */
+    public int generation() {
+        return generation;
+    }
+
+    /** Withdraws all instruments, because a restore of the exchange has abandoned what their snapshots show. */
+    public void withdraw() {
+        int next = generation + 1;
+        size = 0;
+        generation = next;
     }
 
     /** Publishes snapshots of the instruments that changed since the last call. */

@@ -13,7 +13,8 @@ import java.util.function.Supplier;
  * events. It never waits for clients.
  */
 public final class MarketReader extends ModelHost<MarketModel> {
-    private static final int MAX_QUERIES = 1_024;
+    /** Queries that can wait for the thread. */
+    public static final int MAX_QUERIES = 1_024;
 
     private final LatestSnapshots latest;
     private final Sender sender;
@@ -25,6 +26,9 @@ public final class MarketReader extends ModelHost<MarketModel> {
     public interface Sender extends AutoCloseable {
         /** Sends the events of this market from now on. */
         void follow(MarketModel market);
+
+        /** Sets the timeline of the exchange to which the events from now on belong. */
+        default void timeline(int number) {}
 
         /** Skips all events so far, because they were read from history. */
         void skipHistory();
@@ -59,7 +63,7 @@ public final class MarketReader extends ModelHost<MarketModel> {
         this.sender = sender;
         this.latency = latency;
         this.intervalNanos = intervalNanos;
-        publishedAt = System.nanoTime() - intervalNanos;
+        publishedAt = nanoTime() - intervalNanos;
     }
 
     @Override
@@ -69,13 +73,19 @@ public final class MarketReader extends ModelHost<MarketModel> {
     }
 
     @Override
+    protected void onAbandoned(String what) {
+        latest.withdraw();
+    }
+
+    @Override
     protected void update(MarketModel market, boolean history) {
+        sender.timeline(timelines().current().number());
         latency.applied(applied(), time(), history);
         if (history) {
             sender.skipHistory();
             latest.skipTrades(market);
         }
-        long now = System.nanoTime();
+        long now = nanoTime();
         if (now - publishedAt >= intervalNanos) {
             publishedAt = now;
             market.advanceCandles(market.time());

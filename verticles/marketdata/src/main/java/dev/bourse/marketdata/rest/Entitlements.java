@@ -1,6 +1,7 @@
 package dev.bourse.marketdata.rest;
 
 import dev.bourse.platform.access.SessionReader;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
@@ -100,6 +101,18 @@ public final class Entitlements {
             case SessionReader.Unknown unknown -> new Grant(PUBLIC_DEPTH, Optional.of(unknown.reason()));
             case SessionReader.Nobody nobody -> Grant.PUBLIC;
         };
+    }
+
+    /** The share of the verified user to whom an access token belongs. */
+    public Optional<Party> party(String token) {
+        return party(sessions.token(token, clock.millis()));
+    }
+
+    /** The share of a token's user, empty unless that is a verified one. */
+    public static Optional<Party> party(SessionReader.Known token) {
+        return token instanceof SessionReader.Live live && live.token().verified()
+                ? Optional.of(Party.of(live.token().user()))
+                : Optional.empty();
     }
 
     private static byte[] hash(String key) {

@@ -17,6 +17,7 @@ public final class InstrumentLookup {
     private final LatestSnapshots latest;
     private final Map<String, Integer> positions = new HashMap<>();
     private int known;
+    private int generation;
 
     public InstrumentLookup(LatestSnapshots latest) {
         this.latest = latest;
@@ -33,6 +34,11 @@ public final class InstrumentLookup {
                         () -> Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "No instrument has the symbol '" + symbol + "'")
                                 .field("symbol")
                                 .allowed("a symbol of /v1/marketdata/instruments"));
+    }
+
+    /** See {@link LatestSnapshots#generation}. */
+    public int generation() {
+        return latest.generation();
     }
 
     /** The position of an instrument, empty if the symbol is unknown. */
@@ -65,6 +71,11 @@ public final class InstrumentLookup {
     }
 
     private void refresh() {
+        if (generation != latest.generation()) {
+            generation = latest.generation();
+            positions.clear();
+            known = 0;
+        }
         while (known < latest.size()) {
             positions.put(latest.get(known).definition().symbol(), known);
             known++;

@@ -3,7 +3,6 @@ package dev.bourse.marketdata.rest;
 import dev.bourse.marketdata.market.InstrumentSnapshot;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.Contract;
-import dev.bourse.platform.http.ContractRouter;
 import dev.bourse.platform.http.Operations;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
@@ -11,9 +10,7 @@ import dev.bourse.platform.http.Requests;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.function.Function;
@@ -34,16 +31,15 @@ public final class MarketDataApi {
         this.entitlements = entitlements;
     }
 
-    /** Creates the router of all operations. */
-    public Router router(Vertx vertx, Contract contract) {
-        Operations operations = new Operations(contract)
+    /** The handlers of all operations. */
+    public Operations operations(Contract contract) {
+        return new Operations(contract)
                 .put("marketInstruments", answering(this::instruments))
                 .put("orderBookL1", answering(query -> book(query, 1)))
                 .put("orderBookL2", answering(query -> book(query, query.depth())))
                 .put("orderBookL3", answering(this::orders))
                 .put("candles", answering(this::candles))
                 .put("trades", answering(this::trades));
-        return ContractRouter.create(vertx, contract, operations);
     }
 
     /** The number of further requests that a request for a book counts as, because of its size. */

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles the messages of WebSocket clients: subscriptions, and logins for deeper books. For one event loop. */
 public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint.Client> {
+    /** "Service Restart" in IANA's registry of close codes. */
+    private static final short RESTART = 1012;
+
     private final ClientSessions sessions;
     private final InstrumentLookup lookup;
     private final Entitlements entitlements;
@@ -37,6 +40,7 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
         private final WebSocketConnection connection;
         private final ClientSession session;
         private final TokenBucket messages;
+        private final int generation;
         /** Evaluated for each request, because a session may end. */
         private Supplier<Entitlements.Grant> grant;
 
@@ -44,10 +48,12 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
                 WebSocketConnection connection,
                 ClientSession session,
                 TokenBucket messages,
+                int generation,
                 Supplier<Entitlements.Grant> grant) {
             this.connection = connection;
             this.session = session;
             this.messages = messages;
+            this.generation = generation;
             this.grant = grant;
         }
     }
@@ -80,13 +86,13 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
      */
     public Client open(WebSocketConnection connection, @Nullable String authorization) {
         ClientSession session = sessions.open(connection);
-        TokenBucket messages = new TokenBucket(maxMessages, maxMessages, clock.nanos());
-        return new Client(connection, session, messages, () -> entitlements.of(authorization));
+        TokenBucket messages = new TokenBucket(maxMessages, maxMessages, clock.monotonicNanos());
+        return new Client(connection, session, messages, lookup.generation(), () -> entitlements.of(authorization));
     }
 
     @Override
-    public void admit(Client client) {
-        long wait = client.messages.take(clock.nanos());
+    public void admit(Client client, Map<String, @Nullable Object> message) {
+        long wait = client.messages.take(clock.monotonicNanos());
         if (wait > 0) {
             throw TokenBuckets.refusal(wait);
         }
@@ -105,11 +111,17 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
         return Future.succeededFuture(Reply.ok(body));
     }
 
-    /** Disconnects a client that receives more levels of a book than it may read, because its session has ended. */
+    /**
+     * Disconnects a client that receives more levels of a book than it may read, because its session has ended. After a
+     * restore of the exchange it disconnects all, since what they have received no longer counts.
+     */
     @Override
     public void check(Client client, long nowMillis) {
         int depth = client.session.maxDepth();
-        if (depth > Entitlements.PUBLIC_DEPTH && depth > client.grant.get().depth()) {
+        if (client.generation != lookup.generation()) {
+            client.connection.close(RESTART, "the exchange was restored, connect and subscribe again");
+        } else if (depth > Entitlements.PUBLIC_DEPTH
+                && depth > client.grant.get().depth()) {
             client.connection.close(
                     WebSocketConnection.SESSION_ENDED, "the session has ended, log in again for " + depth + " levels");
         }
@@ -130,6 +142,7 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
                     .field("token");
         }
         client.grant = () -> entitlements.ofKey(token);
+        entitlements.party(token).ifPresent(client.connection::usedBy);
         return grant.depth();
     }
 

@@ -115,6 +115,27 @@ class TwoLinesTest {
     }
 
     @Test
+    void aNewTimelineDropsAllBooksAndSilencesTheLineOfTheOldOne() {
+        senders.forEach(sender -> sender.publisher.timeline(1));
+        run(10, 1);
+        assertThat(receiver.losses()).isZero();
+
+        senders.get(0).publisher.timeline(2);
+        run(1, 0);
+        assertThat(receiver.losses()).isOne();
+        assertThat(receiver.isComplete()).isFalse();
+        long ofOldLine = receiver.lines().get(1).first();
+        senders.get(0).loses = number -> number % 3 == 0;
+        run(50, 1);
+        assertThat(receiver.lines().get(1).first()).isEqualTo(ofOldLine);
+
+        senders.get(0).loses = number -> false;
+        senders.get(1).publisher.timeline(2);
+        run(500, 10);
+        assertThat(receiver.isComplete()).isTrue();
+    }
+
+    @Test
     void aGreedyReceiverUsesUpOnlyItsOwnRetransmissions() {
         long before = receiver.number();
         run(1_000, 2);

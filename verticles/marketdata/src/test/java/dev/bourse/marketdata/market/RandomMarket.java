@@ -12,6 +12,7 @@ import dev.bourse.exchange.protocol.PlaceOrderEncoder;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.exchange.simulation.RandomOptions;
 import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -116,6 +117,7 @@ public final class RandomMarket {
                 writer.setPriceBands(correlationId, instrument, random.nextInt(2) * 500, 0, 95 + random.nextInt(10));
             case 11 ->
                 writer.setMatchingPolicy(correlationId, instrument, MatchingPolicy.get((short) random.nextInt(3)));
+            case 12 -> writer.setBounds(correlationId, instrument, new Bounds(0, 100, 20, 10, 3));
             default -> writer.tick(correlationId);
         };
     }

@@ -70,7 +70,8 @@ class ExchangeMulticastIT {
         MulticastChannels channels =
                 new MulticastChannels("224.20.30.43:" + (port + 8), "localhost:" + (port + 9), "localhost");
         DatagramLoss loss = new DatagramLoss(0.01);
-        try (SequencerNode node = SequencerNode.start(NodeOptions.local(folder, 0, 1, port), why -> {});
+        try (SequencerNode node = SequencerNode.start(
+                        NodeOptions.local(folder, 0, 1, port).withSyncLevel(0), why -> {});
                 ReconnectingOutputs outputs = new ReconnectingOutputs(ConnectedOutputs.over(() -> connect(node)), 1);
                 ExchangeConnection connection = connect(node);
                 ExchangeClient client =
@@ -90,10 +91,10 @@ class ExchangeMulticastIT {
                 receiver.poll(System.nanoTime());
             };
             send(client, turn, () -> receiver.feed().gaps() > 0);
-            until(() -> market.number() == twin.outputNumber() && isComplete(receiver, sender), turn);
+            until(() -> market.number() == 1 + twin.outputNumber() && isComplete(receiver, sender), turn);
 
             assertThat(node.ended()).isNull();
-            assertThat(market.number()).isEqualTo(twin.outputNumber());
+            assertThat(market.number()).isEqualTo(1 + twin.outputNumber());
             for (InstrumentMarket instrument : market.instruments()) {
                 assertThat(BookText.of(instrument.book()))
                         .isEqualTo(BookText.ofCore(

@@ -126,7 +126,7 @@ class RestoredBooksIT {
 
     private static MarketModel replay(ArchivedExchange restored) {
         Restored follower = new Restored();
-        ModelSnapshots none = new ModelSnapshots("restored", MarketModel.LAYOUT, SnapshotOptions.none());
+        ModelSnapshots none = new ModelSnapshots("restored", SnapshotOptions.none());
         try (ModelSubscription subscription = new ModelSubscription(restored, none, follower)) {
             while (subscription.next() <= restored.outputNumber()) {
                 subscription.poll();
@@ -186,7 +186,7 @@ class RestoredBooksIT {
                 local.secrets(),
                 local.timeouts(),
                 new JournalOptions(
-                        journal.syncLevel(),
+                        0,
                         journal.segmentBytes(),
                         journal.snapshotInterval(),
                         journal.retainedSnapshots(),

@@ -37,9 +37,6 @@ import org.jspecify.annotations.Nullable;
  * must arrive in the order of their numbers. Used by one thread.
  */
 public final class Replica implements ExchangeModel, OutputListener {
-    /** The version of the format of {@link #transfer}. Increase it with every change of the format. */
-    public static final int LAYOUT = 2;
-
     /** The exchange's own account, which receives the fees. */
     private static final int EXCHANGE = 0;
 

@@ -53,6 +53,11 @@ public final class ReportedOrder {
     /** Why the order ended, empty for an open order. */
     public String reason = "";
 
+    /** The output that accepted the order. */
+    public long accepted;
+    /** The last output that changed it. */
+    public long changed;
+
     /** Creates an open order without a limit. */
     public ReportedOrder(long created, long id, int account, int instrument, boolean buy) {
         this.created = created;
@@ -78,5 +83,6 @@ public final class ReportedOrder {
         rows.put(created).put(id).put(account).put(instrument).put(buy).put(type);
         rows.put(price).put(quantity).put(filled).put(value).put(bid).put(ask);
         rows.put(resting).put(ended).put(reason).put(stopPrice).put(timeInForce);
+        rows.put(accepted).put(changed);
     }
 }

@@ -14,6 +14,7 @@ import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TimelineBeganDecoder;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
@@ -21,6 +22,8 @@ import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
+import dev.bourse.exchange.state.Timeline;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
@@ -32,15 +35,13 @@ import org.agrona.collections.Long2ObjectHashMap;
  * snapshots. Not thread-safe.
  */
 public final class ReportingModel implements ExchangeModel, OutputListener {
-    /** Version of the snapshots, of which there are none. */
-    public static final int LAYOUT = 1;
-
     final Int2ObjectHashMap<TradedInstrument> instruments = new Int2ObjectHashMap<>();
     final Long2ObjectHashMap<ReportedOrder> orders = new Long2ObjectHashMap<>();
     final StoredState stored;
     RowBatch batch;
     long number;
     long since;
+    Timelines timelines;
 
     private final OutputDecoder decoder = new OutputDecoder(this);
     private final EnumNames names = new EnumNames();
@@ -56,6 +57,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     public ReportingModel(StoredState stored) {
         this.stored = stored;
         number = stored.output();
+        timelines = stored.timelines();
         compares = stored.checksum() != 0;
         batch = new RowBatch(stored, number);
         stored.instruments()
@@ -78,6 +80,11 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
         return stored.checksum() == 0 ? stored.output() : stored.output() - 1;
     }
 
+    /** Whether the next output is the last one in the database, and has other bytes than it had there. */
+    public boolean isContradictedBy(DirectBuffer buffer, int offset, int length) {
+        return compares && LastOutputHash.of(buffer, offset, length) != stored.checksum();
+    }
+
     /** Whether the batch has outputs, and no match of which only one side is in it. */
     public boolean hasBatch() {
         return number > batch.before() && openMatch == 0;
@@ -91,7 +98,7 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     /** Ends the current batch and begins the next one. */
     public RowBatch takeBatch() {
         RowBatch full = batch;
-        full.seal(last.value());
+        full.seal(last.value(), timelines);
         batch = new RowBatch(stored, number);
         return full;
     }
@@ -109,7 +116,9 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     @Override
     public void seed(ExchangeState exchangeState) {
         compares = false;
-        new StateComparison(this).apply(exchangeState);
+        if (exchangeState.number() > number) {
+            new StateComparison(this).apply(exchangeState);
+        }
     }
 
     @Override
@@ -121,10 +130,6 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     public void onOutput(DirectBuffer buffer, int offset, int length) {
         if (compares) {
             compares = false;
-            if (LastOutputHash.of(buffer, offset, length) != stored.checksum()) {
-                throw new IllegalStateException("the database has the reports of another exchange: output " + number
-                        + " differs. Use another database, or drop the schema reporting");
-            }
             return;
         }
         decoder.decode(buffer, offset);
@@ -135,6 +140,11 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     public void onHeader(long output, long timeMicros) {
         number = output;
         batch.advance(output, timeMicros);
+    }
+
+    @Override
+    public void onTimelineBegan(TimelineBeganDecoder event) {
+        timelines = timelines.with(Timeline.of(event));
     }
 
     @Override
@@ -169,7 +179,8 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
                 .put(names.of(event.state()))
                 .put(event.transferId())
                 .put(event.correctedId())
-                .put(event.reason());
+                .put(event.reason())
+                .put(event.destinationId());
         if (event.state() == TransferState.PAID) {
             batch.own(event.accountId(), event.assetId(), amount);
         }

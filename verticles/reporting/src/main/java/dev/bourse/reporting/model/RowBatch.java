@@ -1,5 +1,6 @@
 package dev.bourse.reporting.model;
 
+import dev.bourse.exchange.state.Timelines;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -46,7 +47,8 @@ public final class RowBatch {
             String.class,
             Long.class,
             Long.class,
-            String.class);
+            String.class,
+            Long.class);
     private final Set<ReportedOrder> accepted = new LinkedHashSet<>();
     private final Set<ReportedOrder> orders = new LinkedHashSet<>();
     private final Map<AccountAsset, Long> balances = new HashMap<>();
@@ -59,6 +61,7 @@ public final class RowBatch {
     private long output;
     private long time;
     private long checksum;
+    private Timelines timelines = Timelines.NONE;
 
     private record AccountAsset(int account, int asset) {}
 
@@ -94,6 +97,11 @@ public final class RowBatch {
     /** The checksum of the last output. */
     public long checksum() {
         return checksum;
+    }
+
+    /** The timelines of the exchange up to the last output. */
+    public Timelines timelines() {
+        return timelines;
     }
 
     /** The number of changed orders and new executions. */
@@ -167,7 +175,9 @@ public final class RowBatch {
                 Long.class,
                 String.class,
                 Long.class,
-                String.class);
+                String.class,
+                Long.class,
+                Long.class);
         orders.forEach(order -> order.write(rows));
         return rows;
     }
@@ -205,7 +215,8 @@ public final class RowBatch {
     }
 
     /** Ends the batch. Its orders may change again afterwards. */
-    void seal(long ofLastOutput) {
+    void seal(long ofLastOutput, Timelines history) {
+        timelines = history;
         checksum = ofLastOutput;
         orderRows = Optional.of(copy(orders));
         acceptedRows = Optional.of(copy(accepted));
@@ -218,11 +229,13 @@ public final class RowBatch {
     }
 
     void accept(ReportedOrder order) {
+        order.accepted = output;
         accepted.add(order);
         change(order);
     }
 
     void change(ReportedOrder order) {
+        order.changed = output;
         if (!accepted.contains(order)) {
             orders.add(order);
         }

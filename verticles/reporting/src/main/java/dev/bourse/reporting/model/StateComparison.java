@@ -29,6 +29,7 @@ final class StateComparison implements ExchangeStateVisitor {
     void apply(ExchangeState exchange) {
         model.number = exchange.number();
         model.since = exchange.number();
+        model.timelines = exchange.timelines();
         model.batch.advance(exchange.number(), exchange.time());
         exchange.visit(this);
         List.copyOf(model.orders.values()).stream()
@@ -80,6 +81,7 @@ final class StateComparison implements ExchangeStateVisitor {
             order = new ReportedOrder(model.batch.time(), of.id(), of.account(), of.instrument(), buy);
             order.type = names.of(of.terms().type());
             order.timeInForce = names.of(of.terms().timeInForce());
+            order.accepted = model.number;
             model.orders.put(of.id(), order);
         }
         prices.remove(order);

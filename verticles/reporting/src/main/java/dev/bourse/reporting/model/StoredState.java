@@ -1,5 +1,6 @@
 package dev.bourse.reporting.model;
 
+import dev.bourse.exchange.state.Timelines;
 import java.util.List;
 
 /**
@@ -9,6 +10,8 @@ import java.util.List;
  * @param output number of the last output in the database, 0 for none
  * @param time time of that output in microseconds
  * @param checksum checksum of that output
+ * @param timelines those of the exchange up to that output
+ * @param gaps the outputs before it that are missing, in order
  * @param instruments all instruments
  * @param orders all open orders
  */
@@ -17,10 +20,16 @@ public record StoredState(
         long output,
         long time,
         long checksum,
+        Timelines timelines,
+        List<Gap> gaps,
         List<StoredInstrument> instruments,
         List<ReportedOrder> orders) {
     /** The state of an empty database. */
-    public static final StoredState EMPTY = new StoredState(0, 0, 0, 0, List.of(), List.of());
+    public static final StoredState EMPTY =
+            new StoredState(0, 0, 0, 0, Timelines.NONE, List.of(), List.of(), List.of());
+
+    /** Outputs that were never read, from the first to the last. */
+    public record Gap(long first, long last) {}
 
     /**
      * An instrument.

@@ -153,12 +153,13 @@ final class Queries {
         WITH exchange AS (
           SELECT * FROM unnest($1::int[], $2::int[], $3::bigint[]) AS s (account, asset, amount)
         ), entries AS (
-          SELECT account, asset, sum(amount) AS total, coalesce(sum(amount) FILTER (WHERE output > $4), 0) AS later
+          SELECT account, asset, sum(amount) AS total, coalesce(sum(amount) FILTER (WHERE output > $4), 0) AS later,
+            sum(amount) FILTER (WHERE kind = 'opening' AND output <= $4) AS opening
           FROM reporting.ledger WHERE time >= (SELECT carried_until FROM reporting.position)
           GROUP BY account, asset
         ), compared AS (
           SELECT account, asset, coalesce(x.amount, 0) AS exchange,
-            coalesce(c.amount, 0) + coalesce(l.total, 0) - coalesce(l.later, 0) AS ledger,
+            coalesce(c.amount, 0) + coalesce(l.total, 0) - coalesce(l.later, 0) - coalesce(l.opening, 0) AS ledger,
             coalesce(b.amount, 0) - coalesce(l.later, 0) AS reports
           FROM exchange x
           FULL JOIN reporting.balances b USING (account, asset)
@@ -173,6 +174,9 @@ final class Queries {
         WHERE $5 OR c.exchange <> c.ledger OR c.exchange <> c.reports
         ORDER BY c.account, a.symbol LIMIT %d\
         """;
+
+    static final String MISSING_OUTPUTS =
+            "SELECT coalesce(sum(last_output - first_output + 1), 0)::bigint FROM reporting.gaps";
 
     private Queries() {}
 }

@@ -3,6 +3,7 @@ package dev.bourse.reporting.query;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.bus.Retry;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -14,11 +15,14 @@ import java.time.Duration;
 
 /**
  * Compares the balances of the exchange with the sum of the ledger and with the balances in the database, all after the
- * same output.
+ * same output. It also finds the outputs that the reports lack, since entries of the kind {@code opening} make up for
+ * them in the balances.
  */
 public final class Reconciliation {
     /** The state of a new exchange is the present one, which the reports have a moment later. */
     private static final Retry CATCH_UP = new Retry(Duration.ofMillis(100), Duration.ofMillis(500), 10);
+
+    private static final int MAX_DIFFERENCES = 10_000;
 
     private final Vertx vertx;
     private final FollowedOutputs.Source exchange;
@@ -36,14 +40,24 @@ public final class Reconciliation {
      *
      * @param output the output after which the balances were compared
      * @param compared number of balances that the exchange has
+     * @param missing number of outputs that the reports lack
      * @param table balances with differences, or all
      */
-    public record Result(long output, int compared, Table table) {}
+    public record Result(long output, int compared, long missing, Table table) {}
 
-    private record Stated(long output, Rows balances) {}
+    private record Stated(long output, Timelines timelines, Rows balances) {}
 
     /** Compares all balances. The rows are those with a difference, unless {@code all} is true. */
     public Future<Result> compare(boolean all, int limit) {
+        return compare(all, limit, Reports.TIME_LIMIT);
+    }
+
+    /** Lists the differences when no caller waits, so that it may take longer than a report. */
+    public Future<Result> compareInBackground() {
+        return compare(false, MAX_DIFFERENCES, Duration.ofMinutes(10));
+    }
+
+    private Future<Result> compare(boolean all, int limit, Duration timeLimit) {
         Future<Stated> stated = vertx.executeBlocking(this::read, false)
                 .recover(failure -> Future.failedFuture(Problem.of(
                         ErrorCode.UNAVAILABLE, "The state of the exchange cannot be read: " + failure.getMessage())));
@@ -52,15 +66,32 @@ public final class Reconciliation {
                     Tuple values = Tuple.wrap(known.balances.arrays())
                             .addLong(known.output)
                             .addBoolean(all);
-                    return reports.inTransaction(connection -> connection
+                    return reports.inTransaction(
+                            timeLimit,
+                            connection -> connection
                                     .preparedQuery(Queries.RECONCILIATION.formatted(limit))
-                                    .execute(values))
-                            .map(rows -> new Result(known.output, known.balances.size(), Table.of(rows)));
+                                    .execute(values)
+                                    .compose(rows -> connection
+                                            .query(Queries.MISSING_OUTPUTS)
+                                            .execute()
+                                            .map(missing -> new Result(
+                                                    known.output,
+                                                    known.balances.size(),
+                                                    missing.iterator().next().getLong(0),
+                                                    Table.of(rows)))));
                 });
     }
 
     private Future<Stated> reached(Stated known) {
         return reports.position().map(position -> {
+            if (!position.timelines().upTo(known.output).equals(known.timelines) && position.output() >= known.output) {
+                throw Problem.of(
+                                ErrorCode.MODEL_BEHIND,
+                                "The reports are those of "
+                                        + position.timelines().describe() + ", and the nodes have "
+                                        + known.timelines.describe())
+                        .retryAfter(1);
+            }
             if (position.output() < known.output) {
                 throw Problem.of(
                                 ErrorCode.MODEL_BEHIND,
@@ -81,6 +112,6 @@ public final class Reconciliation {
                 balances.put(account).put(asset).put(available + held);
             }
         });
-        return new Stated(state.number(), balances);
+        return new Stated(state.number(), state.timelines(), balances);
     }
 }

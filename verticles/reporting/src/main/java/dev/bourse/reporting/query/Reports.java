@@ -1,5 +1,6 @@
 package dev.bourse.reporting.query;
 
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.market.calendar.Interval;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -9,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.SqlConnection;
 import io.vertx.sqlclient.Tuple;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -18,7 +20,7 @@ import java.util.function.Function;
 /** The reports that are one query each. Runs on an event loop. */
 public final class Reports {
     /** Shorter than the time after which the proxy stops to wait for an answer. */
-    private static final String LIMIT_TIME = "SET LOCAL statement_timeout = '25s'";
+    static final Duration TIME_LIMIT = Duration.ofSeconds(25);
 
     private final Pool database;
     private final TradingCalendar calendar;
@@ -34,15 +36,16 @@ public final class Reports {
      *
      * @param output number of the last output
      * @param time its time
+     * @param timelines those of the exchange up to it
      */
-    public record Position(long output, long time) {}
+    public record Position(long output, long time, Timelines timelines) {}
 
     /** The last output in the database. */
     public Future<Position> position() {
-        return database.query("SELECT output, time FROM reporting.position")
+        return database.query("SELECT output, time, timelines FROM reporting.position")
                 .execute()
                 .map(rows -> rows.iterator().next())
-                .map(row -> new Position(row.getLong(0), row.getLong(1)));
+                .map(row -> new Position(row.getLong(0), row.getLong(1), Timelines.parse(row.getString(2))));
     }
 
     /** The number of an instrument. Fails if there is none with this symbol. */
@@ -61,26 +64,20 @@ public final class Reports {
     /** All executions that match a filter, newest first. */
     public Future<Table> trades(Filter filter) {
         Conditions conditions = Conditions.of(filter, "time", "output");
-        return database.preparedQuery(Queries.TRADES.formatted(conditions.sql(), filter.limit()))
-                .execute(conditions.values())
-                .map(Table::of);
+        return limited(Queries.TRADES.formatted(conditions.sql(), filter.limit()), conditions.values());
     }
 
     /** All orders that match a filter, newest first. */
     public Future<Table> orders(Filter filter) {
         Conditions conditions = Conditions.of(filter, "created", "id");
-        return database.preparedQuery(Queries.ORDERS.formatted(conditions.sql(), filter.limit()))
-                .execute(conditions.values())
-                .map(Table::of);
+        return limited(Queries.ORDERS.formatted(conditions.sql(), filter.limit()), conditions.values());
     }
 
     /** The average prices of orders, compared to the best price when they arrived, newest first. */
     public Future<Table> bestExecution(Filter filter) {
         Conditions conditions =
                 Conditions.of(filter, "created", "id").and("filled > 0 AND CASE WHEN buy THEN ask ELSE bid END > 0");
-        return database.preparedQuery(Queries.BEST_EXECUTION.formatted(conditions.sql(), filter.limit()))
-                .execute(conditions.values())
-                .map(Table::of);
+        return limited(Queries.BEST_EXECUTION.formatted(conditions.sql(), filter.limit()), conditions.values());
     }
 
     /** What each account of a firm has bought, sold and paid in fees, and the sums of these accounts. */
@@ -122,8 +119,14 @@ public final class Reports {
 
     /** Runs a query of a report that may read many rows. The server ends it after 25 s. */
     <T> Future<T> inTransaction(Function<SqlConnection, Future<T>> query) {
-        return database.withTransaction(
-                connection -> connection.query(LIMIT_TIME).execute().compose(limited -> query.apply(connection)));
+        return inTransaction(TIME_LIMIT, query);
+    }
+
+    <T> Future<T> inTransaction(Duration limit, Function<SqlConnection, Future<T>> query) {
+        return database.withTransaction(connection -> connection
+                .query("SET LOCAL statement_timeout = " + limit.toMillis())
+                .execute()
+                .compose(limited -> query.apply(connection)));
     }
 
     static long micros(Instant time) {

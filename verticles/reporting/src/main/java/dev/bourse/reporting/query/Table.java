@@ -1,13 +1,11 @@
 package dev.bourse.reporting.query;
 
+import dev.bourse.market.csv.Csv;
 import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The rows of a report.
@@ -16,8 +14,6 @@ import java.util.stream.Collectors;
  * @param rows one object for each row. A column without a value is missing
  */
 public record Table(List<String> columns, List<JsonObject> rows) {
-    private static final Pattern FORMULA = Pattern.compile(" *([=+@]|-(?![0-9.]+$))");
-
     /** Keeps copies of the lists. */
     public Table {
         columns = List.copyOf(columns);
@@ -43,18 +39,8 @@ public record Table(List<String> columns, List<JsonObject> rows) {
     public String csv() {
         StringBuilder text = new StringBuilder(String.join(",", columns)).append("\r\n");
         for (JsonObject row : rows) {
-            text.append(columns.stream()
-                            .map(column -> cell(row.getValue(column)))
-                            .collect(Collectors.joining(",")))
-                    .append("\r\n");
+            text.append(Csv.row(columns.stream().map(row::getValue))).append("\r\n");
         }
         return text.toString();
-    }
-
-    private static String cell(Object value) {
-        String given = Objects.toString(value, "");
-        // Firms choose the names of their accounts, which a spreadsheet must not run as formulas.
-        String text = FORMULA.matcher(given).lookingAt() ? "'" + given : given;
-        return text.matches("[^\",\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
     }
 }

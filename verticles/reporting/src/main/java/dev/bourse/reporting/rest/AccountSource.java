@@ -19,12 +19,13 @@ import java.util.function.Supplier;
 @FunctionalInterface
 public interface AccountSource {
     /**
-     * Returns the number of an account or a firm. Fails if the caller may not read it.
+     * Returns the gateway's document of an account or a firm, with its number and legal name. Fails if the caller may
+     * not read it.
      *
      * @param authorization the header of the caller's request, with a valid access token
      * @param wanted the number that the caller named, empty for the own account or firm
      */
-    Future<Integer> account(String authorization, OptionalInt wanted);
+    Future<JsonObject> account(String authorization, OptionalInt wanted);
 
     /**
      * Asks the gateway, which knows the accounts of all users.
@@ -47,16 +48,16 @@ public interface AccountSource {
                             .setTimeout(timeoutMillis)
                             .putHeader(HttpHeaders.AUTHORIZATION, authorization))
                     .compose(request -> request.send())
-                    .compose(
-                            response -> response.body().map(body -> number(response.statusCode(), body.toJsonObject())))
+                    .compose(response ->
+                            response.body().map(body -> checked(response.statusCode(), body.toJsonObject())))
                     .recover(failure -> Future.failedFuture(
                             failure instanceof Problem ? failure : Problem.of(ErrorCode.SESSIONS_UNKNOWN)));
         };
     }
 
-    private static int number(int status, JsonObject answer) {
+    private static JsonObject checked(int status, JsonObject answer) {
         if (status == 200) {
-            return answer.getInteger("account");
+            return answer;
         }
         throw switch (status) {
             case 400 ->

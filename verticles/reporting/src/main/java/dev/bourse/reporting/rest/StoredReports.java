@@ -78,7 +78,7 @@ public final class StoredReports {
                     request.text("account").stream().mapToInt(Integer::parseInt).findFirst();
             Future<OptionalInt> allowed = api.role(request.authorization()) == Role.TRADER
                     ? accounts.account(String.valueOf(request.authorization()), wanted)
-                            .map(OptionalInt::of)
+                            .map(found -> OptionalInt.of(found.getInteger("account")))
                     : Future.succeededFuture(wanted);
             return allowed.compose(account -> report.answer(request, account)).recover(StoredReports::unavailable);
         };
@@ -113,7 +113,16 @@ public final class StoredReports {
         return reports.requireAccount(number)
                 .compose(single -> filter(request, account, 0, MAX_ROWS))
                 .compose(filter -> new TaxReport(reports).of(number, filter))
-                .compose(table -> reply(request, table, new JsonObject()));
+                .compose(table -> owner(request, number).compose(owner -> reply(request, table, owner)));
+    }
+
+    /** Only the gateway knows names. A report is also of use without one, for example after a restore. */
+    private Future<JsonObject> owner(ApiRequest request, int account) {
+        return accounts.account(String.valueOf(request.authorization()), OptionalInt.of(account))
+                .map(found -> found.containsKey("legalName")
+                        ? JsonObject.of("legalName", found.getString("legalName"))
+                        : new JsonObject())
+                .otherwise(new JsonObject());
     }
 
     private Future<Reply> compliance(ApiRequest request, OptionalInt account) {
@@ -142,7 +151,10 @@ public final class StoredReports {
                 .compose(result -> reply(
                         request,
                         result.table(),
-                        new JsonObject().put("compared", result.compared()).put("after", result.output())));
+                        new JsonObject()
+                                .put("compared", result.compared())
+                                .put("missing", result.missing())
+                                .put("after", result.output())));
     }
 
     /**

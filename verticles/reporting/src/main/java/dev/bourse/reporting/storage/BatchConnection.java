@@ -1,6 +1,9 @@
 package dev.bourse.reporting.storage;
 
 import dev.bourse.database.Database;
+import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.Timelines;
+import dev.bourse.reporting.model.Rewind;
 import dev.bourse.reporting.model.RowBatch;
 import dev.bourse.reporting.model.Rows;
 import java.sql.Connection;
@@ -37,10 +40,7 @@ final class BatchConnection {
 
     /** Writes the other rows and the position. Fails unless the database ends with the batch before this one. */
     void commit(RowBatch batch) throws SQLException {
-        if (update(Statements.MOVE_POSITION, List.of(batch.output(), batch.time(), batch.checksum(), batch.before()))
-                != 1) {
-            throw new SQLException("another process has written outputs after " + batch.before());
-        }
+        move(batch.before(), batch.output(), batch.time(), batch.checksum(), batch.timelines());
         add(Statements.ADD_ASSETS, batch.assets());
         add(Statements.ADD_INSTRUMENTS, batch.instruments());
         add(Statements.ADD_FIRM_ACCOUNTS, batch.firmAccounts());
@@ -56,6 +56,28 @@ final class BatchConnection {
         add(Statements.CHANGE_BALANCES, batch.balances());
         add(Statements.MERGE_CANDLES, batch.candles());
         connection().commit();
+    }
+
+    /** Takes back outputs in one transaction. Fails unless the database ends where the rewind expects it. */
+    void rewind(Rewind rewind) throws SQLException {
+        ExchangeState state = rewind.state();
+        move(rewind.stored().output(), state.number(), state.time(), 0, state.timelines());
+        int abandoned = rewind.stored().timelines().current().number();
+        update(Statements.REWIND, List.of(state.number(), rewind.fork(), state.time(), abandoned));
+        Rewind.Kept kept = rewind.kept();
+        List<Object> orders = new ArrayList<>(kept.orders().arrays());
+        orders.add(state.number());
+        update(Statements.RESTATE_ORDERS, orders);
+        update(Statements.KEEP_INSTRUMENTS, kept.instruments().arrays());
+        update(Statements.KEEP_ASSETS, kept.assets().arrays());
+        update(Statements.KEEP_FIRM_ACCOUNTS, kept.firmAccounts().arrays());
+        connection().commit();
+    }
+
+    private void move(long from, long to, long time, long checksum, Timelines timelines) throws SQLException {
+        if (update(Statements.MOVE_POSITION, List.of(to, time, checksum, timelines.text(), from)) != 1) {
+            throw new SQLException("another process has written outputs after " + from);
+        }
     }
 
     /** Closes the socket, so that the server rolls back and a waiting write fails. */
@@ -91,7 +113,8 @@ final class BatchConnection {
             for (int i = 0; i < values.size(); i++) {
                 prepared.setObject(i + 1, values.get(i));
             }
-            return prepared.executeUpdate();
+            prepared.execute();
+            return prepared.getUpdateCount();
         }
     }
 

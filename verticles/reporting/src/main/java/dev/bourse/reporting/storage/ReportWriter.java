@@ -1,19 +1,18 @@
 package dev.bourse.reporting.storage;
 
 import dev.bourse.database.Database;
+import dev.bourse.exchange.output.ClientRuntime;
 import dev.bourse.platform.flow.Backoff;
+import dev.bourse.reporting.model.Rewind;
 import dev.bourse.reporting.model.RowBatch;
 import dev.bourse.reporting.model.StoredState;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.pgclient.PgConnectOptions;
-import io.vertx.pgclient.PgConnection;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,18 +29,15 @@ public final class ReportWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReportWriter.class);
     private static final long STANDBY_MILLIS = 1_000;
-    private static final long WRITE_SECONDS = 120;
     private static final long MAINTENANCE_NANOS = TimeUnit.HOURS.toNanos(1);
 
-    private final Vertx vertx;
-    private final Database database;
+    private final ReportDatabase database;
+    private final ClientRuntime runtime;
     private final Duration retention;
-    private final Backoff backoff =
-            new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2), ThreadLocalRandom.current());
+    private final Backoff backoff;
     private final AtomicLong rows = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
-    private @Nullable Context context;
-    private @Nullable WriterConnection connection;
+    private ReportDatabase.@Nullable Connection connection;
     private Runnable restart = () -> {};
     private boolean stopped;
     private long maintainedAt;
@@ -57,7 +53,13 @@ public final class ReportWriter {
 
     /** @param retention age after which rows are deleted */
     public ReportWriter(Vertx vertx, Database database, Duration retention) {
-        this.vertx = vertx;
+        this(new PostgresReports(vertx, database), retention, ClientRuntime.SYSTEM);
+    }
+
+    /** Creates a writer for any kind of database. */
+    public ReportWriter(ReportDatabase database, Duration retention, ClientRuntime runtime) {
+        this.runtime = runtime;
+        backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2), runtime.random());
         this.database = database;
         this.retention = retention;
     }
@@ -69,18 +71,17 @@ public final class ReportWriter {
      */
     public void start(Runnable onOpen) {
         restart = onOpen;
-        context = vertx.getOrCreateContext();
-        context.runOnContext(run -> database.migrate(SCHEMA).onComplete(migrated -> connect(), failure -> {
+        database.start().onComplete(migrated -> connect(), failure -> {
             state = String.valueOf(failure.getMessage());
             LOG.error("no reports are written: {}", state);
-        }));
+        });
     }
 
     /** Ends the connection. A transaction that has not been committed is lost, and its outputs are read again. */
     public Future<Void> stop() {
         stopped = true;
         open = false;
-        WriterConnection current = connection;
+        ReportDatabase.Connection current = connection;
         connection = null;
         return current == null ? Future.succeededFuture() : current.close();
     }
@@ -132,22 +133,43 @@ public final class ReportWriter {
 
     /** Writes a batch. Ignored if its connection has ended. Call it only if the writer is not busy. */
     public void write(RowBatch batch) {
-        Context own = context;
-        if (own == null || batch.session() != session) {
+        if (!open || batch.session() != session) {
             return;
         }
         writing.incrementAndGet();
-        own.runOnContext(run -> writeNow(batch));
+        database.execute(() -> writeNow(batch));
+    }
+
+    /**
+     * Loads the state again, as for a new connection. Ignored if that has happened since this state. Call it only if
+     * the writer is idle.
+     */
+    public void reload(StoredState outdated) {
+        replace(outdated, current -> Future.succeededFuture());
+    }
+
+    /** Takes back outputs, and then does the same as {@link #reload}. */
+    public void rewind(Rewind rewind) {
+        replace(rewind.stored(), current -> current.rewind(rewind));
+    }
+
+    private void replace(StoredState outdated, Function<ReportDatabase.Connection, Future<Void>> change) {
+        database.execute(() -> {
+            ReportDatabase.Connection current = connection;
+            if (current != null && open && session == outdated.session()) {
+                open = false;
+                change.apply(current).onComplete(done -> load(current), failure -> lost(current, failure));
+            }
+        });
     }
 
     private void writeNow(RowBatch batch) {
-        WriterConnection current = connection;
+        ReportDatabase.Connection current = connection;
         if (current == null || batch.session() != session) {
             writing.decrementAndGet();
             return;
         }
         current.write(batch)
-                .timeout(WRITE_SECONDS, TimeUnit.SECONDS)
                 .onSuccess(written -> {
                     output = batch.output();
                     time = batch.time();
@@ -158,8 +180,8 @@ public final class ReportWriter {
                 .onComplete(done -> writing.decrementAndGet());
     }
 
-    private void maintain(WriterConnection current) {
-        long now = System.nanoTime();
+    private void maintain(ReportDatabase.Connection current) {
+        long now = runtime.nanoTime();
         if (now - maintainedAt >= MAINTENANCE_NANOS) {
             maintainedAt = now;
             current.maintain(time, retention);
@@ -170,20 +192,16 @@ public final class ReportWriter {
         if (stopped) {
             return;
         }
-        PgConnectOptions options =
-                PgConnectOptions.fromUri(database.options().url()).setCachePreparedStatements(true);
-        PgConnection.connect(vertx, options)
-                .onSuccess(connected -> {
-                    WriterConnection fresh = new WriterConnection(connected, database);
+        database.connect()
+                .onSuccess(fresh -> {
                     connection = fresh;
-                    connected.closeHandler(
-                            closed -> lost(fresh, new IllegalStateException("the database closed the connection")));
+                    fresh.onClosed(() -> lost(fresh, new IllegalStateException("the database closed the connection")));
                     begin(fresh);
                 })
                 .onFailure(failure -> retry(failure, backoff.nextMillis()));
     }
 
-    private void begin(WriterConnection fresh) {
+    private void begin(ReportDatabase.Connection fresh) {
         fresh.lock()
                 .onSuccess(locked -> {
                     if (locked) {
@@ -194,13 +212,13 @@ public final class ReportWriter {
                         output = 0;
                         time = 0;
                         fresh.close();
-                        vertx.setTimer(STANDBY_MILLIS, due -> connect());
+                        database.schedule(STANDBY_MILLIS, this::connect);
                     }
                 })
                 .onFailure(failure -> lost(fresh, failure));
     }
 
-    private void load(WriterConnection fresh) {
+    private void load(ReportDatabase.Connection fresh) {
         fresh.load(session + 1)
                 .onSuccess(loaded -> {
                     if (!fresh.equals(connection)) {
@@ -210,12 +228,9 @@ public final class ReportWriter {
                     stored = loaded;
                     output = loaded.output();
                     time = loaded.time();
-                    maintainedAt = System.nanoTime() - MAINTENANCE_NANOS;
-                    state = "writing to " + database.options().address();
-                    LOG.info(
-                            "writing reports after output {} to {}",
-                            output,
-                            database.options().address());
+                    maintainedAt = runtime.nanoTime() - MAINTENANCE_NANOS;
+                    state = "writing to " + database.address();
+                    LOG.info("writing reports after output {} to {}", output, database.address());
                     backoff.reset();
                     restart.run();
                     open = true;
@@ -223,7 +238,7 @@ public final class ReportWriter {
                 .onFailure(failure -> lost(fresh, failure));
     }
 
-    private void lost(WriterConnection of, Throwable failure) {
+    private void lost(ReportDatabase.Connection of, Throwable failure) {
         if (!of.equals(connection)) {
             return;
         }
@@ -238,9 +253,9 @@ public final class ReportWriter {
     }
 
     private void retry(Throwable failure, long millis) {
-        state = "waiting for " + database.options().address() + ": " + failure.getMessage();
+        state = "waiting for " + database.address() + ": " + failure.getMessage();
         if (!stopped) {
-            vertx.setTimer(millis, due -> connect());
+            database.schedule(millis, this::connect);
         }
     }
 }

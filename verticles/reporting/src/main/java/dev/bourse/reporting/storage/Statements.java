@@ -7,7 +7,7 @@ package dev.bourse.reporting.storage;
 final class Statements {
     /** Moves the position, unless another writer has moved it. */
     static final String MOVE_POSITION =
-            "UPDATE reporting.position SET output = ?, time = ?, checksum = ? WHERE output = ?";
+            "UPDATE reporting.position SET output = ?, time = ?, checksum = ?, timelines = ? WHERE output = ?";
 
     static final String ADD_GAP = "INSERT INTO reporting.gaps VALUES (?, ?, ?)";
 
@@ -41,10 +41,10 @@ final class Statements {
           unnest(?::boolean[]), unnest(?::text[]), unnest(?::bigint[]), unnest(?::bigint[]),
           unnest(?::bigint[]), unnest(?::bigint[]), unnest(?::bigint[]), unnest(?::bigint[]),
           unnest(?::boolean[]), unnest(?::bigint[]), unnest(?::text[]), unnest(?::bigint[]),
-          unnest(?::text[])
+          unnest(?::text[]), unnest(?::bigint[]), unnest(?::bigint[])
         ON CONFLICT (created, id) DO UPDATE SET price = excluded.price, quantity = excluded.quantity,
           filled = excluded.filled, value = excluded.value, resting = excluded.resting, ended = excluded.ended,
-          reason = excluded.reason, type = excluded.type, stop_price = excluded.stop_price\
+          reason = excluded.reason, type = excluded.type, stop_price = excluded.stop_price, changed = excluded.changed\
         """;
 
     static final String CHANGE_BALANCES = """
@@ -81,6 +81,22 @@ final class Statements {
         ON CONFLICT (account, asset) DO UPDATE SET amount = b.amount + excluded.amount\
         """;
 
+    /** Takes the output to go back to, the fork, the time of that output and the abandoned timeline. */
+    static final String REWIND = "SELECT reporting.rewind(?, ?, ?, ?)";
+
+    /** Gives the orders that a rewind has opened their earlier values. Takes these, and the output. */
+    static final String RESTATE_ORDERS = """
+        UPDATE reporting.orders o SET price = s.price, quantity = s.quantity, filled = s.filled, resting = s.resting,
+          stop_price = CASE s.stop WHEN 0 THEN o.stop_price ELSE s.stop END
+        FROM unnest(?::bigint[], ?::bigint[], ?::bigint[], ?::bigint[], ?::boolean[], ?::bigint[])
+          AS s (id, price, quantity, filled, resting, stop)
+        WHERE o.ended = 0 AND o.id = s.id AND o.changed = ?\
+        """;
+
+    static final String KEEP_INSTRUMENTS = "DELETE FROM reporting.instruments WHERE id <> ALL (?::int[])";
+    static final String KEEP_ASSETS = "DELETE FROM reporting.assets WHERE id <> ALL (?::int[])";
+    static final String KEEP_FIRM_ACCOUNTS = "DELETE FROM reporting.firm_accounts WHERE account <> ALL (?::int[])";
+
     static final String CREATE_DAY = "SELECT reporting.create_day($1)";
     static final String CARRY = "SELECT reporting.carry_until($1)";
     static final String DROP_DAYS = "SELECT reporting.drop_before($1)";
@@ -88,11 +104,12 @@ final class Statements {
     /** Only one process writes. The server releases the lock when the connection ends. */
     static final String LOCK = "SELECT pg_try_advisory_lock(hashtext('dev.bourse.reporting'))";
 
-    static final String POSITION = "SELECT output, checksum, time FROM reporting.position";
+    static final String POSITION = "SELECT output, checksum, time, timelines FROM reporting.position";
+    static final String GAPS = "SELECT first_output, last_output FROM reporting.gaps ORDER BY 1";
     static final String INSTRUMENTS = "SELECT id, base, quote, lot_base_units FROM reporting.instruments";
     static final String OPEN_ORDERS = """
         SELECT created, id, account, instrument, buy, type, price, quantity, filled, value, bid, ask, resting,
-          stop_price, time_in_force
+          stop_price, time_in_force, accepted, changed
         FROM reporting.orders WHERE ended = 0\
         """;
 

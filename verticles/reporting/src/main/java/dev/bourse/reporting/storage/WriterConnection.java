@@ -1,7 +1,9 @@
 package dev.bourse.reporting.storage;
 
 import dev.bourse.database.Database;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.reporting.model.ReportedOrder;
+import dev.bourse.reporting.model.Rewind;
 import dev.bourse.reporting.model.RowBatch;
 import dev.bourse.reporting.model.StoredState;
 import io.vertx.core.Future;
@@ -18,6 +20,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -29,12 +32,13 @@ import org.slf4j.LoggerFactory;
  * is still being written, so that the server uses two processors. Batches commit in their order. Runs on one event
  * loop.
  */
-final class WriterConnection {
+final class WriterConnection implements ReportDatabase.Connection {
 
     /** The number of batches that may be written at the same time. */
     static final int MAX_BATCHES = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(WriterConnection.class);
+    private static final long WRITE_SECONDS = 120;
     private static final long DAY_MICROS = Duration.ofDays(1).toNanos() / 1_000;
     /** Partitions that are created ahead of time. */
     private static final int DAYS_AHEAD = 7;
@@ -62,19 +66,22 @@ final class WriterConnection {
         this.connection = connection;
     }
 
-    /** Whether this connection may write. Otherwise, another process does. */
-    Future<Boolean> lock() {
+    @Override
+    public void onClosed(Runnable handler) {
+        connection.closeHandler(closed -> handler.run());
+    }
+
+    @Override
+    public Future<Boolean> lock() {
         return connection
                 .query(Statements.LOCK)
                 .execute()
                 .map(rows -> rows.iterator().next().getBoolean(0));
     }
 
-    /**
-     * Reads the state from which a writer continues. The position comes first, so a late commit of the last writer
-     * makes the first write fail.
-     */
-    Future<StoredState> load(int session) {
+    /** The position comes first, so a late commit of the last writer makes the first write fail. */
+    @Override
+    public Future<StoredState> load(int session) {
         Future<Row> position = connection
                 .query(Statements.POSITION)
                 .execute()
@@ -82,18 +89,21 @@ final class WriterConnection {
         Future<RowSet<Row>> instruments =
                 connection.query(Statements.INSTRUMENTS).execute();
         Future<RowSet<Row>> orders = connection.query(Statements.OPEN_ORDERS).execute();
-        return Future.all(position, instruments, orders)
+        Future<RowSet<Row>> gaps = connection.query(Statements.GAPS).execute();
+        return Future.all(position, instruments, orders, gaps)
                 .map(done -> new StoredState(
                         session,
                         position.result().getLong(0),
                         position.result().getLong(2),
                         position.result().getLong(1),
+                        Timelines.parse(position.result().getString(3)),
+                        list(gaps.result(), row -> new StoredState.Gap(row.getLong(0), row.getLong(1))),
                         list(instruments.result(), WriterConnection::instrument),
                         list(orders.result(), WriterConnection::order)));
     }
 
-    /** Writes a batch and its position in one transaction. After a failure, no later batch is committed. */
-    Future<Void> write(RowBatch batch) {
+    @Override
+    public Future<Void> write(RowBatch batch) {
         if (!days.containsAll(batch.days())) {
             changePartitions(() -> createDays(batch.days()));
         }
@@ -105,15 +115,20 @@ final class WriterConnection {
                 .compose(inTurn -> blocking(() -> own.commit(batch)))
                 .andThen(done -> idle.push(own));
         lastChange = written;
-        return written;
+        return written.timeout(WRITE_SECONDS, TimeUnit.SECONDS);
     }
 
-    /**
-     * Creates partitions ahead of time, and drops those that are too old.
-     *
-     * @param time time of the exchange in microseconds
-     */
-    void maintain(long time, Duration retention) {
+    /** It has no limit of time, because it reads all orders that are retained. */
+    @Override
+    public Future<Void> rewind(Rewind rewind) {
+        Future<Void> done =
+                lastChange.compose(inTurn -> blocking(() -> all.getFirst().rewind(rewind)));
+        lastChange = done;
+        return done;
+    }
+
+    @Override
+    public void maintain(long time, Duration retention) {
         long today = Math.floorDiv(time, DAY_MICROS);
         Set<Long> ahead = new HashSet<>();
         for (int day = 0; day <= DAYS_AHEAD; day++) {
@@ -128,7 +143,8 @@ final class WriterConnection {
                 .otherwiseEmpty());
     }
 
-    Future<Void> close() {
+    @Override
+    public Future<Void> close() {
         return Future.join(all.stream().map(each -> blocking(each::abort)).toList())
                 .<Void>mapEmpty()
                 .eventually(connection::close);
@@ -187,6 +203,8 @@ final class WriterConnection {
         order.resting = row.getBoolean(12);
         order.stopPrice = row.getLong(13);
         order.timeInForce = row.getString(14);
+        order.accepted = row.getLong(15);
+        order.changed = row.getLong(16);
         return order;
     }
 }

@@ -21,6 +21,7 @@ class ReportedTransfersTest {
     private static final int KIND = 5;
     private static final int STATE = 7;
     private static final int CORRECTS = 9;
+    private static final int DESTINATION = 11;
     private static final int USD = 1;
 
     private final ExchangeCore core = new ExchangeCore(64);
@@ -59,9 +60,10 @@ class ReportedTransfersTest {
     void states() {
         open();
         long withdrawal = core.outputNumber() + 1;
-        apply(writer.withdraw(0, 7, USD, 300, "rent"));
+        apply(writer.withdraw(0, 7, USD, 300, "rent", 77));
         TransferKey rent = new TransferKey(7, withdrawal, "rent");
         apply(writer.changeTransfer(0, rent, TransferState.APPROVED, ""));
+        apply(writer.changeTransfer(0, rent, TransferState.SENT, ""));
         apply(writer.changeTransfer(0, rent, TransferState.PAID, ""));
         long refused = core.outputNumber() + 1;
         apply(writer.withdraw(0, 7, USD, 50, "gift"));
@@ -70,11 +72,13 @@ class ReportedTransfersTest {
 
         RowBatch batch = model.takeBatch();
 
+        assertThat((Object[]) batch.transfers().arrays().get(DESTINATION)).startsWith(0L, 77L, 77L);
         assertThat(rows(batch))
                 .containsExactly(
                         "deposit 1000 paid 0",
                         "withdrawal -300 requested 0",
                         "withdrawal -300 approved 0",
+                        "withdrawal -300 sent 0",
                         "withdrawal -300 paid 0",
                         "withdrawal -50 requested 0",
                         "withdrawal -50 refused 0",

@@ -9,7 +9,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
@@ -39,7 +38,7 @@ final class GatewayCalls {
         this.vertx = vertx;
         this.clock = clock;
         this.endpoint = endpoint;
-        http = vertx.createHttpClient(secured(new HttpClientOptions()), new PoolOptions().setHttp1MaxSize(CONNECTIONS));
+        http = vertx.createHttpClient(endpoint.clientOptions(), new PoolOptions().setHttp1MaxSize(CONNECTIONS));
         WebSocketClientOptions options = new WebSocketClientOptions().setMaxConnections(MAX_SOCKETS);
         endpoint.certificate().ifPresent(certificate -> {
             options.setSsl(true).setVerifyHost(false);
@@ -115,13 +114,5 @@ final class GatewayCalls {
 
     private String nonce() {
         return "n-" + clock.millis() + "-" + ++nonces;
-    }
-
-    private HttpClientOptions secured(HttpClientOptions options) {
-        endpoint.certificate().ifPresent(certificate -> {
-            options.setSsl(true).setVerifyHost(false);
-            options.setTrustOptions(new PemTrustOptions().addCertPath(certificate.toString()));
-        });
-        return options;
     }
 }

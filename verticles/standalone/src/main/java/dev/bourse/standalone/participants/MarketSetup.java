@@ -1,5 +1,6 @@
 package dev.bourse.standalone.participants;
 
+import dev.bourse.gateway.market.MarketDefinition;
 import dev.bourse.gateway.users.InternalUsers.Credentials;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -10,8 +11,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Lists the stocks, and opens accounts with money and shares for the participants. It uses the gateway's calls like an
- * operator. Existing assets, instruments and accounts stay as they are.
+ * Describes the stocks, and opens accounts with money and shares for the participants. It uses the gateway's calls like
+ * an operator. Existing accounts stay as they are.
  */
 final class MarketSetup {
     private static final String MONEY = "1000000000";
@@ -20,6 +21,7 @@ final class MarketSetup {
     private static final String APPROVED = "10000";
 
     private static final JsonObject DOCUMENTS = new JsonObject()
+            .put("legalName", "Simulated Trader")
             .put(
                     "documents",
                     new JsonArray()
@@ -38,37 +40,18 @@ final class MarketSetup {
         this.operator = operator;
     }
 
-    /** Lists the missing stocks and sets their phase to that of the market. */
-    Future<Void> list(List<Stock> stocks) {
-        return calls.call(operator, "GET", "/v1/assets", null)
-                .compose(known -> {
-                    Set<String> assets = symbols(known.getJsonArray("assets"), "");
-                    return addMoney(assets)
-                            .compose(money -> each(stocks, stock -> addAsset(assets, stock.symbol(), 0)));
-                })
-                .compose(added -> calls.call(operator, "GET", "/v1/instruments", null))
-                .compose(known -> {
-                    Set<String> instruments = symbols(known.getJsonArray("instruments"), "");
-                    return each(
-                            stocks,
-                            stock -> instruments.contains(stock.symbol())
-                                    ? Future.succeededFuture()
-                                    : calls.call(operator, "POST", "/v1/instruments", instrument(stock)));
-                })
-                .compose(added -> calls.call(operator, "GET", "/v1/calendar", null))
-                .compose(calendar -> synchronise(stocks, calendar.getString("phase")));
-    }
-
-    /** Moves closed stocks to the current phase of the market. They then follow the calendar. */
-    private Future<Void> synchronise(List<Stock> stocks, String phase) {
-        return calls.call(operator, "GET", "/v1/instruments", null).compose(known -> {
-            Set<String> closed = symbols(known.getJsonArray("instruments"), "closed");
-            return each(
-                    stocks,
-                    stock -> closed.contains(stock.symbol()) && !phase.equals("closed")
-                            ? enter(stock, phase)
-                            : Future.succeededFuture());
-        });
+    /** The currency and the stocks, as a market file would have them. Blocks. */
+    static MarketDefinition definition(List<Stock> stocks) {
+        JsonArray assets = JsonArray.of(JsonObject.of(
+                "symbol", Stock.CURRENCY, "decimals", Stock.CURRENCY_DECIMALS, "approvalLimit", APPROVED));
+        JsonArray instruments = new JsonArray();
+        for (Stock stock : stocks) {
+            assets.add(JsonObject.of("symbol", stock.symbol(), "decimals", 0));
+            instruments.add(instrument(stock));
+        }
+        return MarketDefinition.parse(
+                "the simulation",
+                JsonObject.of("assets", assets, "instruments", instruments).encodePrettily());
     }
 
     /** Opens a participant's account with money and with shares of these stocks. */
@@ -116,33 +99,6 @@ final class MarketSetup {
                                 .put("reference", "first " + asset));
     }
 
-    private Future<?> enter(Stock stock, String phase) {
-        return calls.call(
-                operator, "PUT", "/v1/instruments/" + stock.symbol() + "/phase", new JsonObject().put("phase", phase));
-    }
-
-    /** Adds the currency. Transfers of small amounts need no operator. */
-    private Future<?> addMoney(Set<String> known) {
-        return known.contains(Stock.CURRENCY)
-                ? Future.succeededFuture()
-                : addAsset(known, Stock.CURRENCY, Stock.CURRENCY_DECIMALS)
-                        .compose(added -> calls.call(
-                                operator,
-                                "PUT",
-                                "/v1/assets/" + Stock.CURRENCY + "/approvalLimit",
-                                new JsonObject().put("amount", APPROVED)));
-    }
-
-    private Future<?> addAsset(Set<String> known, String symbol, int decimals) {
-        return known.contains(symbol)
-                ? Future.succeededFuture()
-                : calls.call(
-                        operator,
-                        "POST",
-                        "/v1/assets",
-                        new JsonObject().put("symbol", symbol).put("decimals", decimals));
-    }
-
     private static JsonObject instrument(Stock stock) {
         return new JsonObject()
                 .put("symbol", stock.symbol())
@@ -151,22 +107,6 @@ final class MarketSetup {
                 .put("tickSize", Stock.TICK)
                 .put("referencePrice", Stock.price(stock.openingTicks()))
                 .put("lotSize", "1");
-    }
-
-    /**
-     * Returns the symbols of the documents in a phase that are not delisted. If the phase is empty, it returns all
-     * symbols.
-     */
-    private static Set<String> symbols(JsonArray documents, String phase) {
-        Set<String> symbols = new HashSet<>();
-        documents.forEach(document -> {
-            JsonObject json = (JsonObject) document;
-            boolean listed = !json.getBoolean("delisted", false);
-            if (phase.isEmpty() || (listed && phase.equals(json.getString("phase")))) {
-                symbols.add(json.getString("symbol"));
-            }
-        });
-        return symbols;
     }
 
     /** Runs the action for one element after the other. */

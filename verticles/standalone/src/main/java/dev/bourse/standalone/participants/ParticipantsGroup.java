@@ -188,8 +188,14 @@ public final class ParticipantsGroup implements Group {
         if (stocks.isEmpty()) {
             return Future.succeededFuture();
         }
-        return repeated(() -> setup.list(stocks))
-                .compose(listed -> fundAll(setup, scheduler, stocks))
+        List<Stock> listed = prices.stream()
+                .map(FairPrice::stock)
+                .limit(stocks.getLast().index() + 1L)
+                .toList();
+        Context own = Objects.requireNonNull(context);
+        return own.executeBlocking(() -> MarketSetup.definition(listed), false)
+                .compose(gateway::apply)
+                .compose(applied -> fundAll(setup, scheduler, stocks))
                 .onSuccess(funded -> {
                     if (!stopped) {
                         scheduler.open(stocks);

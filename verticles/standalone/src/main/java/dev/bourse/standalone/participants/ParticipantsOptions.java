@@ -29,7 +29,7 @@ public record ParticipantsOptions(int rate, long seed, int stocks) {
             settings.fault(
                     "participants.rate",
                     "is " + rate + ", allowed is at most half of gateway.address-rate, " + allowed
-                            + ". Other clients on this machine need the rest, so raise gateway.address-rate first");
+                            + ". The traders need the rest for bursts, so raise gateway.address-rate first");
         }
         return rate;
     }

@@ -33,9 +33,9 @@ public final class ServersGroup implements Group {
             // Only this user has the password, so no other user can store a program.
             settings.provide(PythonOptions.ALLOWED, "true");
         }
-        if (settings.secret("database.url").isEmpty()) {
+        if (EmbeddedPostgres.KEYS.stream().allMatch(key -> settings.secret(key).isEmpty())) {
             EmbeddedPostgres own = EmbeddedPostgres.at(postgresFolder(settings), FreePorts.tcp());
-            provide(settings, "database.url", own.url());
+            own.settings().forEach((key, url) -> provide(settings, key, url));
             postgres = Optional.of(own);
         }
     }
@@ -45,7 +45,7 @@ public final class ServersGroup implements Group {
         redisFolder(settings);
         postgresFolder(settings);
         settings.secret("redis.url");
-        settings.secret("database.url");
+        EmbeddedPostgres.KEYS.forEach(settings::secret);
     }
 
     private static Path redisFolder(Settings settings) {

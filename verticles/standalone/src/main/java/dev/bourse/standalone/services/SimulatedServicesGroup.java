@@ -1,33 +1,37 @@
 package dev.bourse.standalone.services;
 
-import dev.bourse.exchange.client.ExchangeConnection;
-import dev.bourse.exchange.follow.ModelSnapshots;
-import dev.bourse.exchange.follow.SnapshotOptions;
-import dev.bourse.exchange.request.OpenRequests;
-import dev.bourse.exchange.request.Provider;
-import dev.bourse.exchange.request.RequestHost;
-import dev.bourse.exchange.request.ServiceRequest;
+import dev.bourse.gateway.GatewayEndpoint;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.HttpListener;
+import dev.bourse.platform.http.HttpOptions;
 import dev.bourse.platform.launch.Group;
 import io.vertx.core.Future;
-import java.nio.file.Path;
+import io.vertx.core.Vertx;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/** Runs the simulated payment service and the simulated identity service on one thread. */
+/**
+ * Runs the simulated bank and the simulated identity service on a free port of this machine. It starts before the
+ * gateway, which finds them in its settings. A service for which the user has set a key is not simulated.
+ */
 public final class SimulatedServicesGroup implements Group {
-    private static final String PAYMENTS = "payments";
-    private static final String IDENTITY = "identity";
+    private static final List<String> SERVICES = List.of("payments", "identity");
+    private static final int MAX_BODY_BYTES = 1 << 16;
 
-    private final Supplier<ExchangeConnection> connections;
-    private volatile @Nullable RequestHost host;
-    private volatile @Nullable Node node;
+    private final Supplier<Optional<GatewayEndpoint>> gateway;
+    private volatile Supplier<Future<?>> undeploy = Future::succeededFuture;
+    private volatile boolean pays;
 
-    /** @param connections opens a connection to the exchange that may send commands. Blocks */
-    public SimulatedServicesGroup(Supplier<ExchangeConnection> connections) {
-        this.connections = connections;
+    /** @param gateway where the answers go, empty while it starts */
+    public SimulatedServicesGroup(Supplier<Optional<GatewayEndpoint>> gateway) {
+        this.gateway = gateway;
     }
 
     @Override
@@ -37,57 +41,50 @@ public final class SimulatedServicesGroup implements Group {
 
     @Override
     public void check(Settings settings) {
-        ServiceOptions.from(settings, PAYMENTS);
-        ServiceOptions.from(settings, IDENTITY);
-        snapshots(settings);
+        SERVICES.forEach(service -> SimulationOptions.from(settings, service));
     }
 
     @Override
-    public Future<?> deploy(Node owner, Settings settings) {
-        node = owner;
-        Provider payments = new SimulatedService(ServiceOptions.from(settings, PAYMENTS), "refused by the bank");
-        Provider identity = new SimulatedService(ServiceOptions.from(settings, IDENTITY), "identity not confirmed");
-        RequestHost created = new RequestHost(
-                connections,
-                snapshots(settings),
-                (request, waited) -> switch (request) {
-                    case ServiceRequest.Payment payment -> payments.answer(payment, waited);
-                    case ServiceRequest.IdentityCheck check -> identity.answer(check, waited);
-                },
-                owner.clock());
-        host = created;
-        created.measure(owner.telemetry());
-        created.start();
-        return Future.succeededFuture();
+    public Future<?> deploy(Node node, Settings settings) {
+        Vertx vertx = node.vertx();
+        Map<String, SimulatedService> services = new HashMap<>();
+        for (String name : SERVICES) {
+            SimulationOptions options = SimulationOptions.from(settings, name);
+            if (options.answer() != SimulationOptions.Answer.NONE
+                    && settings.secret(name + ".key").isEmpty()) {
+                services.put(name, new SimulatedService(vertx, node.clock(), options, gateway));
+            }
+        }
+        pays = services.containsKey(SERVICES.getFirst());
+        return services.isEmpty()
+                ? Future.succeededFuture()
+                : vertx.deployVerticle(context -> listen(vertx, services, settings))
+                        .onSuccess(id -> undeploy = () -> vertx.undeploy(id));
+    }
+
+    private static Future<?> listen(Vertx vertx, Map<String, SimulatedService> services, Settings settings) {
+        Router router = Router.router(vertx);
+        router.route().handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
+        services.forEach((name, service) -> router.post("/" + name).handler(service::receive));
+        return new HttpListener(
+                        vertx,
+                        "services",
+                        HttpListener.bounded(new HostPort("127.0.0.1", 0)),
+                        HttpOptions.from(settings))
+                .start(router)
+                .onSuccess(server -> services.forEach((name, service) ->
+                        service.connect(settings, name, "http://127.0.0.1:" + server.actualPort() + "/" + name)));
     }
 
     @Override
     public Optional<String> announcement() {
-        return host == null
-                ? Optional.empty()
-                : Optional.of("Simulated services pay transfers (--payments.answer) and check identities");
+        return pays
+                ? Optional.of("Simulated services pay transfers (--payments.answer) and check identities")
+                : Optional.empty();
     }
 
     @Override
     public Future<?> stop() {
-        RequestHost running = host;
-        Node owner = node;
-        host = null;
-        return running == null || owner == null
-                ? Future.succeededFuture()
-                : owner.vertx().executeBlocking(() -> {
-                    running.close();
-                    return true;
-                });
-    }
-
-    private static ModelSnapshots snapshots(Settings settings) {
-        return new ModelSnapshots(
-                "services",
-                OpenRequests.LAYOUT,
-                SnapshotOptions.from(
-                        settings,
-                        "services",
-                        settings.path("services.snapshot-folder", Path.of("data", "services", "snapshots"))));
+        return undeploy.get();
     }
 }

@@ -3,8 +3,10 @@ package dev.bourse.standalone.trading;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.Timelines;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,15 @@ final class FeedOutputs implements FollowedOutputs.Source {
 
     @Override
     public FollowedOutputs open(long from) {
+        return stoppable(() -> source.open(from));
+    }
+
+    @Override
+    public FollowedOutputs archived(long from) {
+        return stoppable(() -> source.archived(from));
+    }
+
+    private FollowedOutputs stoppable(Supplier<FollowedOutputs> opening) {
         synchronized (this) {
             if (stopping) {
                 return new StoppableSubscription(null);
@@ -31,7 +42,7 @@ final class FeedOutputs implements FollowedOutputs.Source {
             open++;
         }
         try {
-            return new StoppableSubscription(source.open(from));
+            return new StoppableSubscription(opening.get());
         } catch (RuntimeException failed) {
             closed();
             throw failed;
@@ -40,10 +51,24 @@ final class FeedOutputs implements FollowedOutputs.Source {
 
     @Override
     public ExchangeState exchangeState() {
+        return running().exchangeState();
+    }
+
+    @Override
+    public Timelines timelines() {
+        return running().timelines();
+    }
+
+    @Override
+    public ExchangeState stateAfter(long output) {
+        return running().stateAfter(output);
+    }
+
+    private FollowedOutputs.Source running() {
         if (stopping) {
             throw new IllegalStateException("the exchange of this process is stopping");
         }
-        return source.exchangeState();
+        return source;
     }
 
     /** Stops the outputs. The future completes when no subscription is open. */
@@ -76,6 +101,18 @@ final class FeedOutputs implements FollowedOutputs.Source {
             }
             FollowedOutputs current = outputs;
             return current == null ? 0 : current.poll(consumer);
+        }
+
+        @Override
+        public boolean hasEnded() {
+            FollowedOutputs current = outputs;
+            return current != null && current.hasEnded();
+        }
+
+        @Override
+        public long end() {
+            FollowedOutputs current = outputs;
+            return current == null ? 0 : current.end();
         }
 
         @Override

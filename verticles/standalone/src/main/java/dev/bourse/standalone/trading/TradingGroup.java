@@ -13,7 +13,10 @@ import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.history.HistoryGroup;
 import dev.bourse.marketdata.MarketDataGroup;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.config.MarketOptions;
+import dev.bourse.platform.config.Setting;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.LocalGateway;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.launch.Group;
@@ -29,6 +32,7 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -52,14 +56,14 @@ public final class TradingGroup implements Group {
     private final ExchangeGroup exchange;
     private final GatewayGroup gateway = new GatewayGroup(this::connect);
     private final MarketDataGroup marketData = MarketDataGroup.quiet((settings, options) -> outputs(), gateway::ended);
-    private final HistoryGroup history = new HistoryGroup(settings -> outputs(), Optional.of(gateway::ended));
-    private final ReportingGroup reporting = new ReportingGroup(
-            settings -> outputs(),
-            Optional.of(new ReportingGroup.Gateway(
-                    gateway::ended, () -> gateway.endpoint().flatMap(GatewayEndpoint::origin))));
-    private final Group services = new SimulatedServicesGroup(() -> connect(NO_COMMANDS));
+    private final Optional<LocalGateway> local = Optional.of(
+            new LocalGateway(gateway::ended, () -> gateway.endpoint().flatMap(GatewayEndpoint::origin)));
+    private final HistoryGroup history = new HistoryGroup(settings -> outputs(), local);
+    private final ReportingGroup reporting = new ReportingGroup(settings -> outputs(), local);
+    private final Group services = new SimulatedServicesGroup(gateway::endpoint);
     private final ParticipantsGroup participants = new ParticipantsGroup(gateway);
     private final WebGroup page = new WebGroup(new LocalUpstreams());
+    private final List<Group> simulators = List.of(services, participants);
     private final List<Group> stages;
     private final List<Group> deployed = new ArrayList<>();
     private final FeedOutputs feed = new FeedOutputs(outputs());
@@ -77,9 +81,10 @@ public final class TradingGroup implements Group {
 
     private TradingGroup(Consumer<String> onEnd, boolean ownNode) {
         this.ownNode = ownNode;
-        exchange = new ExchangeGroup(onEnd);
+        // The gateway reports data of the other kind of market, as a failure of the start.
+        exchange = new ExchangeGroup(onEnd, otherKind -> {});
         stages = List.of(
-                exchange, gateway, marketData, reporting, services, participants, history, new FixGroup(gateway));
+                exchange, services, gateway, marketData, reporting, participants, history, new FixGroup(gateway));
     }
 
     /** Runs the same services for the nodes in the settings, which are other processes. */
@@ -94,8 +99,15 @@ public final class TradingGroup implements Group {
 
     @Override
     public void check(Settings settings) {
-        isEnabled(settings);
-        stages.forEach(stage -> stage.check(settings));
+        MarketOptions market = market(settings);
+        if (!isEnabled(settings) && market.file().isPresent()) {
+            settings.fault(
+                    "trading.enabled", "'false' is not allowed with --market, because a market needs its exchange");
+        }
+        stages(market).forEach(stage -> stage.check(settings));
+        if (!market.simulated()) {
+            simulatorKeys().forEach(key -> settings.refuse(key, "because a real market runs no simulators"));
+        }
         if (ownNode && settings.integer("exchange.members", 1, 1, 9) != 1) {
             settings.fault("exchange.members", "must be 1, because this process runs the exchange's only node");
         }
@@ -107,14 +119,51 @@ public final class TradingGroup implements Group {
         enabled = isEnabled(settings);
         if (enabled) {
             remote = ownNode ? Optional.empty() : Optional.of(ExchangeAddress.from(settings));
-            for (Group stage : ownNode ? stages : stages.subList(1, stages.size())) {
+            List<Group> chosen = stages(market(settings));
+            for (Group stage : ownNode ? chosen : chosen.subList(1, chosen.size())) {
+                if (simulators.contains(stage) && chosen.indexOf(stage) > chosen.indexOf(gateway)) {
+                    // No simulator calls the gateway before the exchange has confirmed that its money is play money.
+                    done = done.compose(before -> gateway.declared());
+                }
                 done = done.compose(before -> {
                     deployed.add(stage);
+                    exchange.node().ifPresent(own -> own.keepOutputsFrom(this::firstNeededOutput));
                     return start(stage, node, settings);
                 });
             }
+            done = done.compose(before -> gateway.declared());
         }
         return done.<Void>mapEmpty().onComplete(started);
+    }
+
+    private long firstNeededOutput() {
+        return Math.min(reporting.firstNeededOutput(), history.firstNeededOutput());
+    }
+
+    /** By default, an exchange in this process is simulated, and one in other processes is real. */
+    private MarketOptions market(Settings settings) {
+        if (ownNode) {
+            MarketOptions.simulateByDefault(settings);
+        }
+        return MarketOptions.from(settings);
+    }
+
+    private List<Group> stages(MarketOptions market) {
+        return stages.stream()
+                .filter(stage -> market.simulated() || !simulators.contains(stage))
+                .toList();
+    }
+
+    /** The settings that only simulators read. */
+    private List<String> simulatorKeys() {
+        Settings defaults = Settings.of(Map.of());
+        stages(new MarketOptions(false, Optional.empty())).forEach(stage -> stage.check(defaults));
+        List<Setting> ofOthers = defaults.declared();
+        simulators.forEach(simulator -> simulator.check(defaults));
+        return defaults.declared().stream()
+                .map(Setting::key)
+                .filter(key -> ofOthers.stream().noneMatch(other -> other.key().equals(key)))
+                .toList();
     }
 
     /** Completes when all groups run, including the history. */
@@ -125,7 +174,7 @@ public final class TradingGroup implements Group {
     @Override
     public Optional<String> announcement() {
         // The page has the one address. The ports for programs are in the log.
-        String all = Stream.of(gateway.signIn(), services.announcement(), participants.announcement())
+        String all = Stream.of(gateway.market(), gateway.signIn(), services.announcement(), participants.announcement())
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(System.lineSeparator()));
         return all.isEmpty() ? Optional.empty() : Optional.of(all);
@@ -194,11 +243,6 @@ public final class TradingGroup implements Group {
         }
 
         @Override
-        public boolean hasDemo() {
-            return gateway.hasDemo();
-        }
-
-        @Override
         public Optional<Simulation> simulation() {
             return analysed ? participants.simulation() : Optional.empty();
         }
@@ -211,6 +255,7 @@ public final class TradingGroup implements Group {
      * <p>With this feed, the analysis is stored beside the exchange and continues after a restart.
      */
     public Optional<Feed> feed(Settings settings) {
+        market(settings);
         return isEnabled(settings) ? Optional.of(new ExchangeFeed(this::outputsOf)) : Optional.empty();
     }
 

@@ -2,6 +2,7 @@ package dev.bourse.state.checkpoint;
 
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.snapshot.ByteSnapshot;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.state.partition.StatePartition;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
@@ -14,9 +15,6 @@ import java.util.ArrayDeque;
  * last one.
  */
 public final class StateCheckpoint {
-    /** The version that this code writes. It reads no other. */
-    public static final int VERSION = 2;
-
     private static final int MAGIC = 0x424f5343;
     private static final int MAGIC_OF_STATES = 0x424f5354;
 
@@ -36,11 +34,11 @@ public final class StateCheckpoint {
         this.partition = partition;
         this.snapshot = snapshot;
         snapshot.expect("the magic number of a checkpoint of states", MAGIC);
-        snapshot.expect("the version of the checkpoint", VERSION);
+        int version = snapshot.version("the checkpoint", DataVersion.ofCluster());
         this.watermark = snapshot.number("watermark", watermark);
         partition.closes().transfer(snapshot);
         snapshot.expect("the magic number of the states", MAGIC_OF_STATES);
-        snapshot.expect("the version of the states", VERSION);
+        snapshot.expect("the version of the states", version);
         snapshot.expect("the fingerprint of the rules", partition.rules().fingerprint());
         snapshot.expect("the partition", partition.partition());
         snapshot.expect("the number of partitions", partition.partitions().count());

@@ -9,6 +9,7 @@ import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.cluster.OldestVersion;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
@@ -24,8 +25,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A new owner that starts from a checkpoint sends the same bytes as the previous owner would have sent. */
+@ExtendWith(OldestVersion.class)
 class StateCheckpointTest {
     private static final long START = 1_700_000_000_000L;
     private static final int INSTRUMENTS = 5;
@@ -126,10 +129,10 @@ class StateCheckpointTest {
     @Test
     void anUnknownVersionIsRejected() {
         byte[] later = Run.empty().checkpoint();
-        later[4] = 3;
+        later[4] = 99;
         assertThatThrownBy(() -> Run.restored(later))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("the version of the checkpoint is 3, it must be 2");
+                .hasMessageContaining("A newer release wrote it");
     }
 
     static List<TickBatch> ticks(long seed) {

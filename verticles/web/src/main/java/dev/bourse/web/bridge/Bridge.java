@@ -1,17 +1,18 @@
 package dev.bourse.web.bridge;
 
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Requests;
+import dev.bourse.platform.http.limit.Connections;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.web.view.BrowserClient;
 import dev.bourse.web.view.BrowserClients;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.sockjs.SockJSSocket;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -40,13 +41,14 @@ public final class Bridge {
     private final Clock clock;
     private final WebMetrics metrics;
     private final Set<String> addresses = new HashSet<>();
+    private final Connections<Runnable> places;
     private final AtomicInteger open = new AtomicInteger();
 
     /**
      * The limits for browsers.
      *
-     * @param sockets open sockets, a further one is closed immediately
-     * @param connectionsOfAddress open connections of one address
+     * @param sockets open sockets of all browsers
+     * @param connectionsOfAddress open sockets of one address
      * @param messages messages a second of one socket, with bursts of twice as many
      */
     public record Limits(int sockets, int connectionsOfAddress, int messages) {}
@@ -56,26 +58,34 @@ public final class Bridge {
         this.limits = limits;
         this.clock = clock;
         this.metrics = new WebMetrics(telemetry, open::get);
+        places = new Connections<>(limits.sockets(), limits.connectionsOfAddress(), (close, limit) -> {
+            metrics.overLimit.increment();
+            close.run();
+        });
         telemetry.gauge("web.sockets", "open sockets of browsers", open::get);
     }
 
-    /** Accepts a session of SockJS. */
+    /** Accepts a session of SockJS. It counts like a WebSocket, because one connection can open any number of them. */
     public void accept(SockJSSocket socket) {
-        connect(new SockJsTransport(socket)).ifPresent(browser -> {
-            socket.handler(data -> browser.receive(data.toString()));
-            socket.exceptionHandler(browser::failed);
-            socket.closeHandler(gone -> browser.closed());
-        });
+        RoutingContext opening = socket.routingContext();
+        BrowserConnection browser = connect(
+                new SockJsTransport(socket),
+                ConnectionGuard.of(opening),
+                opening.request().canUpgradeToWebSocket());
+        socket.handler(data -> browser.receive(data.toString()));
+        socket.exceptionHandler(browser::failed);
+        socket.closeHandler(gone -> browser.closed());
     }
 
     /** Accepts a plain WebSocket. */
-    public void upgrade(HttpServerRequest request) {
-        Requests.checkHandshake(request, true);
-        request.toWebSocket().onSuccess(socket -> accept(socket, request.connection()));
-    }
-
-    private void accept(ServerWebSocket socket, HttpConnection connection) {
-        connect(new WebSocketTransport(socket, connection)).ifPresent(browser -> {
+    public void upgrade(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        Requests.checkHandshake(request);
+        request.toWebSocket().onSuccess(socket -> {
+            BrowserConnection browser = connect(
+                    new WebSocketTransport(socket, request.connection()),
+                    ConnectionGuard.of(context),
+                    /* upgraded= */ true);
             socket.textMessageHandler(browser::receive);
             socket.binaryMessageHandler(data -> browser.receive(data.toString()));
             socket.exceptionHandler(browser::failed);
@@ -83,14 +93,19 @@ public final class Bridge {
         });
     }
 
-    private Optional<BrowserConnection> connect(Transport transport) {
-        if (open.get() >= limits.sockets()) {
-            metrics.overLimit.increment();
-            transport.close();
-            return Optional.empty();
+    /** @param upgraded whether the connection carries nothing but this socket */
+    private BrowserConnection connect(Transport transport, ConnectionGuard.Guarded connection, boolean upgraded) {
+        BridgeSocket socket = new BridgeSocket(transport, limits.messages(), metrics, clock);
+        if (upgraded) {
+            connection.upgraded();
         }
         open.incrementAndGet();
-        return Optional.of(new BrowserConnection(new BridgeSocket(transport, limits.messages(), metrics, clock)));
+        return new BrowserConnection(socket, Party.of(connection.client()), () -> {
+            socket.close();
+            if (upgraded) {
+                connection.abort();
+            }
+        });
     }
 
     /** Handles the messages of one browser. The timeout for its first view runs before it has registered. */
@@ -98,9 +113,13 @@ public final class Bridge {
         private final BridgeSocket socket;
         private final BrowserClient client;
 
-        BrowserConnection(BridgeSocket socket) {
+        private final Runnable evict;
+
+        BrowserConnection(BridgeSocket socket, Party party, Runnable evict) {
             this.socket = socket;
-            this.client = clients.connect(socket, clock.millis());
+            this.evict = evict;
+            this.client = clients.connect(socket, party, clock.monotonicMillis());
+            places.put(evict, party);
         }
 
         void receive(String text) {
@@ -126,6 +145,7 @@ public final class Bridge {
         void closed() {
             socket.closedByPeer();
             open.decrementAndGet();
+            places.remove(evict);
             clients.disconnect(client);
             addresses.remove(socket.address());
         }
@@ -157,8 +177,9 @@ public final class Bridge {
             }
             try {
                 switch (String.valueOf(body.getValue("op"))) {
-                    case "view" -> clients.view(client, ViewRequest.view(body), clock.millis());
-                    case "acknowledge" -> clients.acknowledge(client, ViewRequest.sequence(body), clock.millis());
+                    case "view" -> clients.view(client, ViewRequest.view(body), clock.monotonicMillis());
+                    case "acknowledge" ->
+                        clients.acknowledge(client, ViewRequest.sequence(body), clock.monotonicMillis());
                     default -> throw ViewRequest.invalid("op", body.getValue("op"), "one of view, acknowledge");
                 }
                 if (replyAddress != null) {

@@ -1,6 +1,7 @@
 package dev.bourse.web.bridge;
 
 import dev.bourse.platform.http.limit.TokenBucket;
+import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.web.view.FrameSink;
 import io.vertx.core.json.JsonObject;
@@ -26,14 +27,14 @@ final class BridgeSocket implements FrameSink {
     /** @param messagesPerSecond limit for the browser, with bursts of twice as many */
     BridgeSocket(Transport transport, int messagesPerSecond, WebMetrics metrics, Clock clock) {
         this.transport = transport;
-        this.messages = new TokenBucket(messagesPerSecond, 2.0 * messagesPerSecond, clock.nanos());
+        this.messages = new TokenBucket(messagesPerSecond, 2.0 * messagesPerSecond, clock.monotonicNanos());
         this.metrics = metrics;
         this.clock = clock;
     }
 
     /** Whether a message of the browser may be handled. The socket is closed if there are too many. */
     boolean admitsMessage() {
-        if (!closed && messages.take(clock.nanos()) != 0) {
+        if (!closed && messages.take(clock.monotonicNanos()) != 0) {
             metrics.overLimit.increment();
             close();
         }
@@ -83,7 +84,12 @@ final class BridgeSocket implements FrameSink {
 
     @Override
     public void close(Reason reason) {
-        (reason == Reason.NEVER_VIEWED ? metrics.neverViewed : metrics.neverAcknowledged).increment();
+        Counter cut = switch (reason) {
+            case NEVER_VIEWED -> metrics.neverViewed;
+            case NEVER_ACKNOWLEDGED -> metrics.neverAcknowledged;
+            case TOO_MANY_SORTS -> metrics.overLimit;
+        };
+        cut.increment();
         close();
     }
 

@@ -24,25 +24,21 @@ public final class Charts {
 
     private final MarketView market;
     private final long refreshMillis;
-    private final int capacity;
+
     private final Map<Key, Chart> charts = new HashMap<>();
 
-    /**
-     * @param refreshMillis shortest time between two requests for one chart
-     * @param capacity number of different charts
-     */
-    public Charts(MarketView market, long refreshMillis, int capacity) {
+    /** @param refreshMillis shortest time between two requests for one chart */
+    public Charts(MarketView market, long refreshMillis) {
         this.market = market;
         this.refreshMillis = refreshMillis;
-        this.capacity = capacity;
     }
 
     /** A request to the owner of the instrument's state. */
     public record BarRequest(Chart chart, int limit) {}
 
-    /** Whether this chart is in use already, or one more fits. Ask before {@link #acquire}. */
-    public boolean hasRoomFor(Instrument instrument, BarSize period, List<Indicator> indicators) {
-        return charts.size() < capacity || charts.containsKey(new Key(instrument.id(), period, indicators));
+    /** Whether this chart is in use already. */
+    public boolean has(Instrument instrument, BarSize period, List<Indicator> indicators) {
+        return charts.containsKey(new Key(instrument.id(), period, indicators));
     }
 
     /** The chart, with one more user. Return it with {@link #release}. */
@@ -53,11 +49,10 @@ public final class Charts {
         return chart;
     }
 
-    /** Removes one user. A chart without users is removed. */
-    public void release(Chart chart) {
-        if (--chart.users == 0) {
-            charts.remove(new Key(chart.instrument().id(), chart.period(), chart.indicators()), chart);
-        }
+    /** Removes one user. A chart without users is removed, and the result is true then. */
+    public boolean release(Chart chart) {
+        return --chart.users == 0
+                && charts.remove(new Key(chart.instrument().id(), chart.period(), chart.indicators()), chart);
     }
 
     /** The requests that are due. Report the result of each by {@link #answered} or {@link #failed}. */

@@ -8,9 +8,12 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.BearerTokens;
 import dev.bourse.platform.http.Operations;
+import dev.bourse.platform.http.Places;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.SessionFollower;
 import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.http.limit.FairPool;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -43,6 +46,8 @@ public final class ChatService {
     private static final long WAKE_MILLIS = 100;
     private static final long CLEAN_MILLIS = 10_000;
     private static final int MAX_CALLS = 10_000;
+    /** Each window of a user has a call that waits for changes. */
+    private static final int CALLS_OF_USER = 32;
 
     private final Vertx vertx;
     private final Clock clock;
@@ -51,12 +56,13 @@ public final class ChatService {
     private final SessionReader sessions;
     private final TokenBuckets<String> reads = new TokenBuckets<>(25, 100, MAX_CALLS);
     private final TokenBuckets<String> writes = new TokenBuckets<>(1, 20, MAX_CALLS);
+    private final FairPool calls =
+            new FairPool("calls of the chat", new FairPool.Shares(MAX_CALLS, CALLS_OF_USER, CALLS_OF_USER));
     private final Counter sent;
     private final Counter failures;
     private List<WaitingCall> waiting = new ArrayList<>();
     private @Nullable Future<Void> followingSessions;
     private long wokenAtChange;
-    private int calls;
 
     /**
      * The options of the chat.
@@ -155,14 +161,14 @@ public final class ChatService {
     /** Completes when the rooms of a user have another version, or after {@link #WAIT_MILLIS}. */
     private Future<Void> changeOf(String user, String version) {
         return version.equals(version(user))
-                ? Future.future(woken -> waiting.add(new WaitingCall(user, version, clock.millis(), woken)))
+                ? Future.future(woken -> waiting.add(new WaitingCall(user, version, clock.monotonicMillis(), woken)))
                 : Future.succeededFuture();
     }
 
     private void wake() {
         boolean changed = wokenAtChange != chat.changes();
         wokenAtChange = chat.changes();
-        long now = clock.millis();
+        long now = clock.monotonicMillis();
         List<WaitingCall> all = waiting;
         waiting = new ArrayList<>(all.size());
         for (WaitingCall call : all) {
@@ -186,23 +192,14 @@ public final class ChatService {
 
     private Operations.Handler signedIn(
             TokenBuckets<String> rates, BiFunction<AccessToken, ApiRequest, Future<JsonObject>> answer) {
-        return request -> {
-            if (calls >= MAX_CALLS) {
-                failures.increment();
-                throw Problem.of(ErrorCode.OVERLOADED).retryAfter(1);
-            }
-            calls++;
-            return followSessions()
-                    .compose(known -> {
-                        AccessToken caller = BearerTokens.require(sessions, request.authorization(), clock.millis());
-                        rates.admit(caller.user(), clock.nanos(), request.quota());
-                        return answer.apply(caller, request);
-                    })
-                    .onComplete(answered -> calls--)
-                    .map(Reply::ok)
-                    .recover(failure ->
-                            Future.failedFuture(failure instanceof Problem ? failure : unavailable(failure)));
-        };
+        return request -> followSessions()
+                .compose(known -> {
+                    AccessToken caller = BearerTokens.require(sessions, request.authorization(), clock.millis());
+                    rates.admit(caller.user(), clock.monotonicNanos(), request.quota());
+                    return Places.during(calls, Party.of(caller.user()), () -> answer.apply(caller, request));
+                })
+                .map(Reply::ok)
+                .recover(failure -> Future.failedFuture(failure instanceof Problem ? failure : unavailable(failure)));
     }
 
     /** Begins with the first call, because the web group starts before the gateway and also runs without one. */

@@ -28,11 +28,14 @@ public final class SortedRowsCache {
         return sortedRows;
     }
 
-    /** Removes one user. Rows without users are removed. */
-    public void release(SortedRows sortedRows) {
-        if (sortedRows.release()) {
-            rowsByQuery.remove(sortedRows.query());
-        }
+    /** Whether the rows of this query are in use already. */
+    public boolean has(RowQuery query) {
+        return rowsByQuery.containsKey(query);
+    }
+
+    /** Removes one user. Rows without users are removed, and the result is true then. */
+    public boolean release(SortedRows sortedRows) {
+        return sortedRows.release() && rowsByQuery.remove(sortedRows.query(), sortedRows);
     }
 
     /** Sorts the rows again if necessary. */

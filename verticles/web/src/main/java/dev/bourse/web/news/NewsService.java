@@ -3,7 +3,10 @@ package dev.bourse.web.news;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ApiRequest;
+import dev.bourse.platform.http.Places;
 import dev.bourse.platform.http.Tokens;
+import dev.bourse.platform.http.limit.FairPool;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.Counter;
@@ -24,7 +27,7 @@ public final class NewsService {
     private static final String BEARER = "Bearer ";
     private static final long AHEAD_MILLIS = 60_000;
     private static final long TRIM_MILLIS = 1_000;
-    private static final int MAX_IN_FLIGHT = 256;
+    private static final FairPool.Shares IN_FLIGHT = new FairPool.Shares(4_096, 256, 256);
 
     private final Node node;
     private final Options options;
@@ -32,7 +35,7 @@ public final class NewsService {
     private final List<Consumer<NewsItem>> listeners = new ArrayList<>();
     private final Counter received;
     private final Counter failures;
-    private int inFlight;
+    private final FairPool inFlight = new FairPool("items in flight", IN_FLIGHT);
 
     /**
      * The options of the news.
@@ -81,23 +84,21 @@ public final class NewsService {
     /** Answers {@code sendNews} when the item and its backup are stored. */
     public Future<JsonObject> accept(ApiRequest request) {
         NewsItem item = item(request);
-        if (inFlight >= MAX_IN_FLIGHT) {
-            failures.increment();
-            throw Problem.of(ErrorCode.OVERLOADED).retryAfter(1);
-        }
-        inFlight++;
-        return item.storeIn(node.news().on(Vertx.currentContext())).transform(stored -> {
-            inFlight--;
-            if (stored.failed()) {
-                failures.increment();
-                throw Problem.of(ErrorCode.UNAVAILABLE, "The item may not be stored. Send it again")
-                        .retryAfter(1);
-            }
-            if (!stored.result().equals(item)) {
-                throw Problem.of(ErrorCode.DUPLICATE_NEWS_ID).field("id");
-            }
-            return Future.succeededFuture(item.toJson());
-        });
+        return Places.during(
+                        inFlight,
+                        Party.of(item.vendor()),
+                        () -> item.storeIn(node.news().on(Vertx.currentContext())))
+                .transform(stored -> {
+                    if (stored.failed()) {
+                        failures.increment();
+                        throw Problem.of(ErrorCode.UNAVAILABLE, "The item may not be stored. Send it again")
+                                .retryAfter(1);
+                    }
+                    if (!stored.result().equals(item)) {
+                        throw Problem.of(ErrorCode.DUPLICATE_NEWS_ID).field("id");
+                    }
+                    return Future.succeededFuture(item.toJson());
+                });
     }
 
     private NewsItem item(ApiRequest request) {

@@ -1,12 +1,12 @@
 package dev.bourse.web.observe;
 
-import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.platform.bus.BatchFollower;
 import dev.bourse.platform.bus.BatchSource;
 import dev.bourse.platform.bus.FlowCounters;
 import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.replay.LogReader;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.platform.telemetry.Health.Status;
@@ -16,7 +16,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonObject;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,12 +35,22 @@ public final class MarketObserver extends VerticleBase {
     private final FlowCounters counters;
     private final List<PartitionObserver<StateBatch>> states = new ArrayList<>();
     private final ReplayLog log;
+    private final String name;
     private final List<BatchFollower<SignalBatch>> signals = new ArrayList<>();
     private volatile @Nullable Context started;
 
-    /** @param log log of the newest signals */
+    /**
+     * @param log log of the newest signals
+     * @param name of this process, for its slots in the log
+     */
     public MarketObserver(
-            Partitions partitions, ConflatingBuffer updates, Clock clock, FlowCounters counters, ReplayLog log) {
+            Partitions partitions,
+            ConflatingBuffer updates,
+            Clock clock,
+            FlowCounters counters,
+            ReplayLog log,
+            String name) {
+        this.name = name;
         this.partitions = partitions;
         this.updates = updates;
         this.clock = clock;
@@ -93,17 +102,11 @@ public final class MarketObserver extends VerticleBase {
     }
 
     private BatchSource<SignalBatch> source(int partition) {
-        return after -> log.read(partition, after)
-                .map(slice -> new BatchSource.Slice<>(
-                        slice.first(),
-                        slice.last(),
-                        slice.entries().stream()
-                                .map(entry -> (SignalBatch) BatchCodec.decode(ByteBuffer.wrap(entry.batch())))
-                                .toList()));
+        return new LogReader<>(log, partition, name, SignalBatch.class);
     }
 
     private void live(StateBatch batch) {
-        updates.live(batch, clock.millis());
+        updates.live(batch, clock.monotonicMillis());
     }
 
     private void signals(SignalBatch batch) {

@@ -1,14 +1,17 @@
 package dev.bourse.web.proxy;
 
 import dev.bourse.platform.http.CommonHeaders;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.Responses;
-import dev.bourse.platform.http.TrustedProxies;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
@@ -24,59 +27,63 @@ import io.vertx.httpproxy.HttpProxy;
 import io.vertx.httpproxy.MediaType;
 import io.vertx.httpproxy.ProxyContext;
 import io.vertx.httpproxy.ProxyInterceptor;
+import io.vertx.httpproxy.ProxyRequest;
 import io.vertx.httpproxy.ProxyResponse;
 import java.net.URI;
-import java.util.Set;
+import java.util.List;
+import java.util.regex.Pattern;
 
-/** Forwards API calls and WebSockets to the groups that answer them. */
+/**
+ * Forwards API calls and WebSockets to the groups that answer them. No call waits for another one here: each has a
+ * connection of its own to its group. The limits of the clients' connections bound their number. So neither a slow
+ * client nor a slow group can delay somebody else's cancel.
+ */
 public final class ApiProxy {
-    private static final int MAX_CALLS = 256;
-    private static final int MAX_WAITING_CALLS = 1_024;
+
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
     private static final long RESPONSE_TIMEOUT_MILLIS = 30_000;
+
+    /** The gateway's default for the largest body. It refuses a longer one at once, or has a share for its call. */
+    private static final int COLLECTED_BYTES = 16_384;
 
     /** Shorter than the time after which any group closes an idle connection. */
     private static final int KEEP_ALIVE_SECONDS = 10;
 
     private static final MediaType PROBLEM = MediaType.parse("application/problem+json");
 
-    /** Headers by which a client could claim a false address. */
-    private static final Set<String> CLIENT_ADDRESS_HEADERS = Set.of("Forwarded", "X-Real-IP", "X-Forwarded-For");
+    /** Headers by which a client could claim a false address, host name or protocol. */
+    private static final Pattern FORWARDED = Pattern.compile("(?i)forwarded|x-forwarded-.*|x-real-ip");
 
     private final Upstreams upstreams;
-    private final TrustedProxies proxies;
+
     private final HttpClient calls;
     private final HttpClient sockets;
 
-    /**
-     * @param proxies trusted proxies in front of this server
-     * @param maxSockets WebSockets at a time
-     */
-    public ApiProxy(Vertx vertx, Upstreams upstreams, TrustedProxies proxies, int maxSockets) {
+    /** @param maxConnections calls at a time to each group, and as many WebSockets */
+    public ApiProxy(Vertx vertx, Upstreams upstreams, int maxConnections) {
         this.upstreams = upstreams;
-        this.proxies = proxies;
         HttpClientOptions options = new HttpClientOptions()
                 .setConnectTimeout(CONNECT_TIMEOUT_MILLIS)
                 .setKeepAliveTimeout(KEEP_ALIVE_SECONDS);
-        calls = vertx.createHttpClient(
-                options, new PoolOptions().setHttp1MaxSize(MAX_CALLS).setMaxWaitQueueSize(MAX_WAITING_CALLS));
-        sockets = vertx.createHttpClient(
-                options, new PoolOptions().setHttp1MaxSize(maxSockets).setMaxWaitQueueSize(0));
+        PoolOptions pool = new PoolOptions().setHttp1MaxSize(maxConnections).setMaxWaitQueueSize(0);
+        calls = vertx.createHttpClient(options, pool);
+        sockets = vertx.createHttpClient(options, pool);
     }
 
     /** Adds the routes of all groups. */
     public void mount(Router router) {
         for (Upstream upstream : Upstream.values()) {
-            HttpProxy proxy = HttpProxy.reverseProxy(calls)
-                    .origin(proxied -> request(upstream, proxied))
-                    .addInterceptor(new Interceptor(upstream, proxies), true);
-            router.route(upstream.prefix() + "/*").handler(context -> forward(context, upstream, proxy));
+
+            router.route(upstream.prefix() + "/*").handler(context -> forward(context, upstream));
         }
     }
 
-    private void forward(RoutingContext context, Upstream upstream, HttpProxy proxy) {
+    private void forward(RoutingContext context, Upstream upstream) {
         if (upstreams.origin(upstream).isPresent()) {
-            proxy.handle(context.request());
+            HttpProxy.reverseProxy(calls)
+                    .origin(proxied -> request(upstream, proxied))
+                    .addInterceptor(new Interceptor(upstream, ConnectionGuard.of(context)), true)
+                    .handle(context.request());
         } else {
             Responses.fail(
                     context,
@@ -96,23 +103,73 @@ public final class ApiProxy {
                 .setPort(address.getPort() >= 0 ? address.getPort() : encrypted ? 443 : 80)
                 .setSsl(encrypted)
                 .setSslOptions(origin.clientTls());
-        return proxied.isWebSocket()
-                // The end of the connection is not an error.
-                ? sockets.request(options).onSuccess(opened -> opened.exceptionHandler(ended -> {}))
+        Future<HttpClientRequest> request = proxied.isWebSocket()
+                ? sockets.request(options)
                 : calls.request(options.setIdleTimeout(RESPONSE_TIMEOUT_MILLIS));
+        // A client that leaves is no error, and must not be able to fill the log.
+        return request.onSuccess(opened -> opened.exceptionHandler(ended -> {}));
     }
 
     /** Adjusts each request and its response. */
-    private record Interceptor(Upstream upstream, TrustedProxies proxies) implements ProxyInterceptor {
+    private record Interceptor(Upstream upstream, ConnectionGuard.Guarded connection) implements ProxyInterceptor {
         @Override
         public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
             MultiMap headers = context.request().headers();
-            String client = proxies.client(context.request().proxiedRequest()).toString();
-            CLIENT_ADDRESS_HEADERS.forEach(headers::remove);
-            headers.set("X-Forwarded-For", client);
+            List.copyOf(headers.names()).stream()
+                    .filter(FORWARDED.asMatchPredicate())
+                    .forEach(headers::remove);
+            headers.set("X-Forwarded-For", connection.client().toString());
+            // Connection names the headers that a proxy drops, and could name the one above.
+            headers.remove(HttpHeaders.CONNECTION);
+            if (context.isWebSocket()) {
+                headers.set(HttpHeaders.CONNECTION, HttpHeaders.UPGRADE);
+            }
             // The security checks have accepted the origin of the request. The group behind cannot check it.
             headers.remove(HttpHeaders.ORIGIN);
-            return context.sendRequest();
+            long length = context.request().getBody().length();
+            boolean collects = length < 0
+                    ? headers.contains(HttpHeaders.TRANSFER_ENCODING)
+                    : length > 0 && length <= COLLECTED_BYTES;
+            return collects && !context.isWebSocket() ? sendWhole(context) : context.sendRequest();
+        }
+
+        /** Waits for the whole body, so that a client who never finishes it takes nothing of the group. */
+        private static Future<ProxyResponse> sendWhole(ProxyContext context) {
+            ProxyRequest request = context.request();
+            HttpServerRequest client = request.proxiedRequest();
+            if (request.headers().contains(HttpHeaders.EXPECT)) {
+                request.headers().remove(HttpHeaders.EXPECT);
+                client.response().writeContinue();
+            }
+            Buffer body = Buffer.buffer();
+            Promise<Boolean> fits = Promise.promise();
+            client.handler(part -> {
+                        if (body.length() > COLLECTED_BYTES
+                                || body.appendBuffer(part).length() > COLLECTED_BYTES) {
+                            fits.tryComplete(false);
+                        }
+                    })
+                    .exceptionHandler(fits::tryFail)
+                    .endHandler(ended -> fits.tryComplete(true))
+                    .resume();
+            return fits.future().compose(whole -> {
+                if (!whole) {
+                    return Future.succeededFuture(refuse(
+                            request.response(),
+                            Problem.of(
+                                    ErrorCode.BODY_TOO_LARGE,
+                                    "A body without Content-Length can have " + COLLECTED_BYTES + " bytes")));
+                }
+                request.headers().remove(HttpHeaders.TRANSFER_ENCODING);
+                request.setBody(Body.body(body));
+                return context.sendRequest();
+            });
+        }
+
+        private static ProxyResponse refuse(ProxyResponse response, Problem problem) {
+            return response.setStatusCode(problem.code().status())
+                    .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                    .setBody(Body.body(Responses.document(problem).toBuffer(), PROBLEM));
         }
 
         @Override
@@ -120,18 +177,21 @@ public final class ApiProxy {
             ProxyResponse response = context.response();
             // The response to the client has the id already.
             response.headers().remove(CommonHeaders.REQUEST_ID);
-            if (response.proxiedResponse() == null) {
-                Problem problem =
-                        Problem.of(ErrorCode.UNAVAILABLE, "The group " + upstream.group() + " does not answer");
-                response.setStatusCode(problem.code().status())
-                        .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                        .setBody(Body.body(Responses.document(problem).toBuffer(), PROBLEM));
+            String user = response.headers().get(ConnectionGuard.USER);
+            if (user != null) {
+                connection.usedBy(Party.of(user));
+                response.headers().remove(ConnectionGuard.USER);
+            }
+            if (response.proxiedResponse() == null && response.getStatusCode() != ErrorCode.BODY_TOO_LARGE.status()) {
+                refuse(
+                        response,
+                        Problem.of(ErrorCode.UNAVAILABLE, "The group " + upstream.group() + " does not answer"));
             }
             return context.isWebSocket() && response.getStatusCode() == 101 ? join(context) : response.send();
         }
 
         /** Connects both sockets with back-pressure, which the proxy library does not support. */
-        private static Future<Void> join(ProxyContext context) {
+        private Future<Void> join(ProxyContext context) {
             NetSocket group = context.response().proxiedResponse().netSocket();
             group.pause();
             HttpServerRequest request = context.request().proxiedRequest();
@@ -141,6 +201,8 @@ public final class ApiProxy {
                     .addAll(context.response().headers());
             return request.toNetSocket()
                     .onSuccess(client -> {
+                        // The group knows whose WebSocket this is, and limits it.
+                        connection.upgraded();
                         client.pipeTo(group);
                         group.pipeTo(client);
                     })

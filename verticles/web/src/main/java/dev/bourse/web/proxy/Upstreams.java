@@ -19,11 +19,6 @@ public interface Upstreams {
         return origin(upstream).isPresent();
     }
 
-    /** Whether the gateway offers demo accounts with play money to users on this machine. */
-    default boolean hasDemo() {
-        return false;
-    }
-
     /** The sessions of a gateway in this process. */
     default Optional<SessionSource> sessions() {
         return Optional.empty();
@@ -66,11 +61,6 @@ public interface Upstreams {
             @Override
             public Optional<Simulation> simulation() {
                 return others.simulation();
-            }
-
-            @Override
-            public boolean hasDemo() {
-                return !named.containsKey(Upstream.GATEWAY) && others.hasDemo();
             }
         };
     }

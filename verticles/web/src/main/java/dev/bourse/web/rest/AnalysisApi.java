@@ -7,14 +7,19 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
 import dev.bourse.platform.bus.SignalRequest;
 import dev.bourse.platform.http.ApiRequest;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractRouter;
 import dev.bourse.platform.http.InstrumentDocument;
 import dev.bourse.platform.http.Operations;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.Responses;
+import dev.bourse.platform.http.limit.FairPool;
+import dev.bourse.platform.http.limit.Party;
+import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.web.chat.ChatService;
 import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.market.MarketView;
@@ -35,6 +40,7 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -60,6 +66,20 @@ public final class AnalysisApi {
     /** Number of an instrument's signals that are searched for the newest one of each engine. */
     private static final int SIGNALS_OF_STATE = 200;
 
+    /** Addresses that it takes to use up the queries to other groups. */
+    private static final int PARTS = 4;
+    /** Explanations share the engines with the live market, so only a few run at a time. */
+    private static final FairPool.Shares EXPLANATIONS = FairPool.Shares.inParts(8, PARTS);
+
+    /** The history answers eight requests of a kind at a time, and charts need the others. */
+    private static final FairPool.Shares HISTORY = new FairPool.Shares(5, 2, 2);
+
+    private static final int MAX_WAITING = 512;
+    /** A search reads all instruments or news, on the thread that also forwards orders. */
+    private static final int SEARCHES_PER_SECOND = 100;
+
+    private static final int SEARCH_BURST = 500;
+    private static final int MAX_ADDRESSES = 10_000;
     private static final int RETRY_SECONDS = 1;
     private static final int MAX_BODY_BYTES = 32 * 1024;
 
@@ -88,8 +108,12 @@ public final class AnalysisApi {
         this.simulation = simulation;
     }
 
-    /** Creates the router of all operations. Fails if the contract cannot be read. */
-    public Future<Router> router(Vertx vertx, AnalysisStream stream, ChatService chat) {
+    /**
+     * Creates the router of all operations. Fails if the contract cannot be read.
+     *
+     * @param maxQueries queries to other groups at a time
+     */
+    public Future<Router> router(Vertx vertx, AnalysisStream stream, ChatService chat, int maxQueries, Clock clock) {
         return Contract.readAll(vertx).map(all -> {
             Contract contract = Contract.of(all, GROUP);
             SignalExplanations explanations = new SignalExplanations(owners, history);
@@ -107,17 +131,46 @@ public final class AnalysisApi {
                     .put("signals", answering(this::signals));
             chat.addTo(operations);
             Router router = Router.router(vertx);
-            router.get("/openapi.json").handler(context -> Responses.send(context, Reply.ok(all)));
+            router.get("/openapi.json").handler(Responses.constant(all));
             router.get("/asyncapi.json")
-                    .handler(context ->
-                            Responses.send(context, Reply.ok(Contract.sockets().document())));
+                    .handler(Responses.constant(Contract.sockets().document()));
             router.post(PREFIX + "/news").handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
             router.post(ChatService.PREFIX + "/*")
                     .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
             router.get(PREFIX + "/stream").handler(stream.start(vertx, contract));
-            router.route().subRouter(ContractRouter.create(vertx, contract, operations));
+            router.route().subRouter(ContractRouter.create(vertx, contract, shared(operations, maxQueries, clock)));
             return router;
         });
+    }
+
+    /** Gives each address a share of the calls that ask other groups, or that search. */
+    private static ContractRouter.Service shared(Operations operations, int maxQueries, Clock clock) {
+        Function<RoutingContext, Party> address =
+                context -> Party.of(ConnectionGuard.of(context).client());
+        // A call makes up to two queries at once.
+        ContractRouter.Service queries = ContractRouter.sharing(
+                new FairPool("calls of the analysis", FairPool.Shares.inParts(maxQueries / 2, PARTS)),
+                address,
+                operations);
+        ContractRouter.Service past = ContractRouter.sharing(
+                new FairPool("calls for candles and signals", HISTORY, FairPool.Shares.inParts(MAX_WAITING, PARTS)),
+                address,
+                queries);
+        ContractRouter.Service explanations =
+                ContractRouter.sharing(new FairPool("explanations", EXPLANATIONS), address, past);
+        TokenBuckets<Party> rates = new TokenBuckets<>(SEARCHES_PER_SECOND, SEARCH_BURST, MAX_ADDRESSES);
+        ContractRouter.Service searches = (operation, context) -> {
+            rates.admit(address.apply(context), clock.monotonicNanos());
+            return operations.answer(operation, context);
+        };
+        return (operation, context) -> (switch (operation) {
+                    case "explainSignal" -> explanations;
+                    case "analysisCandles", "signals" -> past;
+                    case "analysisState", "venueBooks" -> queries;
+                    case "analysisInstruments", "listNews" -> searches;
+                    default -> operations;
+                })
+                .answer(operation, context);
     }
 
     private static Operations.Handler answering(Function<ApiRequest, Future<JsonObject>> answers) {

@@ -19,12 +19,9 @@ import java.util.Optional;
  * context.
  */
 final class SignalExplanations {
-    /** Explanations share the engines with the live market, so only a few run at a time. */
-    private static final int MAX_IN_FLIGHT = 4;
 
     private final OwnerQueries owners;
     private final HistoryQueries history;
-    private int inFlight;
 
     SignalExplanations(OwnerQueries owners, HistoryQueries history) {
         this.owners = owners;
@@ -36,13 +33,9 @@ final class SignalExplanations {
                 Long.parseLong(call.required("sequence")), Long.parseLong(call.required("time")) / 1_000);
         SignalRequest request =
                 new SignalRequest(Optional.of(instrument.symbol()), call.text("engine"), Optional.of(cause), 1);
-        if (inFlight == MAX_IN_FLIGHT) {
-            throw Problem.of(ErrorCode.OVERLOADED).retryAfter(1);
-        }
-        inFlight++;
+
         return owners.explanation(instrument.id(), request)
-                .compose(found -> found.map(Future::succeededFuture).orElseGet(() -> recorded(request)))
-                .andThen(done -> inFlight--);
+                .compose(found -> found.map(Future::succeededFuture).orElseGet(() -> recorded(request)));
     }
 
     private Future<JsonObject> recorded(SignalRequest request) {

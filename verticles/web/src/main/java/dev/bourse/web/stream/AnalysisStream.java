@@ -3,8 +3,10 @@ package dev.bourse.web.stream;
 import dev.bourse.market.instrument.SymbolPattern;
 import dev.bourse.platform.flow.ClientConnection;
 import dev.bourse.platform.http.ApiRequest;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.limit.TokenBucket;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.socket.SocketServer;
@@ -49,11 +51,12 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
      * The limits of the stream.
      *
      * @param clients maximum number of clients
+     * @param share maximum number of clients of one address
      * @param messages messages a second from one client
      * @param readTimeout time that a client may read nothing while messages wait
      * @param interval time between two rounds of states
      */
-    public record Limits(int clients, int messages, Duration readTimeout, Duration interval) {}
+    public record Limits(int clients, int share, int messages, Duration readTimeout, Duration interval) {}
 
     record Client(Subscriber subscriber, TokenBucket messages) {}
 
@@ -72,7 +75,7 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
         SocketServer<Client> sockets = new SocketServer<>(
                 "web",
                 contract,
-                new SocketServer.Limits(limits.clients(), MAX_UNREAD, limits.readTimeout()),
+                new SocketServer.Limits(limits.clients(), limits.share(), MAX_UNREAD, limits.readTimeout()),
                 clock,
                 telemetry,
                 this);
@@ -80,7 +83,8 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
             sockets.check();
             sendStates();
         });
-        return context -> sockets.accept(context.request(), this::open);
+        return context ->
+                sockets.accept(context, Party.of(ConnectionGuard.of(context).client()), this::open);
     }
 
     /** A client may send all of its subscriptions at once. */
@@ -88,7 +92,8 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
         Subscriber subscriber = new Subscriber(connection, market, signals);
         subscribers.add(subscriber);
         return new Client(
-                subscriber, new TokenBucket(limits.messages(), limits.messages() + SUBSCRIPTIONS.max(), clock.nanos()));
+                subscriber,
+                new TokenBucket(limits.messages(), limits.messages() + SUBSCRIPTIONS.max(), clock.monotonicNanos()));
     }
 
     /** Sends the new signals of the log. */
@@ -110,8 +115,8 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
     }
 
     @Override
-    public void admit(Client client) {
-        long wait = client.messages().take(clock.nanos());
+    public void admit(Client client, Map<String, @Nullable Object> message) {
+        long wait = client.messages().take(clock.monotonicNanos());
         if (wait > 0) {
             throw TokenBuckets.refusal(wait);
         }

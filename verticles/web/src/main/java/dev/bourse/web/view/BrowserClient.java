@@ -1,5 +1,6 @@
 package dev.bourse.web.view;
 
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.market.SignalLog;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrowserClient {
     final FrameSink sink;
+    final Party party;
     final FrameThrottle throttle;
     final long connectedMillis;
 
@@ -25,6 +27,7 @@ public final class BrowserClient {
 
     ShownWindow[] windows = {};
     ShownChart[] charts = {};
+    boolean removed;
     long instrumentsVersion;
     long rowsVersion;
     long summaryVersion;
@@ -32,8 +35,9 @@ public final class BrowserClient {
     /** The number of signals that the next frame may have, besides those of the client's charts. */
     int signalAllowance;
 
-    BrowserClient(FrameSink sink, long nowMillis) {
+    BrowserClient(FrameSink sink, Party party, long nowMillis) {
         this.sink = sink;
+        this.party = party;
         this.throttle = new FrameThrottle();
         this.connectedMillis = nowMillis;
     }

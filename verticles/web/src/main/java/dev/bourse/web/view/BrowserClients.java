@@ -1,8 +1,13 @@
 package dev.bourse.web.view;
 
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.platform.http.limit.FairPool;
+import dev.bourse.platform.http.limit.Party;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.web.chart.Chart;
 import dev.bourse.web.chart.Charts;
 import dev.bourse.web.market.MarketView;
+import dev.bourse.web.market.RowQuery;
 import dev.bourse.web.market.SignalLog;
 import dev.bourse.web.market.SortedRowsCache;
 import dev.bourse.web.view.BrowserClient.ShownChart;
@@ -10,7 +15,10 @@ import dev.bourse.web.view.FrameSink.Reason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +41,15 @@ public final class BrowserClients {
 
     private static final long MAX_DEBT_MILLIS = 4_000;
 
+    /**
+     * Different sorted lists of all clients. Each is sorted again and again, on the thread that also forwards orders.
+     */
+    private static final int MAX_SORTS = 2_000;
+    /** Addresses that it takes to use up the sorted lists. */
+    private static final int PARTS_OF_SORTS = 10;
+    /** Addresses that it takes to use up the charts. */
+    private static final int PARTS_OF_CHARTS = 4;
+
     private final MarketView market;
     private final SignalLog signals;
     private final SortedRowsCache sortedRowsCache;
@@ -41,15 +58,29 @@ public final class BrowserClients {
     private final FrameWriter writer;
     private final List<List<BrowserClient>> groups =
             Stream.<List<BrowserClient>>generate(ArrayList::new).limit(TURNS).toList();
+    private final FairPool sortPlaces =
+            new FairPool("sorted lists", FairPool.Shares.inParts(MAX_SORTS, PARTS_OF_SORTS));
+    private final FairPool chartPlaces;
+    /** Each chart and each sorted list counts for the party that asked for it first. */
+    private final Map<Object, FairPool.Place> places = new HashMap<>();
+
     private long lastTurn;
 
+    /** @param maxCharts different charts of all clients */
     public BrowserClients(
-            MarketView market, SignalLog signals, SortedRowsCache sortedRowsCache, Charts charts, Timing timing) {
+            MarketView market,
+            SignalLog signals,
+            SortedRowsCache sortedRowsCache,
+            Charts charts,
+            int maxCharts,
+            Timing timing) {
         this.market = market;
         this.signals = signals;
         this.sortedRowsCache = sortedRowsCache;
         this.charts = charts;
         this.timing = timing;
+        chartPlaces =
+                new FairPool("different charts (web.max-charts)", FairPool.Shares.inParts(maxCharts, PARTS_OF_CHARTS));
         this.writer = new FrameWriter(market, signals);
     }
 
@@ -65,8 +96,8 @@ public final class BrowserClients {
     public record Timing(long frame, long heartbeat, long timeout, long stale) {}
 
     /** Adds a client. It gets frames after its first view. */
-    public BrowserClient connect(FrameSink sink, long nowMillis) {
-        BrowserClient client = new BrowserClient(sink, nowMillis);
+    public BrowserClient connect(FrameSink sink, Party party, long nowMillis) {
+        BrowserClient client = new BrowserClient(sink, party, nowMillis);
         Collections.min(groups, Comparator.comparingInt(List::size)).add(client);
         return client;
     }
@@ -76,6 +107,9 @@ public final class BrowserClients {
      * the client has caused many new sorts and charts, the view waits.
      */
     public void view(BrowserClient client, PageView view, long nowMillis) {
+        if (client.removed) {
+            return;
+        }
         if (client.debtMillis > MAX_DEBT_MILLIS) {
             client.waitingView = view;
         } else {
@@ -85,6 +119,11 @@ public final class BrowserClients {
     }
 
     private void show(BrowserClient client, PageView view, long nowMillis) {
+        if (!reserveSorts(client, view)) {
+            disconnect(client);
+            client.sink.close(Reason.TOO_MANY_SORTS);
+            return;
+        }
         int shared = sortedRowsCache.size() + charts.size();
         ShownWindow[] windows = view.windows().stream()
                 .map(window -> acquire(client, window, nowMillis))
@@ -107,6 +146,23 @@ public final class BrowserClients {
         client.instrumentsVersion = market.instrumentsVersion();
     }
 
+    /** Takes a place for each sorted list that is new. If one is refused, it takes none. */
+    private boolean reserveSorts(BrowserClient client, PageView view) {
+        Map<RowQuery, FairPool.Place> taken = new HashMap<>();
+        try {
+            for (PageView.Window window : view.windows()) {
+                if (window instanceof PageView.Range range && !sortedRowsCache.has(range.query())) {
+                    taken.computeIfAbsent(range.query(), query -> sortPlaces.take(client.party));
+                }
+            }
+        } catch (Problem full) {
+            taken.values().forEach(FairPool.Place::close);
+            return false;
+        }
+        places.putAll(taken);
+        return true;
+    }
+
     /** Handles an acknowledgement as {@link FrameThrottle#acknowledge} does. */
     public void acknowledge(BrowserClient client, long sequence, long nowMillis) {
         client.throttle.acknowledge(sequence, nowMillis);
@@ -116,6 +172,7 @@ public final class BrowserClients {
     public void disconnect(BrowserClient client) {
         for (List<BrowserClient> group : groups) {
             if (group.remove(client)) {
+                client.removed = true;
                 release(client);
                 client.view = null;
                 client.waitingView = null;
@@ -129,8 +186,8 @@ public final class BrowserClients {
     }
 
     /** Serves the groups whose turn has come since the last call. Call it {@link #TURNS} times in each interval. */
-    public void tick(long nowMillis) {
-        writer.refresh(nowMillis);
+    public void tick(long nowMillis, long timeOfDayMillis) {
+        writer.refresh(nowMillis, timeOfDayMillis);
         long current = nowMillis * TURNS / timing.frame();
         for (long turn = Math.max(lastTurn, current - TURNS) + 1; turn <= current; turn++) {
             // A copy, because a client whose socket fails is removed at once.
@@ -148,6 +205,9 @@ public final class BrowserClients {
             view(client, client.waitingView, nowMillis);
         }
         PageView view = client.view;
+        if (client.removed) {
+            return;
+        }
         if (view == null) {
             closeAfterTimeout(client, nowMillis - client.connectedMillis, Reason.NEVER_VIEWED);
             return;
@@ -191,7 +251,8 @@ public final class BrowserClients {
     }
 
     private ShownChart acquire(BrowserClient client, PageView.ChartView view) {
-        ShownChart shown = view instanceof PageView.Bars bars ? acquire(bars) : new ShownChart(view, null);
+        ShownChart shown =
+                view instanceof PageView.Bars bars ? acquire(client.party, bars) : new ShownChart(view, null);
         for (ShownChart before : client.charts) {
             if (before.view.equals(view) && before.chart == shown.chart) {
                 shown.sentVersion = before.sentVersion;
@@ -200,28 +261,39 @@ public final class BrowserClients {
         return shown;
     }
 
-    private ShownChart acquire(PageView.Bars bars) {
+    private ShownChart acquire(Party party, PageView.Bars bars) {
         int slot = market.instruments().slot(bars.symbol());
         if (slot < 0) {
             return new ShownChart(bars, null);
         }
         Instrument instrument = market.instruments().instrument(slot);
-        return charts.hasRoomFor(instrument, bars.period(), bars.indicators())
-                ? new ShownChart(bars, charts.acquire(instrument, bars.period(), bars.indicators()))
-                : new ShownChart(
-                        new PageView.InvalidChart(bars.id(), "The server has too many charts (web.max-charts)"), null);
+        if (charts.has(instrument, bars.period(), bars.indicators())) {
+            return new ShownChart(bars, charts.acquire(instrument, bars.period(), bars.indicators()));
+        }
+        try {
+            FairPool.Place place = chartPlaces.take(party);
+            Chart chart = charts.acquire(instrument, bars.period(), bars.indicators());
+            places.put(chart, place);
+            return new ShownChart(bars, chart);
+        } catch (Problem full) {
+            return new ShownChart(new PageView.InvalidChart(bars.id(), full.detail()), null);
+        }
     }
 
     private void release(BrowserClient client) {
         for (ShownWindow window : client.windows) {
-            if (window.sorted != null) {
-                sortedRowsCache.release(window.sorted);
+            if (window.sorted != null && sortedRowsCache.release(window.sorted)) {
+                free(window.sorted.query());
             }
         }
         for (ShownChart shown : client.charts) {
-            if (shown.chart != null) {
-                charts.release(shown.chart);
+            if (shown.chart != null && charts.release(shown.chart)) {
+                free(shown.chart);
             }
         }
+    }
+
+    private void free(Object shared) {
+        Objects.requireNonNull(places.remove(shared)).close();
     }
 }

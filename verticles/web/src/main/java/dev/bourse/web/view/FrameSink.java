@@ -25,6 +25,8 @@ public interface FrameSink {
         /** The client did not acknowledge frames. */
         NEVER_ACKNOWLEDGED,
         /** The client never sent a view. */
-        NEVER_VIEWED
+        NEVER_VIEWED,
+        /** The view needs more sorted lists than its address may add. */
+        TOO_MANY_SORTS
     }
 }

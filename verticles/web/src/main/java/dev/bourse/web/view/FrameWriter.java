@@ -23,6 +23,7 @@ final class FrameWriter {
     private final SlotSet known = new SlotSet();
     private boolean listOpen;
     private long ingestedNanos;
+    private long timeOfDayMillis;
 
     FrameWriter(MarketView market, SignalLog signals) {
         this.market = market;
@@ -31,7 +32,8 @@ final class FrameWriter {
     }
 
     /** Prepares for frames after the market has changed. */
-    void refresh(long nowMillis) {
+    void refresh(long nowMillis, long timeOfDay) {
+        timeOfDayMillis = timeOfDay;
         parts.refresh(nowMillis);
         rows.reserve(market.instruments().size());
         known.reserve(market.instruments().size());
@@ -57,7 +59,7 @@ final class FrameWriter {
         long skipped = client.throttle.skipped();
         out.clear().begin('{').field("type").string("frame");
         out.field("sequence").number(client.throttle.send(nowMillis));
-        out.field("time").number(nowMillis);
+        out.field("time").number(timeOfDayMillis);
         out.field("skipped").number(skipped);
         out.field("live").bool(live);
         windows(client);

@@ -24,7 +24,7 @@ class ChartsTest {
     private final MarketView market = new MarketView();
     private final SignalLog log = new SignalLog();
     private final ConflatingBuffer updates = new ConflatingBuffer();
-    private final Charts charts = new Charts(market, 1_000, 10);
+    private final Charts charts = new Charts(market, 1_000);
 
     @BeforeEach
     void threeInstruments() {

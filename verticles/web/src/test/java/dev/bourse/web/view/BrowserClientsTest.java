@@ -162,7 +162,7 @@ class BrowserClientsTest extends ClientsFixture {
 
     @Test
     void aClientWithoutAViewIsDisconnected() {
-        BrowserClient client = clients.connect(new RecordingSink(), 0);
+        BrowserClient client = clients.connect(new RecordingSink(), party, 0);
         tickAt(29_999);
         assertThat(sink(client).closed).isEmpty();
         tickAt(30_000);

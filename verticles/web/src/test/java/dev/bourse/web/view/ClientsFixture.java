@@ -1,6 +1,8 @@
 package dev.bourse.web.view;
 
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.web.StateBatches;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.chart.Charts;
@@ -20,16 +22,19 @@ import org.junit.jupiter.api.BeforeEach;
 
 /** Clients of a market with 5,000 instruments, on a virtual clock. */
 abstract class ClientsFixture {
-    static final int MAX_CHARTS = 100;
+    static final int MAX_CHARTS = 400;
     static final PageView.ChartView CHART = new PageView.Bars(7, "S00001", BarSize.MINUTE, List.of());
 
     final MarketView market = new MarketView();
     final SignalLog log = new SignalLog();
     final ConflatingBuffer updates = new ConflatingBuffer();
-    final Charts charts = new Charts(market, 1_000, MAX_CHARTS);
+    /** The party of the next client. */
+    Party party = Party.of(Address.parse("192.0.2.1"));
+
+    final Charts charts = new Charts(market, 1_000);
     final SortedRowsCache cache = new SortedRowsCache(market, 1_000);
-    final BrowserClients clients =
-            new BrowserClients(market, log, cache, charts, new BrowserClients.Timing(100, 1_000, 30_000, 5_000));
+    final BrowserClients clients = new BrowserClients(
+            market, log, cache, charts, MAX_CHARTS, new BrowserClients.Timing(100, 1_000, 30_000, 5_000));
     long now;
 
     @BeforeEach
@@ -38,7 +43,7 @@ abstract class ClientsFixture {
     }
 
     BrowserClient connect(PageView view) {
-        BrowserClient client = clients.connect(new RecordingSink(), now);
+        BrowserClient client = clients.connect(new RecordingSink(), party, now);
         clients.view(client, view, now);
         return client;
     }
@@ -66,7 +71,7 @@ abstract class ClientsFixture {
     void tickAt(long time) {
         now = time;
         updates.drainTo(market, log);
-        clients.tick(now);
+        clients.tick(now, now);
     }
 
     void acknowledgeAll(BrowserClient client) {

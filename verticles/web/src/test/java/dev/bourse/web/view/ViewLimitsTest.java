@@ -3,6 +3,10 @@ package dev.bourse.web.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.Party;
+import dev.bourse.web.market.RowQuery;
+import dev.bourse.web.market.Sort;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -33,14 +37,38 @@ class ViewLimitsTest extends ClientsFixture {
     }
 
     @Test
-    void aFullProcessRejectsNewChartsAndSharesThoseThatItHas() {
-        IntStream.range(0, 10).forEach(number -> connect(sixteenCharts(number)));
-        BrowserClient late = connect(sixteenCharts(10));
+    void anAddressThatHasItsShareOfChartsGetsOnlyThoseThatExistAndAnotherOneGetsNewOnes() {
+        List<BrowserClient> greedy = IntStream.range(0, 10)
+                .mapToObj(number -> connect(sixteenCharts(number)))
+                .toList();
         tickAt(100);
 
-        assertThat(charts.size()).isEqualTo(MAX_CHARTS);
-        assertThat(sink(late).take()).singleElement().asString().contains("web.max-charts");
+        assertThat(charts.size()).isEqualTo(MAX_CHARTS / 4);
+        assertThat(sink(greedy.getLast()).take()).singleElement().asString().contains("web.max-charts");
         assertThat(chartOf(connect(sixteenCharts(0))).instrument().symbol()).isEqualTo("S00000");
+
+        Party first = party;
+        party = Party.of(Address.parse("192.0.2.2"));
+        assertThat(chartOf(connect(sixteenCharts(10))).instrument().symbol()).isEqualTo("S00160");
+
+        greedy.forEach(clients::disconnect);
+        party = first;
+        assertThat(chartOf(connect(sixteenCharts(9))).instrument().symbol()).isEqualTo("S00144");
+    }
+
+    @Test
+    void anAddressThatHasItsShareOfSortedListsIsDisconnectedAndAnotherOneIsServed() {
+        IntStream.range(0, 300).forEach(number -> connect(search("S" + number)));
+        assertThat(cache.size()).isEqualTo(200);
+        assertThat(clients.size()).isEqualTo(200);
+
+        party = Party.of(Address.parse("192.0.2.2"));
+        assertThat(connect(search("other")).view).isEqualTo(search("other"));
+    }
+
+    private static PageView search(String text) {
+        return new PageView(
+                List.of(new PageView.Range(1, new RowQuery(text, Sort.LAST, false), 0, 10)), List.of(), false, false);
     }
 
     private static PageView sixteenCharts(int number) {

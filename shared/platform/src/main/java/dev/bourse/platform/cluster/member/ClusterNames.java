@@ -1,9 +1,14 @@
 package dev.bourse.platform.cluster.member;
 
+import java.util.List;
+
 /** The names on which all members agree: their attributes, the map of leases and the split-brain protection. */
 public final class ClusterNames {
     /** Member attribute: the groups of the process, with commas between them. */
     public static final String GROUPS = "bourse.groups";
+
+    /** The groups that own partitions, in the order of a tick. */
+    public static final List<String> STAGES = List.of("data", "state", "classification");
     /**
      * Member attribute: the unique id of the process, which identifies the owner of a lease. Vert.x uses the same
      * attribute.
@@ -13,6 +18,8 @@ public final class ClusterNames {
     public static final String NAME = "bourse.name";
     /** Member attribute: the version of Bourse. */
     public static final String VERSION = "bourse.version";
+    /** Member attribute: the highest version of the formats that the member agrees to. */
+    public static final String DATA_VERSION = "bourse.data-version";
     /** Member attribute: the process id. */
     public static final String PROCESS = "bourse.process";
     /** Member attribute: the start time of the process, in milliseconds since 1970. */

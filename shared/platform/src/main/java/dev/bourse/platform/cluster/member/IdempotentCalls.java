@@ -7,9 +7,11 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -25,7 +27,7 @@ public final class IdempotentCalls {
     private static final long[] REPEAT_MILLIS = {25, 100, 400};
 
     private final Vertx vertx;
-    private final Set<Call<?>> unanswered = ConcurrentHashMap.newKeySet();
+    private final Set<Call<?>> unanswered = Collections.synchronizedSet(new LinkedHashSet<>());
 
     IdempotentCalls(Vertx vertx) {
         this.vertx = vertx;
@@ -53,9 +55,9 @@ public final class IdempotentCalls {
         return started.answer.future().onComplete(answered -> unanswered.remove(started));
     }
 
-    /** Repeats all calls that have no answer yet. */
+    /** Repeats all calls that have no answer yet, the oldest first. */
     void repeatUnanswered() {
-        unanswered.forEach(Call::attempt);
+        List.copyOf(unanswered).forEach(Call::attempt);
     }
 
     private final class Call<T> {

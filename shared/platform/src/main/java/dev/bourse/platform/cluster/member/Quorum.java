@@ -8,13 +8,13 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.topic.ITopic;
 import com.hazelcast.topic.Message;
 import dev.bourse.platform.telemetry.Health;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,11 +39,18 @@ public final class Quorum {
     private final QuorumCheck quorumCheck;
     private final PauseDetector pauseDetector;
     private final String node;
+    private final Clock clock;
     private final List<Promise<Void>> waiting = new ArrayList<>();
     private volatile boolean stored;
 
     /** @param node the id of this process */
-    public Quorum(HazelcastInstance hazelcast, QuorumCheck quorumCheck, PauseDetector pauseDetector, String node) {
+    public Quorum(
+            HazelcastInstance hazelcast,
+            QuorumCheck quorumCheck,
+            PauseDetector pauseDetector,
+            String node,
+            Clock clock) {
+        this.clock = clock;
         this.hazelcast = hazelcast;
         this.quorumCheck = quorumCheck;
         this.pauseDetector = pauseDetector;
@@ -147,15 +154,18 @@ public final class Quorum {
 
     /** The ids of the members that count, the oldest first. */
     public static List<String> countedMembers(Collection<Member> members) {
-        return members.stream()
-                .filter(member -> !member.isLiteMember())
-                .map(member -> Objects.requireNonNullElse(
-                        member.getAttribute(ClusterNames.NODE), member.getUuid().toString()))
-                .toList();
+        List<String> counted = new ArrayList<>(members.size());
+        for (Member member : members) {
+            if (!member.isLiteMember()) {
+                String id = member.getAttribute(ClusterNames.NODE);
+                counted.add(id == null ? member.getUuid().toString() : id);
+            }
+        }
+        return counted;
     }
 
-    public static long now() {
-        return System.nanoTime() / 1_000_000;
+    private long now() {
+        return clock.monotonicMillis();
     }
 
     private void detectPause() {

@@ -4,15 +4,18 @@ import com.hazelcast.map.IMap;
 import dev.bourse.platform.cluster.member.ClusterRetry;
 import dev.bourse.platform.cluster.member.Members;
 import dev.bourse.platform.cluster.member.Quorum;
+import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +33,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class GroupOwnership {
     private static final Logger LOG = LoggerFactory.getLogger(GroupOwnership.class);
+    private static final long RETRY_MILLIS = 200;
+    private static final int EPOCH_STEP = 1_000;
 
     private final Vertx vertx;
     private final Context context;
@@ -38,6 +43,7 @@ public final class GroupOwnership {
     private final int partitions;
     private final String node;
     private final IMap<String, Lease> leases;
+    private final Map<String, Lease> knownLeases;
     private final Members members;
     private final Supplier<Collection<String>> participants;
     private final Quorum quorum;
@@ -50,6 +56,9 @@ public final class GroupOwnership {
     private final Set<Integer> busy = new HashSet<>();
     /** Busy partitions whose lease has changed. They are checked again after the step. */
     private final Set<Integer> changedWhileBusy = new HashSet<>();
+
+    /** The epoch by which a log or a checkpoint has last refused this process, by partition. */
+    private final Map<Integer, Long> fences = new HashMap<>();
 
     private @Nullable Promise<Void> leaving;
     private volatile int planned;
@@ -70,6 +79,7 @@ public final class GroupOwnership {
         this.partitions = cluster.partitions();
         this.node = cluster.node();
         this.leases = cluster.leases();
+        this.knownLeases = cluster.knownLeases();
         this.members = cluster.members();
         this.participants = participants;
         this.quorum = cluster.quorum();
@@ -124,7 +134,8 @@ public final class GroupOwnership {
     private void verified(int partition, long epoch, @Nullable Lease lease) {
         Long now = held.get(partition);
         if (now != null && now == epoch && (lease == null || !lease.isHeldBy(node, epoch))) {
-            leaseChanged(partition, lease == null ? new Lease(Long.MAX_VALUE, Lease.NO_OWNER) : lease);
+            // Even an older lease lets another process acquire the partition.
+            leaseChanged(partition, new Lease(Long.MAX_VALUE, Lease.NO_OWNER));
         }
     }
 
@@ -176,7 +187,7 @@ public final class GroupOwnership {
                         vertx,
                         context,
                         () -> leases.submitToKey(
-                                key(group, partition), new AcquireLease(node, members.dead(), clock.millis())))
+                                key(group, partition), new AcquireLease(node, members.dead(), leastEpoch(partition))))
                 .compose(lease -> lease.owner().equals(node) ? start(partition, lease.epoch()) : rejected(lease))
                 .onSuccess(taken ->
                         dead.filter(owner -> taken).ifPresent(owner -> failovers.add(group, owner, clock.millis())))
@@ -185,6 +196,7 @@ public final class GroupOwnership {
     }
 
     private Future<Boolean> start(int partition, long epoch) {
+        assert !held.containsKey(partition) && busy.contains(partition) : "a partition is acquired once";
         return owner.acquire(partition, epoch)
                 .map(acquired -> {
                     held.put(partition, epoch);
@@ -193,13 +205,37 @@ public final class GroupOwnership {
                 })
                 .recover(failure -> {
                     change("failed");
-                    return returnLease(partition, epoch).transform(given -> Future.failedFuture(failure));
+                    return returnLease(partition, epoch)
+                            .transform(given -> beforeRetry(partition, failure))
+                            .transform(waited -> Future.failedFuture(failure));
                 });
+    }
+
+    /** The returned lease would start the next attempt at once, which only helps if the epoch was too low. */
+    private Future<Void> beforeRetry(int partition, Throwable failure) {
+        if (failure instanceof ReplayLog.Fenced fenced) {
+            fences.put(partition, fenced.successor());
+            return Future.succeededFuture();
+        }
+        return vertx.timer(RETRY_MILLIS);
+    }
+
+    /**
+     * Logs and checkpoints can know a higher epoch than the lease, which is lost when all processes end, and whose last
+     * change can be lost with one. The time of day is above that epoch only if no clock has been ahead.
+     */
+    private long leastEpoch(int partition) {
+        Lease lease = knownLeases.get(key(group, partition));
+        long known = Math.max(lease == null ? 0 : lease.epoch(), fences.getOrDefault(partition, 0L));
+        long now = clock.millis();
+        // Far from the clock, a fixed step would repeat: the owner whose change was lost would have the same epoch.
+        return Math.max(
+                now, known + 1 + (known > now + EPOCH_STEP ? Jitter.random().nextInt(EPOCH_STEP) : 0));
     }
 
     private Future<Boolean> rejected(Lease lease) {
         change("refused");
-        members.ownerFound(lease.owner(), clock.millis());
+        members.ownerFound(lease.owner(), clock.monotonicMillis());
         return Future.succeededFuture(false);
     }
 

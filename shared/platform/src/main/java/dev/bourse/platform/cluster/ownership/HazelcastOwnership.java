@@ -80,8 +80,16 @@ public final class HazelcastOwnership implements Ownership {
         this.participants = new MapMirror<>(vertx, participantMap, (key, before, after) -> checkAll());
         this.leaseMirror = new MapMirror<>(vertx, leases, this::leaseChanged);
         this.failovers = new Failovers(leaseMirror.entries(), members::dead);
-        this.view =
-                new ClusterView(vertx, node, partitions.count(), releaseTimeout, leases, members, quorum, failovers);
+        this.view = new ClusterView(
+                vertx,
+                node,
+                partitions.count(),
+                releaseTimeout,
+                leases,
+                leaseMirror.entries(),
+                members,
+                quorum,
+                failovers);
     }
 
     /** Starts to follow the cluster. Completes when leases and participants are loaded. */
@@ -114,7 +122,7 @@ public final class HazelcastOwnership implements Ownership {
             if (++checks % VERIFY_CHECKS == 0) {
                 groups.values().forEach(GroupOwnership::verify);
                 returnUnusedLeases();
-                verifyParticipants();
+                reload();
             }
             checkAll();
         });
@@ -255,12 +263,17 @@ public final class HazelcastOwnership implements Ownership {
         }
     }
 
-    /** Reads the participants again, because events may be lost while the cluster heals. */
-    private void verifyParticipants() {
+    /**
+     * Reads participants and leases again. Events may be lost while the cluster heals, and no event tells that the
+     * return of a lease was lost with a member.
+     */
+    private void reload() {
         if (quorum.isMet()) {
             participants
                     .reload()
-                    .onFailure(failure -> LOG.warn("cannot read the participants, retrying: {}", failure.toString()));
+                    .compose(loaded -> leaseMirror.reload())
+                    .onFailure(failure ->
+                            LOG.warn("cannot read participants and leases, retrying: {}", failure.toString()));
         }
     }
 

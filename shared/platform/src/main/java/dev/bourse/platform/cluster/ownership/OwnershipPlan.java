@@ -2,9 +2,10 @@ package dev.bourse.platform.cluster.ownership;
 
 import dev.bourse.platform.partition.Rendezvous;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The partitions that a process must acquire and release.
@@ -21,8 +22,8 @@ public record OwnershipPlan(Set<Integer> acquire, Set<Integer> release) {
      * @param held partitions that the process holds
      */
     public static OwnershipPlan of(int partitions, String node, Collection<String> participants, Set<Integer> held) {
-        Set<Integer> acquire = new HashSet<>();
-        Set<Integer> release = new HashSet<>();
+        Set<Integer> acquire = new TreeSet<>();
+        Set<Integer> release = new TreeSet<>();
         for (int partition = 0; partition < partitions; partition++) {
             boolean isOwner = Rendezvous.owner(partition, participants).equals(Optional.of(node));
             if (isOwner && !held.contains(partition)) {
@@ -31,6 +32,6 @@ public record OwnershipPlan(Set<Integer> acquire, Set<Integer> release) {
                 release.add(partition);
             }
         }
-        return new OwnershipPlan(Set.copyOf(acquire), Set.copyOf(release));
+        return new OwnershipPlan(Collections.unmodifiableSet(acquire), Collections.unmodifiableSet(release));
     }
 }

@@ -128,12 +128,17 @@ public final class DiskMap implements MapStore<Object, Object> {
         return List.copyOf(entries.keySet());
     }
 
+    /** Writes all entries again, with those whose change could not be written. */
+    public synchronized void rewrite() throws IOException {
+        file.replace(current());
+        records = entries.size();
+    }
+
     private void append(Object key, @Nullable Object value) {
         try {
             file.append(bytes(key, value));
             if (++records > 2 * entries.size() + SPARE_RECORDS) {
-                file.replace(current());
-                records = entries.size();
+                rewrite();
             }
         } catch (IOException failure) {
             // The next change writes all entries, and so this one.

@@ -41,7 +41,8 @@ import org.slf4j.LoggerFactory;
  * Stores the instruments in three Hazelcast maps: {@code bourse.instruments} has the fields by id,
  * {@code bourse.symbols} has the ids by symbol, and {@code bourse.counters} has the next id. Changes are rare. They run
  * on a worker thread under one lock for the whole cluster. A symbol is stored before its instrument. If a process dies
- * in between, the symbol has no instrument and counts as free.
+ * in between, the symbol has no instrument and counts as free. A new cluster loads each map from a file of its own, and
+ * after a full disk one of them can be older. So the known instruments count beside the other two maps.
  */
 public final class HazelcastInstruments implements InstrumentRegistry {
     private static final Logger LOG = LoggerFactory.getLogger(HazelcastInstruments.class);
@@ -162,9 +163,11 @@ public final class HazelcastInstruments implements InstrumentRegistry {
     }
 
     private Map<String, Instrument> find(Set<String> wanted) {
-        Map<String, Integer> ids = symbols.getAll(wanted);
+        Set<Integer> ids = new HashSet<>(symbols.getAll(wanted).values());
+        Universe known = universe();
+        wanted.forEach(symbol -> known.bySymbol(symbol).ifPresent(instrument -> ids.add(instrument.id())));
         Map<String, Instrument> found = new HashMap<>();
-        rows.getAll(new HashSet<>(ids.values())).values().stream()
+        rows.getAll(ids).values().stream()
                 .map(InstrumentRow::read)
                 .filter(instrument -> wanted.contains(instrument.symbol()))
                 .forEach(instrument -> found.put(instrument.symbol(), instrument));
@@ -173,7 +176,7 @@ public final class HazelcastInstruments implements InstrumentRegistry {
 
     private List<Instrument> store(Collection<InstrumentDraft> drafts) {
         Long next = counters.get(NEXT_ID);
-        int id = next == null ? 0 : Math.toIntExact(next);
+        int id = Math.max(next == null ? 0 : Math.toIntExact(next), universe().nextId());
         List<Instrument> instruments = new ArrayList<>(drafts.size());
         Map<String, Integer> ids = new HashMap<>();
         Map<Integer, String> texts = new HashMap<>();

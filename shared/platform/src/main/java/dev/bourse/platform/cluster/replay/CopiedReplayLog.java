@@ -6,12 +6,15 @@ import dev.bourse.platform.log.LogHead;
 import dev.bourse.platform.log.LogMark;
 import dev.bourse.platform.log.LogSlice;
 import dev.bourse.platform.log.Overflow;
+import dev.bourse.platform.log.PartitionLog;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * A log in the cluster whose writers also copy it to their disks. An append completes when both have it. Only
@@ -21,11 +24,33 @@ final class CopiedReplayLog implements ReplayLog {
     private final HazelcastReplayLog cluster;
     private final WorkerExecutor disk;
     private final DiskCopies copies;
+    private final BooleanSupplier mapsCopied;
     private final Map<Integer, Written> written = new ConcurrentHashMap<>();
 
-    private record Written(long epoch, DiskLog log) {}
+    /** The file of an owner. */
+    private static final class Written {
+        private final long epoch;
+        private final DiskLog log;
 
-    CopiedReplayLog(HazelcastReplayLog cluster, WorkerExecutor disk, DiskCopies copies) {
+        /** The size of the log in the cluster at the last answer. */
+        private volatile long clusterBytes;
+
+        Written(long epoch, DiskLog log) {
+            this.epoch = epoch;
+            this.log = log;
+            clusterBytes = log.head().bytes();
+        }
+
+        /** Another process trims the log. With the same size, the copy drops the same entries. */
+        AppendResult append(List<LogEntry> entries, Optional<LogMark> mark) throws IOException {
+            long added = entries.stream().mapToLong(LogEntry::bytes).sum();
+            return log.append(epoch, entries, mark, clusterBytes + added, Overflow.DROP_OLDEST);
+        }
+    }
+
+    /** @param mapsCopied whether the disk has the instruments to which entries refer */
+    CopiedReplayLog(HazelcastReplayLog cluster, WorkerExecutor disk, DiskCopies copies, BooleanSupplier mapsCopied) {
+        this.mapsCopied = mapsCopied;
         this.cluster = cluster;
         this.disk = disk;
         this.copies = copies;
@@ -47,27 +72,29 @@ final class CopiedReplayLog implements ReplayLog {
         return cluster.open(partition, epoch)
                 .compose(head -> head.last() == 0
                         ? Future.succeededFuture(head)
-                        : copy(partition, epoch).map(head));
+                        : cluster.whole(partition)
+                                .compose(whole -> whole.head().last() == 0
+                                        ? Future.failedFuture("the log of partition " + partition + " is lost")
+                                        : copy(partition, epoch, whole))
+                                .map(head));
     }
 
+    /**
+     * Writes to the disk first, because readers use what is in the cluster at once. After a restart of all processes,
+     * their results would include an entry that the log does not have.
+     */
     @Override
     public Future<AppendResult> append(int partition, long epoch, List<LogEntry> entries, Optional<LogMark> mark) {
-        return cluster.append(partition, epoch, entries, mark).compose(result -> {
-            if (result.outcome() == AppendResult.Outcome.FENCED || result.last() == 0) {
-                return Future.succeededFuture(result);
-            }
-            Written own = written.get(partition);
-            if (own == null || own.epoch() != epoch) {
-                return copy(partition, epoch).map(result);
-            }
-            List<LogEntry> accepted = entries.stream()
-                    .filter(entry -> entry.sequence() <= result.last())
-                    .toList();
-            // Another process trims the log. With the same size, the copy drops the same entries.
-            return disk.executeBlocking(
-                            () -> own.log().append(epoch, accepted, mark, result.bytes(), Overflow.DROP_OLDEST), false)
-                    .map(result);
-        });
+        if (!mapsCopied.getAsBoolean()) {
+            return Future.failedFuture(new IOException("the instruments are not on the disk yet"));
+        }
+        Written known = written.get(partition);
+        Future<Written> file = known != null && known.epoch == epoch
+                ? Future.succeededFuture(known)
+                : cluster.whole(partition).compose(whole -> copy(partition, epoch, whole));
+        return file.compose(own -> disk.executeBlocking(() -> own.append(entries, mark), false)
+                .compose(onDisk -> cluster.append(partition, epoch, entries, mark))
+                .onSuccess(result -> own.clusterBytes = result.bytes()));
     }
 
     @Override
@@ -81,22 +108,26 @@ final class CopiedReplayLog implements ReplayLog {
     }
 
     @Override
+    public Future<Void> hold(int partition, String reader, long after) {
+        return cluster.hold(partition, reader, after);
+    }
+
+    @Override
     public Future<LogHead> head(int partition) {
         return cluster.head(partition);
     }
 
-    private Future<Void> copy(int partition, long epoch) {
-        return cluster.whole(partition)
-                .compose(whole -> disk.executeBlocking(
-                        () -> {
-                            Written before = written.put(
-                                    partition, new Written(epoch, new DiskLog(copies.path(partition, epoch), whole)));
-                            if (before != null) {
-                                before.log().close();
-                            }
-                            copies.deleteBefore(partition, epoch);
-                            return null;
-                        },
-                        false));
+    private Future<Written> copy(int partition, long epoch, PartitionLog whole) {
+        return disk.executeBlocking(
+                () -> {
+                    Written own = new Written(epoch, new DiskLog(copies.path(partition, epoch), whole));
+                    Written before = written.put(partition, own);
+                    if (before != null) {
+                        before.log.close();
+                    }
+                    copies.deleteBefore(partition, epoch);
+                    return own;
+                },
+                false);
     }
 }

@@ -54,9 +54,16 @@ public record DiskCopies(Path folder) {
     /** The files of a folder, without those that a process had only begun when it died. */
     public static List<Path> files(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(PrivateFiles.folder(folder))) {
-            return files.filter(file -> !file.toString().endsWith(RecordFile.PART)
-                            && file.toFile().length() > 0)
+            return files.filter(file -> !file.toString().endsWith(RecordFile.PART) && hasContent(file))
                     .toList();
+        }
+    }
+
+    private static boolean hasContent(Path file) {
+        try {
+            return Files.size(file) > 0;
+        } catch (IOException deletedMeanwhile) {
+            return false;
         }
     }
 }

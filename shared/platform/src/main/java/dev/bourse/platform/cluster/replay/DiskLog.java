@@ -129,6 +129,15 @@ public final class DiskLog implements Closeable {
         return log.head();
     }
 
+    synchronized LogHead hold(String reader, long after) {
+        log.hold(reader, after);
+        return log.head();
+    }
+
+    synchronized void elapse(long epoch, long nowMillis) {
+        log.elapse(epoch, nowMillis);
+    }
+
     synchronized LogHead head() {
         return log.head();
     }

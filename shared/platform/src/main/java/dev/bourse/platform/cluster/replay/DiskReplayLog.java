@@ -7,6 +7,7 @@ import dev.bourse.platform.log.LogHead;
 import dev.bourse.platform.log.LogMark;
 import dev.bourse.platform.log.LogSlice;
 import dev.bourse.platform.log.Overflow;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
@@ -26,13 +27,15 @@ final class DiskReplayLog implements ReplayLog {
     private final Path folder;
     private final long maxBytes;
     private final Overflow overflow;
+    private final Clock clock;
     private final Map<Integer, DiskLog> logs = new ConcurrentHashMap<>();
 
     private interface Action<T> {
         T run(DiskLog log) throws IOException;
     }
 
-    DiskReplayLog(WorkerExecutor disk, Path folder, long maxBytes, Overflow overflow) {
+    DiskReplayLog(WorkerExecutor disk, Path folder, long maxBytes, Overflow overflow, Clock clock) {
+        this.clock = clock;
         this.disk = disk;
         this.folder = folder;
         this.maxBytes = maxBytes;
@@ -59,7 +62,10 @@ final class DiskReplayLog implements ReplayLog {
 
     @Override
     public Future<AppendResult> append(int partition, long epoch, List<LogEntry> entries, Optional<LogMark> mark) {
-        return call(partition, log -> log.append(epoch, entries, mark, maxBytes, overflow));
+        return call(partition, log -> {
+            log.elapse(epoch, clock.monotonicMillis());
+            return log.append(epoch, entries, mark, maxBytes, overflow);
+        });
     }
 
     @Override
@@ -70,6 +76,11 @@ final class DiskReplayLog implements ReplayLog {
     @Override
     public Future<LogHead> trim(int partition, long sequence) {
         return call(partition, log -> log.trim(sequence));
+    }
+
+    @Override
+    public Future<Void> hold(int partition, String reader, long after) {
+        return call(partition, log -> log.hold(reader, after)).mapEmpty();
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.bourse.platform.log.LogMark;
 import dev.bourse.platform.log.LogSlice;
 import dev.bourse.platform.log.Overflow;
 import dev.bourse.platform.log.PartitionLog;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -29,9 +30,16 @@ public final class HazelcastReplayLog implements ReplayLog {
     private final IMap<Integer, PartitionLog> map;
     private final long maxBytes;
     private final Overflow overflow;
+    private final Clock clock;
 
     HazelcastReplayLog(
-            IdempotentCalls calls, HazelcastInstance hazelcast, String stage, long maxBytes, Overflow overflow) {
+            IdempotentCalls calls,
+            HazelcastInstance hazelcast,
+            String stage,
+            long maxBytes,
+            Overflow overflow,
+            Clock clock) {
+        this.clock = clock;
         this.calls = calls;
         this.map = hazelcast.getMap(MAPS + stage);
         this.maxBytes = maxBytes;
@@ -58,7 +66,9 @@ public final class HazelcastReplayLog implements ReplayLog {
 
     @Override
     public Future<AppendResult> append(int partition, long epoch, List<LogEntry> entries, Optional<LogMark> mark) {
-        return submit(partition, new LogProcessors.Append(epoch, entries, mark, maxBytes, overflow));
+        return submit(
+                partition,
+                new LogProcessors.Append(epoch, entries, mark, maxBytes, overflow).at(clock.monotonicMillis()));
     }
 
     @Override
@@ -69,6 +79,11 @@ public final class HazelcastReplayLog implements ReplayLog {
     @Override
     public Future<LogHead> trim(int partition, long sequence) {
         return submit(partition, new LogProcessors.Trim(sequence));
+    }
+
+    @Override
+    public Future<Void> hold(int partition, String reader, long after) {
+        return submit(partition, new LogProcessors.Hold(reader, after)).mapEmpty();
     }
 
     @Override

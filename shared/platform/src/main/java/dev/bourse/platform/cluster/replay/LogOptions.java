@@ -12,7 +12,7 @@ import java.util.Optional;
  *     begins again at each start
  * @param folders {@code log.folders}: number of members whose folders a new cluster reads before it works
  * @param ticksBytes maximum size of a partition's ticks. With a full log, feeds wait, drop ticks or merge them
- * @param signalsBytes maximum size of a partition's signals. The newest are kept
+ * @param signalsBytes size of a partition's newest signals, while no reader is behind
  */
 public record LogOptions(boolean keeps, Optional<Path> folder, int folders, long ticksBytes, long signalsBytes) {
     private static final int MEGABYTE = 1 << 20;

@@ -34,6 +34,7 @@ public final class LogProcessors {
             case Read.ID -> new Read(0, 0);
             case Head.ID -> new Head();
             case Whole.ID -> new Whole();
+            case Hold.ID -> new Hold("", 0);
             case SaveCheckpoint.ID -> new SaveCheckpoint(0);
             default -> throw new IllegalArgumentException("processor " + id + " is not known");
         };
@@ -114,6 +115,7 @@ public final class LogProcessors {
         private transient Optional<LogMark> mark;
         private long maxBytes;
         private Overflow overflow;
+        private long nowMillis;
 
         Append() {
             this(0, new ArrayList<>(), Optional.empty(), 0, Overflow.DROP_OLDEST);
@@ -127,8 +129,20 @@ public final class LogProcessors {
             this.overflow = overflow;
         }
 
+        /** The entries to append. */
+        public List<LogEntry> entries() {
+            return entries;
+        }
+
+        /** Adds the writer's monotonic time, see {@link PartitionLog#elapse}. */
+        Append at(long millis) {
+            nowMillis = millis;
+            return this;
+        }
+
         @Override
         AppendResult change(PartitionLog log) {
+            log.elapse(epoch, nowMillis);
             AppendResult result = log.append(epoch, entries, maxBytes, overflow);
             mark.ifPresent(newer -> log.mark(epoch, newer));
             return result;
@@ -141,6 +155,9 @@ public final class LogProcessors {
             mark = snapshot.optional("mark", LogMark.class, mark);
             maxBytes = snapshot.number("max bytes", maxBytes);
             overflow = snapshot.value("overflow", overflow);
+            if (overflow != Overflow.DROP_OLDEST) {
+                nowMillis = snapshot.number("now", nowMillis);
+            }
         }
 
         @Override
@@ -168,6 +185,37 @@ public final class LogProcessors {
         @Override
         void transfer(LogSnapshot snapshot) {
             sequence = snapshot.number("sequence", sequence);
+        }
+
+        @Override
+        public int getClassId() {
+            return ID;
+        }
+    }
+
+    /** Moves the slot of a reader. */
+    public static final class Hold extends Change<Boolean> {
+        static final int ID = 8;
+        private static final long serialVersionUID = 1L;
+
+        private String reader;
+        private long after;
+
+        public Hold(String reader, long after) {
+            this.reader = reader;
+            this.after = after;
+        }
+
+        @Override
+        Boolean change(PartitionLog log) {
+            log.hold(reader, after);
+            return true;
+        }
+
+        @Override
+        void transfer(LogSnapshot snapshot) {
+            reader = snapshot.text("reader", reader);
+            after = snapshot.number("after", after);
         }
 
         @Override
@@ -229,7 +277,8 @@ public final class LogProcessors {
 
         @Override
         public byte[] process(Map.Entry<Integer, PartitionLog> entry) {
-            return Objects.requireNonNull(entry.getValue(), "the log is lost").toBytes();
+            return Objects.requireNonNullElseGet(entry.getValue(), PartitionLog::new)
+                    .toBytes();
         }
 
         @Override

@@ -31,9 +31,16 @@ public final class LogSerializers {
         addRecord(config, 5, Checkpoints.class);
     }
 
+    /** The form of a log with readers begins with an empty array, which no log is. */
     private static PartitionLog transferLog(Snapshot snapshot, @Nullable PartitionLog log) {
-        byte[] bytes = snapshot.value("log", byte[].class, log == null ? null : log.toBytes());
-        return log == null ? PartitionLog.of(bytes) : log;
+        byte[] saved = log == null ? null : log.toBytes();
+        byte[] first = snapshot.value("log", byte[].class, log != null && log.hasReaders() ? new byte[0] : saved);
+        byte[] bytes = first.length == 0 ? snapshot.value("log", byte[].class, saved) : first;
+        PartitionLog transferred = log == null ? PartitionLog.of(bytes) : log;
+        if (first.length == 0) {
+            transferred.transferReaders(snapshot);
+        }
+        return transferred;
     }
 
     private static <T> void addRecord(SerializationConfig config, int number, Class<T> type) {

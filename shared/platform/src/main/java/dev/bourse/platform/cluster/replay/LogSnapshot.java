@@ -2,6 +2,7 @@ package dev.bourse.platform.cluster.replay;
 
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.market.snapshot.SnapshotException;
 import java.io.IOException;
@@ -11,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A snapshot in a stream of Hazelcast, for logs and their operations. It starts with the version. Not thread-safe. */
 final class LogSnapshot extends Snapshot {
-    /** The only version that is written and read. */
-    private static final byte VERSION = 1;
-
     private final @Nullable ObjectDataInput in;
     private final @Nullable ObjectDataOutput out;
 
@@ -33,16 +31,15 @@ final class LogSnapshot extends Snapshot {
     }
 
     static LogSnapshot saving(ObjectDataOutput out) throws IOException {
-        out.writeByte(VERSION);
-        return new LogSnapshot(null, out);
+        LogSnapshot snapshot = new LogSnapshot(null, out);
+        out.writeByte(snapshot.useVersion("a message of the log", DataVersion.ofCluster()));
+        return snapshot;
     }
 
     static LogSnapshot loading(ObjectDataInput in) throws IOException {
-        byte version = in.readByte();
-        if (version != VERSION) {
-            throw new IOException("version " + version + " of the log format is not known, known is " + VERSION);
-        }
-        return new LogSnapshot(in, null);
+        LogSnapshot snapshot = new LogSnapshot(in, null);
+        snapshot.useVersion("a message of the log", in.readByte());
+        return snapshot;
     }
 
     @Override

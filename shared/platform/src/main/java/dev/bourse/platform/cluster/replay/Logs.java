@@ -3,9 +3,11 @@ package dev.bourse.platform.cluster.replay;
 import com.hazelcast.core.HazelcastInstance;
 import dev.bourse.platform.cluster.member.IdempotentCalls;
 import dev.bourse.platform.log.Overflow;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -28,19 +30,24 @@ public final class Logs {
         this.checkpoints = checkpoints;
     }
 
-    /** The logs of this member, kept where the options say. */
-    public static Logs of(Vertx vertx, HazelcastInstance hazelcast, LogOptions options) {
+    /**
+     * The logs of this member, kept where the options say.
+     *
+     * @param mapsCopied whether the folder of a cluster's member has all instruments. Appends fail while it has not
+     */
+    public static Logs of(
+            Vertx vertx, HazelcastInstance hazelcast, LogOptions options, Clock clock, BooleanSupplier mapsCopied) {
         if (options.folder().isPresent() && !options.keeps()) {
-            return onDisk(vertx, options, options.folder().get());
+            return onDisk(vertx, options, options.folder().get(), clock);
         }
         IdempotentCalls calls = IdempotentCalls.of(vertx, hazelcast);
-        HazelcastReplayLog signals =
-                new HazelcastReplayLog(calls, hazelcast, SIGNALS, options.signalsBytes(), Overflow.DROP_OLDEST);
+        HazelcastReplayLog signals = new HazelcastReplayLog(
+                calls, hazelcast, SIGNALS, Overflow.RESERVE * options.signalsBytes(), Overflow.DROP_READ, clock);
         if (!options.keeps()) {
             return new Logs(new NoReplayLog(), signals, group -> new NoCheckpointStore());
         }
         HazelcastReplayLog ticks =
-                new HazelcastReplayLog(calls, hazelcast, TICKS, options.ticksBytes(), Overflow.REFUSE);
+                new HazelcastReplayLog(calls, hazelcast, TICKS, options.ticksBytes(), Overflow.REFUSE, clock);
         Function<String, CheckpointStore> checkpoints =
                 group -> new HazelcastCheckpointStore(vertx, calls, hazelcast, group);
         if (options.folder().isEmpty()) {
@@ -50,17 +57,22 @@ public final class Logs {
         Function<String, DiskCopies> copies =
                 map -> new DiskCopies(options.folder().get().resolve(map));
         return new Logs(
-                new CopiedReplayLog(ticks, disk, copies.apply(HazelcastReplayLog.MAPS + TICKS)),
-                new CopiedReplayLog(signals, disk, copies.apply(HazelcastReplayLog.MAPS + SIGNALS)),
+                new CopiedReplayLog(ticks, disk, copies.apply(HazelcastReplayLog.MAPS + TICKS), mapsCopied),
+                new CopiedReplayLog(signals, disk, copies.apply(HazelcastReplayLog.MAPS + SIGNALS), mapsCopied),
                 group -> new CopiedCheckpointStore(
                         checkpoints.apply(group), disk, copies.apply(HazelcastCheckpointStore.MAPS + group)));
     }
 
-    private static Logs onDisk(Vertx vertx, LogOptions options, Path folder) {
+    private static Logs onDisk(Vertx vertx, LogOptions options, Path folder, Clock clock) {
         WorkerExecutor disk = vertx.createSharedWorkerExecutor("log", DISK_THREADS);
         return new Logs(
-                new DiskReplayLog(disk, folder.resolve(TICKS), options.ticksBytes(), Overflow.REFUSE),
-                new DiskReplayLog(disk, folder.resolve(SIGNALS), options.signalsBytes(), Overflow.DROP_OLDEST),
+                new DiskReplayLog(disk, folder.resolve(TICKS), options.ticksBytes(), Overflow.REFUSE, clock),
+                new DiskReplayLog(
+                        disk,
+                        folder.resolve(SIGNALS),
+                        Overflow.RESERVE * options.signalsBytes(),
+                        Overflow.DROP_READ,
+                        clock),
                 group -> new DiskCheckpointStore(disk, folder.resolve(group)));
     }
 
@@ -76,7 +88,7 @@ public final class Logs {
         return ticks;
     }
 
-    /** The log of the newest signals. */
+    /** The log of the newest signals. It grows for a reader that is behind, and then waits for it. */
     public ReplayLog signals() {
         return signals;
     }

@@ -45,6 +45,11 @@ final class NoReplayLog implements ReplayLog {
     }
 
     @Override
+    public Future<Void> hold(int partition, String reader, long after) {
+        return Future.succeededFuture();
+    }
+
+    @Override
     public Future<LogHead> head(int partition) {
         return Future.succeededFuture(EMPTY);
     }

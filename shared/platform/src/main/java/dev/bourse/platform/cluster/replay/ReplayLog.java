@@ -42,6 +42,13 @@ public interface ReplayLog {
     /** Drops the entries up to {@code sequence}, because no reader needs them. */
     Future<LogHead> trim(int partition, long sequence);
 
+    /**
+     * Keeps the entries after a sequence for a reader, within the limits of the log's
+     * {@link dev.bourse.platform.log.Overflow}. A reader calls it when it starts and whenever it has caught up, and
+     * with {@link Long#MAX_VALUE} when it ends for good.
+     */
+    Future<Void> hold(int partition, String reader, long after);
+
     /** The position and the size of a partition's log. */
     Future<LogHead> head(int partition);
 
@@ -49,9 +56,17 @@ public interface ReplayLog {
     final class Fenced extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
+        private final long successor;
+
         /** Names the partition, the epoch of the rejected owner and that of the later one. */
         public Fenced(int partition, long epoch, long successor) {
             super("partition " + partition + ": epoch " + epoch + " is fenced by epoch " + successor);
+            this.successor = successor;
+        }
+
+        /** The epoch of the later owner. */
+        public long successor() {
+            return successor;
         }
     }
 }

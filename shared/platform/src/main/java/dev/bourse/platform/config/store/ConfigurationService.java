@@ -1,16 +1,18 @@
 package dev.bourse.platform.config.store;
 
-import dev.bourse.platform.config.LocalSettings;
 import dev.bourse.platform.config.Setting;
 import dev.bourse.platform.config.SettingsReview;
+import dev.bourse.platform.config.SharedSettings;
 import dev.bourse.platform.config.Spelling;
 import dev.bourse.platform.config.store.ChangeResult.Changed;
 import dev.bourse.platform.config.store.ChangeResult.Conflict;
 import dev.bourse.platform.config.store.ChangeResult.Refused;
+import dev.bourse.platform.redis.CommandLog;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +32,7 @@ import java.util.TreeSet;
 public final class ConfigurationService {
     private static final int MAX_TRIES = 100;
 
+    private final RedisLink redis;
     private final ConfigurationStore store;
     private final Reviews reviews;
     private final LocalReview local;
@@ -43,11 +46,17 @@ public final class ConfigurationService {
 
     /** @param local checks the values that no running process reads. If it is empty, they are refused */
     public ConfigurationService(Vertx vertx, RedisLink redis, Clock clock, Optional<LocalReview> local) {
+        this.redis = redis;
         this.store = new ConfigurationStore(redis);
         this.reviews = new Reviews(vertx, redis);
         this.clock = clock;
         this.local =
                 local.orElse((before, after, changed) -> new SettingsReview(List.of(), Set.of(), Set.of(), Map.of()));
+    }
+
+    /** The user of this process, as the author of a command. */
+    public Future<CommandLog.Author> thisUser() {
+        return CommandLog.Author.of(redis);
     }
 
     /** The current configuration. */
@@ -74,6 +83,31 @@ public final class ConfigurationService {
      * @param expected the version that the user has seen. With another one, nothing changes
      */
     public Future<ChangeResult> change(Map<String, Optional<String>> changes, String author, OptionalLong expected) {
+        return change(changes, new Author(author, Optional.empty()), expected);
+    }
+
+    /** The same for a command, whose change no gateway sees. It gets an entry in the {@link CommandLog}. */
+    public Future<ChangeResult> change(
+            Map<String, Optional<String>> changes, CommandLog.Author author, OptionalLong expected) {
+        return change(changes, new Author(author.user(), Optional.of(author)), expected);
+    }
+
+    private record Author(String name, Optional<CommandLog.Author> ofCommand) {
+        String entry(Configuration current, Map<String, Optional<String>> changes) {
+            JsonObject before = new JsonObject();
+            JsonObject after = new JsonObject();
+            changes.forEach((key, value) -> {
+                Optional.ofNullable(current.values().get(key)).ifPresent(old -> before.put(key, old));
+                value.ifPresent(text -> after.put(key, text));
+            });
+            JsonObject parameters = JsonObject.of("version", String.valueOf(current.version()));
+            return ofCommand
+                    .map(author -> author.entry(CommandLog.Change.CONFIGURATION, parameters, before, after))
+                    .orElse("");
+        }
+    }
+
+    private Future<ChangeResult> change(Map<String, Optional<String>> changes, Author author, OptionalLong expected) {
         Map<String, Optional<String>> allowed = new TreeMap<>(changes);
         List<String> faults = removeFaulty(allowed);
         return faults.isEmpty()
@@ -87,7 +121,7 @@ public final class ConfigurationService {
     }
 
     private Future<ChangeResult> change(
-            Map<String, Optional<String>> changes, String author, OptionalLong expected, int tries) {
+            Map<String, Optional<String>> changes, Author author, OptionalLong expected, int tries) {
         return store.read().compose(current -> {
             if (expected.isPresent() && expected.getAsLong() != current.version()) {
                 return Future.succeededFuture(new Conflict(expected.getAsLong(), current.version()));
@@ -103,7 +137,12 @@ public final class ConfigurationService {
             real.keySet().retainAll(changed);
             return review(current, after)
                     .compose(review -> review.faults().isEmpty()
-                            ? store.change(current.version(), real, author, Instant.ofEpochMilli(clock.millis()))
+                            ? store.change(
+                                            current.version(),
+                                            real,
+                                            author.name(),
+                                            Instant.ofEpochMilli(clock.millis()),
+                                            author.entry(current, real))
                                     .compose(version -> version.isPresent()
                                             ? Future.succeededFuture(new Changed(version.get(), review.notes()))
                                             : again(changes, author, expected, tries))
@@ -130,7 +169,7 @@ public final class ConfigurationService {
 
     /** Another user was faster. */
     private Future<ChangeResult> again(
-            Map<String, Optional<String>> changes, String author, OptionalLong expected, int tries) {
+            Map<String, Optional<String>> changes, Author author, OptionalLong expected, int tries) {
         return tries > 0
                 ? change(changes, author, expected, tries - 1)
                 : Future.failedFuture("the configuration changes all the time, try again");
@@ -155,7 +194,7 @@ public final class ConfigurationService {
                             .map(nearest -> ", did you mean " + nearest + "?")
                             .orElse(", docs/reference/settings.md lists the settings"));
         }
-        return value.flatMap(text -> LocalSettings.refusal(key, text)).map(reason -> key + " " + reason);
+        return value.flatMap(text -> SharedSettings.refusal(key, text));
     }
 
     /** The running processes know best. This process speaks for groups that do not run. */

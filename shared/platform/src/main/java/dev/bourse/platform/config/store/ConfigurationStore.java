@@ -1,6 +1,7 @@
 package dev.bourse.platform.config.store;
 
 import dev.bourse.platform.config.store.ConfigurationChange.Value;
+import dev.bourse.platform.redis.CommandLog;
 import dev.bourse.platform.redis.RedisLink;
 import io.vertx.core.Future;
 import io.vertx.redis.client.Command;
@@ -28,19 +29,17 @@ final class ConfigurationStore {
     private static final String VERSION = "configuration:version";
     private static final String HISTORY = "configuration:history";
 
-    private static final String READ = """
-        return {redis.call('GET', KEYS[1]) or '0', redis.call('HGETALL', KEYS[2])}
-        """;
-
     /**
      * Arguments: the expected version, time, author, and for each change its key, 1 to set or 0 to remove, its value.
+     * The last one is that of {@link CommandLog#APPEND}.
      */
     private static final String CHANGE = """
         local version = tonumber(redis.call('GET', KEYS[1]) or '0')
         if version ~= tonumber(ARGV[1]) then return {0, version} end
+        """ + CommandLog.APPEND + """
         version = version + 1
         local entry = {'time', ARGV[2], 'author', ARGV[3]}
-        for i = 4, #ARGV, 3 do
+        for i = 4, #ARGV - 1, 3 do
           local old = redis.call('HGET', KEYS[2], ARGV[i])
           table.insert(entry, 'key')
           table.insert(entry, ARGV[i])
@@ -72,28 +71,42 @@ final class ConfigurationStore {
         return read(redis::send);
     }
 
-    /** Reads with a connection that is not in use yet. */
+    /**
+     * Reads with a connection that is not in use yet. It needs no script, since a user who may run one can make Redis
+     * stand still. If the version is the same before and after, the values belong to it.
+     */
     static Future<Configuration> read(Function<Request, Future<@Nullable Response>> sender) {
-        return sender.apply(
-                        Request.cmd(Command.EVAL).arg(READ).arg(2).arg(VERSION).arg(VALUES))
-                .map(answer -> {
-                    Response both = Objects.requireNonNull(answer);
-                    Response fields = both.get(1);
-                    Map<String, String> values = new LinkedHashMap<>();
-                    for (int i = 0; i + 1 < fields.size(); i += 2) {
-                        values.put(fields.get(i).toString(), fields.get(i + 1).toString());
-                    }
-                    return new Configuration(both.get(0).toLong(), values);
-                });
+        Future<Long> before = version(sender);
+        Future<@Nullable Response> fields =
+                sender.apply(Request.cmd(Command.HGETALL).arg(VALUES));
+        Future<Long> after = version(sender);
+        return Future.all(before, fields, after)
+                .compose(all -> before.result().equals(after.result())
+                        ? Future.succeededFuture(new Configuration(after.result(), values(fields.result())))
+                        : read(sender));
+    }
+
+    private static Future<Long> version(Function<Request, Future<@Nullable Response>> sender) {
+        return sender.apply(Request.cmd(Command.GET).arg(VERSION)).map(answer -> answer == null ? 0 : answer.toLong());
+    }
+
+    private static Map<String, String> values(@Nullable Response hash) {
+        Map<String, String> values = new LinkedHashMap<>();
+        if (hash != null && hash.size() > 0) {
+            hash.getKeys().forEach(key -> values.put(key, hash.get(key).toString()));
+        }
+        return values;
     }
 
     /**
      * Applies changes together, if nobody else has changed the configuration since this version.
      *
      * @param changes the new values, empty to remove a key
+     * @param audit the entry for the {@link CommandLog}, or an empty text
      * @return the new version, or empty if there is another version in Redis
      */
-    Future<Optional<Long>> change(long expected, Map<String, Optional<String>> changes, String author, Instant time) {
+    Future<Optional<Long>> change(
+            long expected, Map<String, Optional<String>> changes, String author, Instant time, String audit) {
         Request request = Request.cmd(Command.EVAL)
                 .arg(CHANGE)
                 .arg(3)
@@ -105,7 +118,7 @@ final class ConfigurationStore {
                 .arg(author);
         changes.forEach(
                 (key, value) -> request.arg(key).arg(value.isPresent() ? 1 : 0).arg(value.orElse("")));
-        return redis.send(request).map(answer -> {
+        return redis.send(request.arg(audit)).map(answer -> {
             Response result = Objects.requireNonNull(answer);
             return result.get(0).toInteger() == 1 ? Optional.of(result.get(1).toLong()) : Optional.empty();
         });

@@ -1,8 +1,10 @@
 package dev.bourse.platform.config.store;
 
 import dev.bourse.platform.config.LiveSettings;
+import dev.bourse.platform.config.Setting;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.SettingsReview;
+import dev.bourse.platform.config.SharedSettings;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
 import io.vertx.core.Context;
@@ -112,6 +114,7 @@ public final class ProcessConfiguration {
     public void follow(LiveSettings live, String process, Consumer<Settings> check) {
         follower = configuration -> apply(configuration, live, check);
         context.executeBlocking(() -> {
+            logRefused(applied, applied.values().keySet());
             follower.accept(newest);
             return true;
         });
@@ -189,6 +192,7 @@ public final class ProcessConfiguration {
             applied = next;
             return;
         }
+        logRefused(next, changed);
         SettingsReview review = live.review(next.values(), changed, check);
         List<String> faults = review.faults().isEmpty() ? live.apply(next.values()) : review.faults();
         if (!faults.isEmpty()) {
@@ -208,6 +212,19 @@ public final class ProcessConfiguration {
                 next.version(),
                 new TreeSet<>(review.live()),
                 later.isEmpty() ? "" : ", takes effect at the next start: " + later);
+    }
+
+    /** Only somebody who writes to Redis directly can store such values. They must not keep a process from running. */
+    private static void logRefused(Configuration configuration, Set<String> keys) {
+        configuration.values().forEach((key, value) -> {
+            if (keys.contains(key) && Setting.keys().contains(key)) {
+                SharedSettings.refusal(key, value)
+                        .ifPresent(reason -> LOG.error(
+                                "refusing a value in version {} of the configuration: {}",
+                                configuration.version(),
+                                reason));
+            }
+        });
     }
 
     static Set<String> changed(Map<String, String> before, Map<String, String> after) {

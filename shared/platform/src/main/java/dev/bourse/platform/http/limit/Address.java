@@ -71,6 +71,11 @@ public final class Address {
         return rest == 0 || ((bytes[whole] ^ network.bytes[whole]) & mask & 0xFF) == 0;
     }
 
+    /** Returns true if the address is one of this machine's own. */
+    public boolean isLoopback() {
+        return InetAddress.ofLiteral(toString()).isLoopbackAddress();
+    }
+
     /** The address as text, or the first address of an IPv6 network. */
     @Override
     public String toString() {

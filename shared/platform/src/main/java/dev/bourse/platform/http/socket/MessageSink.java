@@ -9,4 +9,7 @@ interface MessageSink {
 
     /** Closes the connection with a code and a reason. */
     void close(short code, String reason);
+
+    /** Ends the connection without waiting for the client. */
+    void abort();
 }

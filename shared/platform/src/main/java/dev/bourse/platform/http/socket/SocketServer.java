@@ -1,11 +1,14 @@
 package dev.bourse.platform.http.socket;
 
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ExactJson;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.Requests;
 import dev.bourse.platform.http.Responses;
+import dev.bourse.platform.http.limit.Connections;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.Counter;
@@ -16,6 +19,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,7 +45,7 @@ public final class SocketServer<C> {
     private final Telemetry telemetry;
     private final Service<C> service;
     private final Map<WebSocketConnection, C> clients = new LinkedHashMap<>();
-    private final Counter refused;
+    private final Connections<WebSocketConnection> places;
     private final Counter messages;
     private final Counter problems;
 
@@ -49,14 +53,16 @@ public final class SocketServer<C> {
      * Limits of WebSockets.
      *
      * @param clients {@code GROUP.max-sockets}: maximum number of clients
+     * @param share {@code GROUP.max-connections-of-address}: maximum number of clients of one party
      * @param unread {@code GROUP.max-unread}: maximum number of characters that may wait for a client
      * @param readTimeout {@code GROUP.read-timeout}: time that a client may read nothing while messages wait
      */
-    public record Limits(int clients, int unread, Duration readTimeout) {
+    public record Limits(int clients, int share, int unread, Duration readTimeout) {
         /** Reads the limits of a group. Invalid values are reported as faults of the settings. */
         public static Limits from(Settings settings, String group) {
             return new Limits(
                     settings.integer(group + ".max-sockets", 10_000, 1, 1_000_000),
+                    settings.integer(group + ".max-connections-of-address", ConnectionGuard.Limits.SHARE, 1, 1_000_000),
                     settings.integer(group + ".max-unread", 262_144, 4_096, 100_000_000),
                     settings.duration(
                             group + ".read-timeout",
@@ -68,8 +74,12 @@ public final class SocketServer<C> {
 
     /** Handles the messages of clients. */
     public interface Service<C> {
-        /** Counts a message. Throws a {@link Problem} if the client sends too many. */
-        void admit(C client);
+        /**
+         * Counts a message. Throws a {@link Problem} if the client sends too many.
+         *
+         * @param message not checked against the contract yet, and empty if it is not JSON
+         */
+        void admit(C client, Map<String, @Nullable Object> message);
 
         /**
          * Handles a message that the contract allows. An error is a failed future or a thrown {@link Problem}.
@@ -77,6 +87,9 @@ public final class SocketServer<C> {
          * @param type type of the message in the contract
          */
         Future<Reply> answer(C client, String type, Map<String, @Nullable Object> message);
+
+        /** Counts the characters of an answer. */
+        default void answered(C client, int length) {}
 
         /** Closes the connection if the client may no longer use it. Called at each check. */
         void check(C client, long nowMillis);
@@ -95,8 +108,7 @@ public final class SocketServer<C> {
         this.telemetry = telemetry;
         this.service = service;
         telemetry.gauge("http.sockets", "open WebSockets", clients::size, "api", name);
-        refused = telemetry.counter(
-                "http.sockets.refused", "WebSocket clients rejected at the connection limit", "api", name);
+        places = new Connections<>(limits.clients(), limits.share(), this::evict);
         messages = telemetry.counter("http.socket.messages", "messages of WebSocket clients", "api", name);
         problems = telemetry.counter(
                 "http.socket.problems", "messages of WebSocket clients that were rejected", "api", name);
@@ -105,30 +117,33 @@ public final class SocketServer<C> {
     /**
      * Upgrades a request to a WebSocket.
      *
+     * @param party whose share the connection uses at first, see {@link WebSocketConnection#usedBy}
      * @param opened creates the client of the new connection
-     * @throws Problem if the request is no handshake, or if there is no room
+     * @throws Problem if the request is no handshake
      */
-    public void accept(HttpServerRequest request, Function<WebSocketConnection, C> opened) {
-        boolean room = clients.size() < limits.clients();
-        if (!room) {
-            refused.increment();
-        }
-        Requests.checkHandshake(request, room);
+    public void accept(RoutingContext context, Party party, Function<WebSocketConnection, C> opened) {
+        HttpServerRequest request = context.request();
+        Requests.checkHandshake(request);
         request.toWebSocket()
-                .onSuccess(socket -> attach(socket, opened))
+                .onSuccess(socket -> attach(socket, ConnectionGuard.of(context), party, opened))
                 .onFailure(failed -> request.connection().close());
     }
 
     /** Closes the connections of clients that read nothing for too long, or that the service no longer allows. */
     public void check() {
-        long now = clock.millis();
+        long now = clock.monotonicMillis();
         for (Map.Entry<WebSocketConnection, C> client : new ArrayList<>(clients.entrySet())) {
             client.getKey().checkTimeout(now, limits.readTimeout().toMillis());
             service.check(client.getValue(), now);
         }
     }
 
-    private void attach(ServerWebSocket socket, Function<WebSocketConnection, C> opened) {
+    private void attach(
+            ServerWebSocket socket,
+            ConnectionGuard.Guarded guarded,
+            Party party,
+            Function<WebSocketConnection, C> opened) {
+        guarded.upgraded();
         WebSocketConnection connection = open(
                 new MessageSink() {
                     @Override
@@ -141,7 +156,13 @@ public final class SocketServer<C> {
                         countClosed(code);
                         socket.close(code, reason);
                     }
+
+                    @Override
+                    public void abort() {
+                        guarded.abort();
+                    }
                 },
+                party,
                 opened);
         socket.textMessageHandler(text -> receive(connection, text));
         socket.binaryMessageHandler(bytes -> connection.close(NOT_TEXT, "only text messages are supported"));
@@ -149,8 +170,14 @@ public final class SocketServer<C> {
         socket.closeHandler(closed -> disconnected(connection));
     }
 
-    WebSocketConnection open(MessageSink sink, Function<WebSocketConnection, C> opened) {
-        WebSocketConnection connection = new WebSocketConnection(sink, limits.unread(), clock.millis());
+    WebSocketConnection open(MessageSink sink, Party party, Function<WebSocketConnection, C> opened) {
+        WebSocketConnection connection = new WebSocketConnection(sink, limits.unread(), clock.monotonicMillis());
+        connection.onUse(user -> {
+            if (places.contains(connection)) {
+                places.put(connection, user);
+            }
+        });
+        places.put(connection, party);
         clients.put(connection, opened.apply(connection));
         return connection;
     }
@@ -162,11 +189,12 @@ public final class SocketServer<C> {
             return;
         }
         messages.increment();
+        places.touch(connection);
         String id = "";
         try {
             Map<String, @Nullable Object> message = read(client, text);
             id = message.get("id") instanceof String given && given.length() <= MAX_ID_LENGTH ? given : "";
-            service.admit(client);
+            service.admit(client, message);
             String type = contract.checkMessage(message);
             if (type.equals("ping")) {
                 connection.send(new JsonObject().put("type", "pong").put("id", id));
@@ -178,14 +206,22 @@ public final class SocketServer<C> {
                                 MAX_PENDING_ANSWERS + " messages of this connection are not answered yet")
                         .retryAfter(1);
             }
-            answer(connection, id, service.answer(client, type, message));
+            answer(connection, client, id, service.answer(client, type, message));
         } catch (RuntimeException fault) {
             sendProblem(connection, id, fault);
         }
     }
 
+    private void evict(WebSocketConnection connection, Connections.Limit limit) {
+        connection.evict(
+                limit == Connections.Limit.SHARE
+                        ? "an address or a user can have " + limits.share() + " WebSockets"
+                        : "the server has too many WebSockets");
+    }
+
     private void disconnected(WebSocketConnection connection) {
         connection.disconnected();
+        places.remove(connection);
         C client = clients.remove(connection);
         if (client != null) {
             service.disconnected(client);
@@ -197,19 +233,20 @@ public final class SocketServer<C> {
         try {
             return ExactJson.read(Buffer.buffer(text));
         } catch (Problem malformed) {
-            service.admit(client);
+            service.admit(client, Map.of());
             throw malformed;
         }
     }
 
-    private void answer(WebSocketConnection connection, String id, Future<Reply> answer) {
+    private void answer(WebSocketConnection connection, C client, String id, Future<Reply> answer) {
         connection.answerStarted();
         answer.onComplete(ended -> connection.answerEnded())
-                .onSuccess(reply -> connection.send(new JsonObject()
-                        .put("type", "answer")
-                        .put("id", id)
-                        .put("status", reply.status())
-                        .put("body", reply.body())))
+                .map(reply -> JsonObject.of("type", "answer", "id", id, "status", reply.status(), "body", reply.body())
+                        .encode())
+                .onSuccess(text -> {
+                    service.answered(client, text.length());
+                    connection.send(text);
+                })
                 .onFailure(fault -> sendProblem(connection, id, fault));
     }
 

@@ -1,7 +1,9 @@
 package dev.bourse.platform.http.socket;
 
 import dev.bourse.platform.flow.ClientConnection;
+import dev.bourse.platform.http.limit.Party;
 import io.vertx.core.json.JsonObject;
+import java.util.function.Consumer;
 
 /**
  * The connection of a WebSocket client, and how much the client has not read yet. A client that reads too slowly is
@@ -15,9 +17,13 @@ public final class WebSocketConnection implements ClientConnection {
     /** Close code for a client that reads too slowly, or has missed data. */
     public static final short TOO_SLOW = 4008;
 
+    /** Close code for a connection that has to make room for a newer one: "Try Again Later". */
+    private static final short EVICTED = 1013;
+
     private final MessageSink sink;
     private final int maxUnread;
     private Runnable onRead = () -> {};
+    private Consumer<Party> onUse = party -> {};
     private int unread;
     private long waitsSinceMillis;
     private long nowMillis;
@@ -34,6 +40,21 @@ public final class WebSocketConnection implements ClientConnection {
     /** Sets an action that runs each time the client has read a message, and so may have room for more. */
     public void onRead(Runnable action) {
         onRead = action;
+    }
+
+    /** Counts the connection for the party that has logged in on it. */
+    public void usedBy(Party party) {
+        onUse.accept(party);
+    }
+
+    void onUse(Consumer<Party> action) {
+        onUse = action;
+    }
+
+    /** An evicted connection no longer counts, so it must not stay open until the client answers. */
+    void evict(String reason) {
+        close(EVICTED, reason);
+        sink.abort();
     }
 
     public boolean isClosed() {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.bourse.platform.http.limit.Connections.Verdict;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.net.InetAddress;
@@ -15,10 +14,9 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
-/** Rate limits, address rules and connection limits. */
+/** Rate limits and address rules. */
 class LimitsTest {
     private static final long SECOND = 1_000_000_000L;
-    private static final Address PROXY = address("10.0.0.99");
 
     @Test
     void anExpensiveRequestDelaysTheNextOneEvenBeyondTheBurst() {
@@ -129,32 +127,6 @@ class LimitsTest {
                 .isTrue();
         assertThat(new AddressRules(List.of(ten), List.of(one)).admit(address("11.0.0.1")))
                 .isFalse();
-    }
-
-    @Test
-    void connectionsOfAProxyHaveOnlyTheTotalLimit() {
-        Connections connections = new Connections(3, 2, PROXY::equals);
-        assertThat(List.of(
-                        connections.open(PROXY),
-                        connections.open(PROXY),
-                        connections.open(PROXY),
-                        connections.open(PROXY)))
-                .containsExactly(Verdict.OPENED, Verdict.OPENED, Verdict.OPENED, Verdict.TOO_MANY);
-        connections.close(PROXY);
-        assertThat(connections.open()).isEqualTo(2);
-    }
-
-    @Test
-    void connectionsAreLimitedPerAddressAndInTotalUntilTheyClose() {
-        Connections connections = new Connections(3, 2, PROXY::equals);
-        Address a = address("10.0.0.1");
-        assertThat(List.of(connections.open(a), connections.open(a), connections.open(a)))
-                .containsExactly(Verdict.OPENED, Verdict.OPENED, Verdict.TOO_MANY_OF_ADDRESS);
-        assertThat(List.of(connections.open(address("10.0.0.2")), connections.open(address("10.0.0.3"))))
-                .containsExactly(Verdict.OPENED, Verdict.TOO_MANY);
-        connections.close(a);
-        assertThat(connections.open(a)).isEqualTo(Verdict.OPENED);
-        assertThat(connections.open()).isEqualTo(3);
     }
 
     private static Address address(String text) {

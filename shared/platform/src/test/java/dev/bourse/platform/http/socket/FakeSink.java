@@ -14,6 +14,9 @@ final class FakeSink implements MessageSink {
     private final Queue<Promise<Void>> unread = new ArrayDeque<>();
 
     @Override
+    public void abort() {}
+
+    @Override
     public Future<Void> send(String text) {
         sent.add(text);
         Promise<Void> read = Promise.promise();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.Schema;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
@@ -35,16 +36,16 @@ class SocketServerTest {
     private final SocketServer<String> server = new SocketServer<>(
             "test",
             new Contract(NO_CALLS, MESSAGES),
-            new SocketServer.Limits(10, 1_000_000, Duration.ofSeconds(10)),
+            new SocketServer.Limits(10, 10, 1_000_000, Duration.ofSeconds(10)),
             () -> 0,
             telemetry,
             new Greeter());
-    private final WebSocketConnection connection = server.open(sink, opened -> "client");
+    private final WebSocketConnection connection = server.open(sink, Party.of("ann"), opened -> "client");
     private int allowed = 1_000;
 
     private final class Greeter implements SocketServer.Service<String> {
         @Override
-        public void admit(String client) {
+        public void admit(String client, Map<String, @Nullable Object> message) {
             if (allowed-- == 0) {
                 throw Problem.of(ErrorCode.TOO_MANY_REQUESTS).retryAfter(2);
             }

@@ -1,6 +1,6 @@
 package dev.bourse.checks.violation.wiring;
 
-import dev.bourse.platform.http.limit.Connections;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -14,6 +14,6 @@ final class SecondCopy {
                 lock.tryLock(),
                 Files.move(part, file),
                 Math.multiplyHigh(price, price),
-                new Connections(1, 1, address -> false));
+                Vertx.vertx().createHttpServer());
     }
 }

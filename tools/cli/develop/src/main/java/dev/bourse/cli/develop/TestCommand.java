@@ -36,6 +36,11 @@ final class TestCommand implements Callable<Integer> {
     @Option(names = "--quick", description = "Runs only the unit tests, which start no process.")
     boolean quick;
 
+    @Option(
+            names = "--long",
+            description = "Runs the tests with clusters of many processes, which the suite leaves out.")
+    boolean onlyLong;
+
     @Option(names = "--coverage", description = "Runs all tests, and reports which code they reach.")
     boolean coverage;
 
@@ -46,6 +51,9 @@ final class TestCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         if (coverage && (quick || !names.isEmpty())) {
             throw new IllegalArgumentException("--coverage measures all tests, so it takes no names and no --quick");
+        }
+        if (onlyLong && (coverage || quick || !names.isEmpty())) {
+            throw new IllegalArgumentException("--long takes no other option, and a named test runs without it");
         }
         if (names.isEmpty() && !properties.isEmpty()) {
             throw new IllegalArgumentException("-D needs the names of the tests that it is for");
@@ -90,28 +98,50 @@ final class TestCommand implements Callable<Integer> {
             Develop.tell("the coverage is in " + tree.root().resolve("tools/checks/target/site/jacoco-aggregate"));
             return code;
         }
-        return runAll(tree);
+        return onlyLong ? runLong(tree) : runAll(tree);
+    }
+
+    /** One at a time, because each of them keeps a small machine busy. */
+    private static int runLong(Workspace tree) throws IOException {
+        int built = tree.buildAll("-Prelease jar:test-jar");
+        return built != 0
+                ? built
+                : tree.maven("-Prelease -Dgroups=long -DforkCount=1" + TEST_GOALS.replace(" surefire:test", ""));
     }
 
     /**
-     * Many tests wait for other processes. So four modules are tested at a time, and the sources are checked beside.
+     * Many tests wait for other processes. So four modules are tested at a time, and the sources are checked with the
+     * processor time that the tests leave.
      */
     private static int runAll(Workspace tree) throws IOException, InterruptedException, ExecutionException {
+        Workspace idle = tree.withLowestPriority();
+        FutureTask<Integer> style = beside(() -> idle.maven("-q -N -Plint spotless:check checkstyle:check"));
         int built = tree.buildAll("-Prelease -Dpage-tests.skip=false jar:test-jar");
         if (built != 0) {
-            return built;
+            return built | style.get();
         }
-        FutureTask<Integer> whole = new FutureTask<>(() -> checkTheWhole(tree));
-        Thread.ofPlatform().start(whole);
-        return tree.maven("-T 4 -Prelease -Dlast-tests.skip" + TEST_GOALS) | whole.get();
+        String goals = " -DexcludedGroups=long" + TEST_GOALS;
+        FutureTask<Integer> sideTests =
+                beside(() -> tree.maven("-Dother-tests.skip -pl tools/chaos,tools/checks -am" + goals));
+        FutureTask<Integer> site = beside(idle::buildSite);
+        FutureTask<Integer> faults = beside(() -> runErrorProne(idle));
+        int code = tree.maven("-T 4 -Prelease -Dside-tests.skip" + goals);
+        for (FutureTask<Integer> other : List.of(sideTests, style, site, faults)) {
+            code |= other.get();
+        }
+        Develop.tell("the tests with the tag long have not run, './bourse test --long' runs them");
+        return code;
     }
 
-    private static int checkTheWhole(Workspace tree) throws IOException {
-        return tree.maven("-Dother-tests.skip -pl tools/chaos,tools/checks -am" + TEST_GOALS)
-                | tree.maven("-q -N -Plint spotless:check checkstyle:check")
-                | tree.maven("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Plint -Prelease -pl tools/checks/lint -am"
-                        + " -Dmaven.test.skip jar:jar jar:test-jar compiler:testCompile@error-prone")
-                | tree.buildSite();
+    private static FutureTask<Integer> beside(Callable<Integer> work) {
+        FutureTask<Integer> task = new FutureTask<>(work);
+        Thread.ofPlatform().start(task);
+        return task;
+    }
+
+    private static int runErrorProne(Workspace tree) throws IOException {
+        return tree.maven("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Plint -Prelease -pl tools/checks/lint -am"
+                + " -Dmaven.test.skip jar:jar jar:test-jar compiler:testCompile@error-prone");
     }
 
     /** Without the servers, nothing can be tested. The tests that need one of the others skip themselves. */
@@ -122,7 +152,14 @@ final class TestCommand implements Callable<Integer> {
         export(tree, "BOURSE_CHROMIUM", installer, Programs.CHROMIUM);
         export(tree, "PANDAS_PYTHON", installer, Programs.PANDAS);
         export(tree, "PYDANTIC_PYTHON", installer, Programs.PYDANTIC);
-        List.of(Programs.PROMTOOL, Programs.QUICKFIX, Programs.KUBECTL, Programs.COMPOSE, Programs.JQ)
+        List.of(
+                        Programs.PROMTOOL,
+                        Programs.QUICKFIX,
+                        Programs.KUBECTL,
+                        Programs.COMPOSE,
+                        Programs.ACTIONLINT,
+                        Programs.JQ,
+                        Programs.OATHTOOL)
                 .forEach(program -> tryToProvide(installer, program));
     }
 

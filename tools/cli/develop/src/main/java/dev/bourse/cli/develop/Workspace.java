@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The source tree, in which Maven and npm run. Each call blocks, and returns the exit code of the program. */
 final class Workspace {
@@ -19,6 +20,8 @@ final class Workspace {
     private final Path root = Path.of(System.getProperty("bourse.root", ".")).toAbsolutePath();
     private final Map<String, String> environment = new HashMap<>(Map.of("JAVA_HOME", System.getProperty("java.home")));
     private final Consumer<String> output;
+    /** The words before each command. */
+    private final List<String> prefix;
 
     Workspace() throws IOException {
         this(System.out::println);
@@ -27,6 +30,7 @@ final class Workspace {
     /** @param output receives each line that a program prints */
     Workspace(Consumer<String> output) throws IOException {
         this.output = output;
+        this.prefix = List.of();
         if (!Files.exists(root.resolve("pom.xml"))) {
             throw new IOException("this command needs the source tree of Bourse, and " + root + " is none");
         }
@@ -34,6 +38,17 @@ final class Workspace {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy)));
+    }
+
+    private Workspace(Workspace same, List<String> prefix) {
+        this.output = same.output;
+        this.prefix = prefix;
+        environment.putAll(same.environment);
+    }
+
+    /** The same tree, whose programs get only the processor time that all others leave. */
+    Workspace withLowestPriority() {
+        return new Workspace(this, List.of("nice", "-n", "19"));
     }
 
     Path root() {
@@ -79,7 +94,8 @@ final class Workspace {
     }
 
     int run(String folder, List<String> command) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command)
+        ProcessBuilder builder = new ProcessBuilder(
+                        Stream.concat(prefix.stream(), command.stream()).toList())
                 .directory(root.resolve(folder).toFile())
                 .redirectErrorStream(true);
         builder.environment().putAll(environment);

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The secrets of a process. A node has those of all roles, any other process has one. They are read from the files
@@ -129,11 +130,21 @@ public final class Keyring {
 
     /** Returns the HMAC-SHA256 of the purpose and the bytes. A signature for one purpose is invalid for another. */
     byte[] sign(ProcessRole role, Purpose purpose, byte[] bytes) {
+        Mac mac = mac(keys.get(role));
+        mac.update((byte) purpose.ordinal());
+        return mac.doFinal(bytes);
+    }
+
+    /** Returns an HMAC-SHA256 for connections between nodes. Its key is derived from a secret, and serves only that. */
+    public Mac betweenNodes(ProcessRole role) {
+        return mac(new SecretKeySpec(sign(role, Purpose.BETWEEN_NODES, new byte[0]), ALGORITHM));
+    }
+
+    private static Mac mac(@Nullable SecretKeySpec key) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(keys.get(role));
-            mac.update((byte) purpose.ordinal());
-            return mac.doFinal(bytes);
+            mac.init(key);
+            return mac;
         } catch (NoSuchAlgorithmException | InvalidKeyException absent) {
             throw new IllegalStateException(ALGORITHM + " is not available", absent);
         }
@@ -142,7 +153,8 @@ public final class Keyring {
     /** What a signature is for. */
     enum Purpose {
         CHALLENGE,
-        SETUP
+        SETUP,
+        BETWEEN_NODES
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.access;
 
+import dev.bourse.exchange.output.JournalQuery;
 import io.aeron.Aeron;
 import io.aeron.archive.codecs.CloseSessionRequestDecoder;
 import io.aeron.archive.codecs.MessageHeaderDecoder;
@@ -74,7 +75,8 @@ final class VerifyingReceiver extends ReceiveChannelEndpoint {
     @Override
     public int onDataPacket(
             DataHeaderFlyweight header, UnsafeBuffer buffer, int length, InetSocketAddress source, int index) {
-        if (archive && !nodes.contains(header.sessionId()) && !isReading(buffer, length)) {
+        boolean isRequest = archive && header.streamId() != JournalQuery.STREAM;
+        if (isRequest && !nodes.contains(header.sessionId()) && !isReading(buffer, length)) {
             transport.refuse(source, "archive request that only nodes may send");
             return 0;
         }

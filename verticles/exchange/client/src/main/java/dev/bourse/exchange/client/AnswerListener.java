@@ -13,6 +13,14 @@ public interface AnswerListener {
      */
     void onUnknown(long correlationId, String why);
 
+    /**
+     * Returns the id of the timeline that the commands are meant for, or 0 for any. The exchange refuses them on
+     * another one, where they would act on accounts and orders that the sender does not know.
+     */
+    default long timeline() {
+        return 0;
+    }
+
     /** Called when the client connects to a leader or loses it. It accepts and buffers commands in both cases. */
     default void onConnection(boolean connected, String state) {}
 }

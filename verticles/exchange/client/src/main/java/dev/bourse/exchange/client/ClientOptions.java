@@ -5,7 +5,9 @@ import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Options of a client's connection to the sequencer.
@@ -47,6 +49,24 @@ public record ClientOptions(
 
     /** A batch of commands or of answers fits into one fragment, so that it need not be reassembled. */
     private static final String SHARED_MEMORY = "aeron:ipc?mtu=32k";
+
+    /** Returns the address of each node by its number, as {@code host:port}. Empty with shared memory. */
+    List<String> nodes() {
+        return isLocal()
+                ? List.of()
+                : Stream.of(endpoints.split(","))
+                        .map(node -> node.substring(node.indexOf('=') + 1))
+                        .toList();
+    }
+
+    /** Returns the way of a session to the leader. The only node of an exchange has nobody to relay for it. */
+    SequencerTransport transport(Aeron aeron) {
+        SequencerTransport direct = new AeronTransport(aeron, this);
+        List<SequencerTransport> relays = nodes().stream()
+                .<SequencerTransport>map(node -> new RelayedTransport(aeron, node, host))
+                .toList();
+        return relays.size() < 2 ? direct : new FallbackTransport(direct, relays, System::nanoTime);
+    }
 
     private boolean isLocal() {
         return endpoints.isEmpty();

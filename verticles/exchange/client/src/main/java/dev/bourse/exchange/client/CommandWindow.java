@@ -62,6 +62,7 @@ final class CommandWindow {
 
     private int batchCount;
     private int open;
+    private long timeline;
 
     /**
      * Creates an empty window.
@@ -89,6 +90,15 @@ final class CommandWindow {
 
     long clientId() {
         return clientId;
+    }
+
+    /** Returns the id of the timeline on which alone the commands may be applied, or 0 for any. */
+    long timeline() {
+        return timeline;
+    }
+
+    void setTimeline(long id) {
+        timeline = id;
     }
 
     /** Returns whether there is no room for another command. */
@@ -156,7 +166,8 @@ final class CommandWindow {
         encoder.wrapAndApplyHeader(batch, 0, header)
                 .clientId(clientId)
                 .firstSequence(nextToSend)
-                .answeredBelow(first);
+                .answeredBelow(first)
+                .timeline(timeline);
         int filled = PREFIX;
         int copied = PREFIX;
         long copyEnd = 0;
@@ -225,6 +236,7 @@ final class CommandWindow {
             first++;
         }
         nextToSend = Math.max(nextToSend, first);
+        assert nextToSend <= next && open >= 0 && open <= next - first : "all open commands are in the window";
         return waiting;
     }
 

@@ -1,17 +1,27 @@
 package dev.bourse.exchange.client;
 
 import dev.bourse.exchange.access.ProcessRole;
+import dev.bourse.exchange.output.AeronJournalAnswer;
+import dev.bourse.exchange.output.ArchivedOutputs;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.exchange.output.JournalAnswer;
+import dev.bourse.exchange.output.JournalQuery;
 import dev.bourse.exchange.output.NodeSnapshots;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.output.OutputReader;
 import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.config.Settings;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,8 +33,10 @@ public final class ConnectedOutputs implements FollowedOutputs {
 
     private static final Duration NO_COMMANDS = Duration.ofSeconds(5);
 
+    private static final IdleStrategy PAUSE = new SleepingMillisIdleStrategy(1);
+
     private final ExchangeConnection connection;
-    private final OutputReader reader;
+    private final FollowedOutputs reader;
     private final AutoCloseable companion;
     private final AtomicLong changes;
     private long counted;
@@ -32,12 +44,12 @@ public final class ConnectedOutputs implements FollowedOutputs {
     private ConnectedOutputs(
             ExchangeConnection connection,
             Function<ExchangeConnection, AutoCloseable> companions,
-            long from,
+            Function<ExchangeConnection, FollowedOutputs> readers,
             AtomicLong changes) {
         this.connection = connection;
         this.changes = changes;
         try {
-            reader = new OutputReader(connection.aeron(), connection.outputs(), from, NODE_TIMEOUT_MILLIS);
+            reader = readers.apply(connection);
             companion = companions.apply(connection);
         } catch (RuntimeException broken) {
             connection.close();
@@ -66,6 +78,8 @@ public final class ConnectedOutputs implements FollowedOutputs {
         private final Supplier<ExchangeConnection> connections;
         private final Function<ExchangeConnection, AutoCloseable> companions;
         private final AtomicLong changes = new AtomicLong();
+        /** Each replay holds a whole exchange in memory, so those of one source take turns. */
+        private final Semaphore replaying = new Semaphore(1);
 
         /**
          * Creates a source.
@@ -86,7 +100,66 @@ public final class ConnectedOutputs implements FollowedOutputs {
 
         @Override
         public FollowedOutputs open(long from) {
-            return new ConnectedOutputs(connections.get(), companions, from, changes);
+            return new ConnectedOutputs(
+                    connections.get(),
+                    companions,
+                    connection -> new OutputReader(connection.aeron(), connection.outputs(), from, NODE_TIMEOUT_MILLIS),
+                    changes);
+        }
+
+        @Override
+        public FollowedOutputs archived(long from) {
+            if (!replaying.tryAcquire()) {
+                throw new IllegalStateException("another reader of this process replays the archive");
+            }
+            try {
+                return new ConnectedOutputs(
+                        connections.get(),
+                        connection -> replaying::release,
+                        connection -> ArchivedOutputs.from(nodes(connection), from),
+                        changes);
+            } catch (RuntimeException unreachable) {
+                replaying.release();
+                throw unreachable;
+            }
+        }
+
+        @Override
+        public Timelines timelines() {
+            try (ExchangeConnection connection = connections.get()) {
+                return timelines(connection);
+            }
+        }
+
+        private static Timelines timelines(ExchangeConnection connection) {
+            return ArchivedOutputs.timelines(nodes(connection), () -> pause(connection));
+        }
+
+        @Override
+        public ExchangeState stateBefore(long output) {
+            return state(JournalQuery.Kind.STATE_BEFORE, output);
+        }
+
+        @Override
+        public ExchangeState stateAfter(long output) {
+            return state(JournalQuery.Kind.STATE_AFTER, output);
+        }
+
+        private ExchangeState state(JournalQuery.Kind kind, long output) {
+            try (ExchangeConnection connection = connections.get()) {
+                return ArchivedOutputs.state(nodes(connection), kind, output, () -> pause(connection));
+            }
+        }
+
+        private static List<JournalAnswer.Node> nodes(ExchangeConnection connection) {
+            return AeronJournalAnswer.nodes(connection.aeron(), connection.outputs());
+        }
+
+        private static void pause(ExchangeConnection connection) {
+            if (connection.isClosed() || Thread.currentThread().isInterrupted()) {
+                throw new IllegalStateException("the connection was closed");
+            }
+            PAUSE.idle();
         }
 
         @Override
@@ -101,12 +174,24 @@ public final class ConnectedOutputs implements FollowedOutputs {
     public int poll(NumberedOutputConsumer consumer) {
         if (connection.isClosed()) {
             throw new IllegalStateException(
-                    "the media driver closed the connection, for example after a long pause of this process");
+                    "the media driver closed the connection, for example because its node has ended");
         }
         int read = reader.poll(consumer);
-        changes.addAndGet(reader.changes() - counted);
-        counted = reader.changes();
+        if (reader instanceof OutputReader live) {
+            changes.addAndGet(live.changes() - counted);
+            counted = live.changes();
+        }
         return read;
+    }
+
+    @Override
+    public Optional<Timelines> askTimelines() {
+        return Optional.of(Connections.timelines(connection));
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return reader.hasEnded();
     }
 
     @Override

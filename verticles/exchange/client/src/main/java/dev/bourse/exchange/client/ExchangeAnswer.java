@@ -4,6 +4,8 @@ import dev.bourse.exchange.core.OutputConsumer;
 import dev.bourse.exchange.envelope.AnswerDecoder;
 import dev.bourse.exchange.envelope.MessageHeaderDecoder;
 import dev.bourse.exchange.envelope.Repeat;
+import dev.bourse.exchange.schema.CoreSchema;
+import dev.bourse.exchange.schema.Widening;
 import dev.bourse.exchange.session.Messages;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -15,6 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class ExchangeAnswer {
     private final AnswerDecoder decoder = new AnswerDecoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final Widening widening = new Widening(CoreSchema.CORE, false);
     private DirectBuffer buffer = new UnsafeBuffer(new byte[0]);
     private int begin;
     private int end;
@@ -88,7 +91,11 @@ public final class ExchangeAnswer {
             if (length < 0) {
                 throw new IllegalStateException("the answer to command " + commandNumber() + " is truncated");
             }
-            consumer.onOutput(buffer, at, length);
+            if (widening.widen(buffer, at)) {
+                consumer.onOutput(widening.message(), 0, widening.length());
+            } else {
+                consumer.onOutput(buffer, at, length);
+            }
             at += length;
             count++;
         }

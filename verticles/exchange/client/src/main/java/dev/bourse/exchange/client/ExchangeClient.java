@@ -1,18 +1,16 @@
 package dev.bourse.exchange.client;
 
+import dev.bourse.exchange.output.ClientRuntime;
 import io.aeron.Aeron;
 import java.io.ByteArrayOutputStream;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
-import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
@@ -30,10 +28,11 @@ public final class ExchangeClient implements AutoCloseable {
     private static final int COMMAND = 1;
     private static final int GROUP = 2;
     private static final int MAX_COMMANDS_A_POLL = 256;
+    private static final Duration MAX_PAUSE = Duration.ofNanos(500_000);
 
     private final SequencerSession session;
     private final ManyToOneRingBuffer queue;
-    private final AgentRunner runner;
+    private final Runnable stop;
     /** A larger group might never fit into the window. */
     private final int maxTogether;
 
@@ -48,21 +47,31 @@ public final class ExchangeClient implements AutoCloseable {
      * @param listener called on the client's own thread, must not block
      */
     public static ExchangeClient start(Aeron aeron, ClientOptions options, int queueBytes, AnswerListener listener) {
-        ExchangeClient client = new ExchangeClient(aeron, options, queueBytes, listener);
-        AgentRunner.startOnThread(client.runner);
-        return client;
+        return start(options.transport(aeron), options, queueBytes, listener, ClientRuntime.SYSTEM);
     }
 
-    private ExchangeClient(Aeron aeron, ClientOptions options, int queueBytes, AnswerListener listener) {
+    /** Starts a client that reaches the leader in any way. */
+    public static ExchangeClient start(
+            SequencerTransport transport,
+            ClientOptions options,
+            int queueBytes,
+            AnswerListener listener,
+            ClientRuntime runtime) {
+        return new ExchangeClient(transport, options, queueBytes, listener, runtime);
+    }
+
+    private ExchangeClient(
+            SequencerTransport transport,
+            ClientOptions options,
+            int queueBytes,
+            AnswerListener listener,
+            ClientRuntime runtime) {
         maxTogether = Math.clamp(options.window() / 4, 1, MAX_TOGETHER);
-        session = new SequencerSession(aeron, options, listener);
+        session = new SequencerSession(transport, options, listener, runtime);
         queue = new ManyToOneRingBuffer(new UnsafeBuffer(BufferUtil.allocateDirectAligned(
                 queueBytes + RingBufferDescriptor.TRAILER_LENGTH, BitUtil.CACHE_LINE_LENGTH)));
-        runner = new AgentRunner(
-                new BackoffIdleStrategy(0, 0, 1_000, TimeUnit.MICROSECONDS.toNanos(500)),
-                error -> listener.onConnection(false, String.valueOf(error.getMessage())),
-                null,
-                new Loop());
+        stop = runtime.repeat(
+                new Loop(), MAX_PAUSE, error -> listener.onConnection(false, String.valueOf(error.getMessage())));
     }
 
     /**
@@ -111,6 +120,11 @@ public final class ExchangeClient implements AutoCloseable {
         return taken;
     }
 
+    /** Returns the bytes that wait in the queue. Thread-safe. */
+    public int queuedBytes() {
+        return queue.size();
+    }
+
     /** Returns how often {@link #send} found the queue full. */
     public long pushedBack() {
         return pushedBack.get();
@@ -124,7 +138,7 @@ public final class ExchangeClient implements AutoCloseable {
     /** Closes the client. The outcome of unanswered commands is reported as unknown. */
     @Override
     public void close() {
-        CloseHelper.close(runner);
+        stop.run();
     }
 
     private final class Loop implements Agent, ControlledMessageHandler {

@@ -56,7 +56,7 @@ public final class ExchangeConnection implements AutoCloseable {
         Keyring keys = Keyring.read(address.secrets(), role);
         SharedMemory.open();
         MediaDriver driver = MediaDriver.launch(SignedTransport.ofClient(keys)
-                .on(new MediaDriver.Context())
+                .on(AeronContexts.driver())
                 .aeronDirectoryName(ClientFolders.of(name).toString())
                 .threadingMode(ThreadingMode.SHARED)
                 .sharedIdleStrategy(new BackoffIdleStrategy(0, 0, 1_000, MAX_PARK_NANOS))
@@ -115,7 +115,7 @@ public final class ExchangeConnection implements AutoCloseable {
         return outputs;
     }
 
-    /** Returns whether the connection is closed, for example after a long pause of the process. */
+    /** Returns whether the connection is closed, for example after its node has ended. */
     public boolean isClosed() {
         return aeron.isClosed();
     }
@@ -126,6 +126,6 @@ public final class ExchangeConnection implements AutoCloseable {
     }
 
     private static Aeron connect(String directory, Consumer<Throwable> errors) {
-        return Aeron.connect(new Aeron.Context().aeronDirectoryName(directory).errorHandler(errors::accept));
+        return Aeron.connect(AeronContexts.client(directory, errors::accept));
     }
 }

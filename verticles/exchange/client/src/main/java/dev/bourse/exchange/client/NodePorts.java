@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The UDP ports of a cluster's nodes. Node {@code n} uses ten ports from {@code base + 10 n}.
+ * The ports of a cluster's nodes. Node {@code n} uses ten ports from {@code base + 10 n}.
  *
  * @param hosts the address of each node, by its number
  * @param base the first port of node 0
@@ -23,6 +23,7 @@ public record NodePorts(List<String> hosts, int base) {
     private static final int CATCHUP = 3;
     private static final int ARCHIVE = 4;
     private static final int LOG_CONTROL = 5;
+    private static final int REPAIR = 6;
 
     /** Copies the hosts. */
     public NodePorts {
@@ -49,6 +50,11 @@ public record NodePorts(List<String> hosts, int base) {
     /** Returns the port at which a node's archive accepts requests. */
     public int archivePort(int node) {
         return base + node * OF_A_NODE + ARCHIVE;
+    }
+
+    /** Returns the one TCP port of a node, at which the other nodes fetch what they lack. */
+    public int repairPort(int node) {
+        return base + node * OF_A_NODE + REPAIR;
     }
 
     /** Returns all addresses in the format of Aeron Cluster's members. */

@@ -3,17 +3,11 @@ package dev.bourse.exchange.client;
 import dev.bourse.exchange.envelope.MessageHeaderDecoder;
 import dev.bourse.exchange.envelope.Refusal;
 import dev.bourse.exchange.envelope.RefusedDecoder;
+import dev.bourse.exchange.output.ClientRuntime;
 import io.aeron.Aeron;
-import io.aeron.cluster.client.AeronCluster;
-import io.aeron.cluster.client.EgressListener;
-import io.aeron.cluster.codecs.EventCode;
 import io.aeron.exceptions.AeronException;
-import io.aeron.logbuffer.Header;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A client of the sequencer for one thread. The thread calls {@link #send}, and {@link #poll} in a loop.
@@ -22,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The next poll sends all commands that are due in one message. After a failover or a lost connection, the client
  * sends all unanswered commands again. The sequencer detects duplicates by client id and sequence. No method blocks.
  */
-public final class SequencerSession implements AutoCloseable, EgressListener {
+public final class SequencerSession implements AutoCloseable {
     /** Result of {@link #send} if too many commands are unanswered. Poll and try again, or reject the request. */
     public static final long BACK_PRESSURE = -1;
 
@@ -31,35 +25,45 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
     /** Longer than an election. If the sequencer closes a session, the client may not be notified. */
     private static final long ANSWER_SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
 
-    private final Aeron aeron;
+    private final SequencerTransport transport;
+    private final ClientRuntime runtime;
+    private final SequencerTransport.Listener received = new Received();
     private final ClientOptions options;
     private final AnswerListener listener;
-    // Over shared memory, clients of the same stream would receive each other's answers and slow each other down.
-    private final int egressStream = ThreadLocalRandom.current().nextInt(10_000, Integer.MAX_VALUE);
     private final ExchangeAnswer answer = new ExchangeAnswer();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final RefusedDecoder refused = new RefusedDecoder();
     private final long answerTimeoutNanos;
     private CommandWindow window;
-    private AeronCluster.@Nullable AsyncConnect connecting;
-    private @Nullable AeronCluster cluster;
+    /** Whether the transport has a session. */
+    private boolean open;
+
     private boolean connected;
     private boolean lost;
     private boolean closed;
-    private long retryAt = System.nanoTime();
+    private long retryAt;
     private long keepAliveAt;
     private long lastReceivedAt;
-    private long clock = System.nanoTime(); // Time of the last poll, or of the first command after it.
+    private long clock; // Time of the last poll, or of the first command after it.
     private long resends;
     private long connections;
     private String state = "not connected yet";
 
     /** Creates a client that is not connected yet. The caller closes {@code aeron}. */
     public SequencerSession(Aeron aeron, ClientOptions options, AnswerListener listener) {
-        this.aeron = aeron;
+        this(options.transport(aeron), options, listener, ClientRuntime.SYSTEM);
+    }
+
+    /** Creates a client that reaches the leader in any way. */
+    public SequencerSession(
+            SequencerTransport transport, ClientOptions options, AnswerListener listener, ClientRuntime runtime) {
+        this.transport = transport;
+        this.runtime = runtime;
+        clock = runtime.nanoTime();
+        retryAt = clock;
         this.options = options;
         this.listener = listener;
-        window = newWindow(options);
+        window = newWindow();
         answerTimeoutNanos = options.answerTimeout().toNanos();
     }
 
@@ -79,25 +83,25 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
     }
 
     private long deadline() {
-        clock = window.open() == 0 ? System.nanoTime() : clock;
+        clock = window.open() == 0 ? runtime.nanoTime() : clock;
         return clock + answerTimeoutNanos;
     }
 
     /** Sends due commands, receives answers, and connects again if necessary. Returns the amount of work done. */
     public int poll() {
-        long now = System.nanoTime();
+        long now = runtime.nanoTime();
         clock = now;
+        followTimeline();
         int work = expire(now);
-        AeronCluster current = cluster;
-        if (current == null) {
+        if (!open) {
             return work + connect(now);
         }
         try {
-            work += flush(current);
-            work += current.pollEgress() + current.pollStateChanges();
+            work += flush();
+            work += transport.poll();
             if (now - keepAliveAt > 0) {
                 keepAliveAt = now + KEEP_ALIVE_NANOS;
-                current.sendKeepAlive();
+                transport.keepAlive();
             }
             if (window.open() == 0) {
                 lastReceivedAt = now;
@@ -105,7 +109,7 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
                 lost = true;
                 state = "no answer for " + TimeUnit.NANOSECONDS.toMillis(ANSWER_SILENCE_NANOS) + " ms";
             }
-            if (current.isClosed() || lost) {
+            if (transport.isClosed() || lost) {
                 disconnect(lost ? state : "connection lost");
             }
         } catch (AeronException broken) {
@@ -131,8 +135,7 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
 
     /** Returns the number of the leader that this client knows, or -1. */
     public int leader() {
-        AeronCluster current = cluster;
-        return current == null ? -1 : current.leaderMemberId();
+        return transport.leader();
     }
 
     /** Returns how often unanswered commands were sent again. */
@@ -160,15 +163,14 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
     public void close() {
         if (!closed) {
             closed = true;
-            CloseHelper.quietCloseAll(connecting, cluster);
+            open = false;
+            transport.disconnect();
             expireAll("the client was closed");
         }
     }
 
-    @Override
-    public void onMessage(
-            long clusterSessionId, long timestamp, DirectBuffer buffer, int offset, int length, Header aeronHeader) {
-        lastReceivedAt = System.nanoTime();
+    private void onAnswers(DirectBuffer buffer, int offset, int length) {
+        lastReceivedAt = runtime.nanoTime();
         int at = offset;
         int end = offset + length;
         while (at < end) {
@@ -188,25 +190,21 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
         }
     }
 
-    @Override
-    public void onNewLeader(long clusterSessionId, long leadershipTermId, int leaderMemberId, String endpoints) {
-        sendAgain("node " + leaderMemberId + " is the leader");
-    }
-
-    @Override
-    public void onSessionEvent(
-            long correlationId, long clusterSessionId, long termId, int leaderId, EventCode code, String detail) {
-        if (code == EventCode.CLOSED || code == EventCode.ERROR) {
-            lost = true;
-            state = "session closed by the exchange: " + detail;
+    /** A restore may have taken back commands of this client, so it goes on as a new one. */
+    private void followTimeline() {
+        long timeline = listener.timeline();
+        if (timeline != window.timeline() && window.timeline() != 0) {
+            expireAll("the exchange was restored");
+            window = newWindow();
         }
+        window.setTimeline(timeline);
     }
 
-    private int flush(AeronCluster current) {
+    private int flush() {
         int sent = 0;
         for (int i = 0; i < BATCHES_A_POLL; i++) {
             int length = window.makeBatch();
-            if (length == 0 || current.offer(window.batch(), 0, length) <= 0) {
+            if (length == 0 || !transport.offer(window.batch(), length)) {
                 break;
             }
             sent += window.sent();
@@ -226,7 +224,7 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
     }
 
     private void expireAll(String why) {
-        long end = System.nanoTime() + answerTimeoutNanos + 1;
+        long end = runtime.nanoTime() + answerTimeoutNanos + 1;
         for (long sequence = window.expire(end); sequence != 0; sequence = window.expire(end)) {
             listener.onUnknown(window.correlationOf(sequence), why);
         }
@@ -237,23 +235,16 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
             return 0;
         }
         try {
-            if (connecting == null) {
-                connecting = AeronCluster.asyncConnect(options.context(aeron, this, egressStream));
-                return 1;
-            }
-            AeronCluster session = connecting.poll();
-            if (session == null) {
+            if (!transport.connect(received)) {
                 return 0;
             }
-            connecting = null;
-            cluster = session;
+            open = true;
             lost = false;
             connections++;
-            sendAgain("connected to node " + session.leaderMemberId());
+            sendAgain("connected to node " + transport.leader());
             return 1;
         } catch (AeronException unreachable) {
-            CloseHelper.quietClose(connecting);
-            connecting = null;
+            transport.disconnect();
             state = String.valueOf(unreachable.getMessage());
             retryAt = now + options.retry().toNanos();
             return 0;
@@ -261,7 +252,7 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
     }
 
     private void sendAgain(String why) {
-        lastReceivedAt = System.nanoTime();
+        lastReceivedAt = runtime.nanoTime();
         state = why;
         connected = true;
         resends += window.open() > 0 ? 1 : 0;
@@ -270,12 +261,12 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
     }
 
     private void disconnect(String why) {
-        CloseHelper.quietClose(cluster);
-        cluster = null;
+        transport.disconnect();
+        open = false;
         connected = false;
         lost = false;
         state = why;
-        retryAt = System.nanoTime() + options.retry().toNanos();
+        retryAt = runtime.nanoTime() + options.retry().toNanos();
         listener.onConnection(false, why);
     }
 
@@ -289,12 +280,32 @@ public final class SequencerSession implements AutoCloseable, EgressListener {
         state = "the sequencer rejected a batch: " + refusal + ", expected sequence " + refused.expectedSequence();
         if (refusal == Refusal.UNKNOWN_CLIENT) {
             expireAll("the sequencer has no session of this client");
-            window = newWindow(options);
+            window = newWindow();
         }
     }
 
-    private static CommandWindow newWindow(ClientOptions options) {
-        long clientId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-        return new CommandWindow(clientId, options.window(), options.batchBytes());
+    private CommandWindow newWindow() {
+        long clientId = runtime.random().nextLong(1, Long.MAX_VALUE);
+        CommandWindow fresh = new CommandWindow(clientId, options.window(), options.batchBytes());
+        fresh.setTimeline(listener.timeline());
+        return fresh;
+    }
+
+    private final class Received implements SequencerTransport.Listener {
+        @Override
+        public void onAnswers(DirectBuffer buffer, int offset, int length) {
+            SequencerSession.this.onAnswers(buffer, offset, length);
+        }
+
+        @Override
+        public void onNewLeader(int node) {
+            sendAgain("node " + node + " is the leader");
+        }
+
+        @Override
+        public void onClosed(String why) {
+            lost = true;
+            state = "session closed by the exchange: " + why;
+        }
     }
 }

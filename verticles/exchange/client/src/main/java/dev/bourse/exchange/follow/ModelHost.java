@@ -1,11 +1,14 @@
 package dev.bourse.exchange.follow;
 
+import dev.bourse.exchange.output.ClientRuntime;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.LastOutput;
 import dev.bourse.exchange.state.ExchangeModel;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -13,8 +16,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,8 +27,9 @@ import org.slf4j.LoggerFactory;
  * <p>A subclass can hand the model to another thread in {@link #begin}, and its outputs in {@link #apply}. That thread
  * then runs the queries and takes the snapshots.
  *
- * <p>An error in the outputs stops the model until {@link #restart}, and {@link #failure} returns the reason. All
- * methods are thread-safe, except those that a subclass overrides or that are protected.
+ * <p>An error in the outputs stops the model, and {@link #failure} returns the reason. The host starts it again after a
+ * minute, and then after ever longer pauses. All methods are thread-safe, except those that a subclass overrides or
+ * that are protected.
  *
  * @param <M> the model
  */
@@ -36,11 +38,16 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     /** The model has caught up if its last output is younger than this, or if no other output follows for a while. */
     private static final long CAUGHT_UP_MICROS = TimeUnit.SECONDS.toMicros(1);
 
+    private static final long PACE_MICROS = TimeUnit.SECONDS.toMicros(5);
     private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long MIN_PARK_NANOS = TimeUnit.MICROSECONDS.toNanos(1);
-    private static final long MAX_PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(1);
     /** Maximum time for queries between two polls for outputs, unless a single query takes longer. */
     private static final long QUERY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** The cause of an error may pass, as a full disk does. If it stays, each attempt replays all outputs in vain. */
+    private static final long FIRST_RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private static final long LAST_RETRY_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private final String name;
     private final ModelSubscription subscription;
@@ -48,10 +55,12 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     private final Supplier<M> models;
     private final Clock clock;
     private final ManyToOneConcurrentArrayQueue<Consumer<M>> queries;
-    private final AgentRunner runner;
+    private final ClientRuntime runtime;
+    private volatile Runnable stop;
+    private final Work work;
     private M model;
     private LastOutput last = new LastOutput();
-    private long readAt = System.nanoTime();
+    private long readAt;
     private volatile boolean caughtUp;
     private boolean stopped;
     private volatile boolean restart;
@@ -76,16 +85,17 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         queries = new ManyToOneConcurrentArrayQueue<>(maxQueries);
         model = models.get();
         subscription = new ModelSubscription(outputs, snapshots, new Follower());
-        runner = new AgentRunner(
-                new BackoffIdleStrategy(0, 0, MIN_PARK_NANOS, MAX_PARK_NANOS),
-                fault -> LOG.error("error in the thread of model {}", name, fault),
-                null,
-                new Work());
+        runtime = outputs.runtime();
+        readAt = runtime.nanoTime();
+        work = new Work();
+        stop = work::onClose;
     }
 
     /** Starts the thread. */
-    public final void start() {
-        AgentRunner.startOnThread(runner);
+    public final synchronized void start() {
+        if (!ended) {
+            stop = runtime.repeat(work, MAX_PAUSE, fault -> LOG.error("error in the thread of model {}", name, fault));
+        }
     }
 
     /** Discards the model and starts it again, as after the creation. Also works after an error. */
@@ -95,8 +105,8 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
 
     /** Stops the thread and waits for it. */
     @Override
-    public final void close() {
-        runner.close();
+    public final synchronized void close() {
+        stop.run();
     }
 
     /** Registers the metrics and the readiness of the model under its name, and the metrics of its snapshots. */
@@ -110,15 +120,31 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
                 () -> since,
                 of);
         telemetry.gauge("reader.outputs.missed", "outputs purged before the model read them", this::missedOutputs, of);
+        telemetry.gauge(
+                "reader.output.awaited",
+                "the output that the records wait for because no node and no archive has it, 0 for none",
+                subscription::awaited,
+                of);
+        telemetry.gauge(
+                "reader.stopped",
+                "1 if a failure holds the model up",
+                () -> failure().isEmpty() ? 0 : 1,
+                of);
         telemetry.health().ready(name, () -> {
-            String state = failure.orElseGet(this::state);
-            return failure.isEmpty() && caughtUp ? Health.Status.up(state) : Health.Status.down(state);
+            Optional<String> fault = failure();
+            String state = fault.orElseGet(this::state);
+            return fault.isEmpty() && caughtUp ? Health.Status.up(state) : Health.Status.down(state);
         });
     }
 
     /** Returns why the model stopped or cannot apply the next output. Empty if it works. */
     public final Optional<String> failure() {
-        return failure;
+        long awaited = subscription.awaited();
+        return awaited == 0 || failure.isPresent()
+                ? failure.or(() -> subscription.refusal().map(why -> name + " waits: " + why))
+                : Optional.of(name + " waits for output " + awaited + ", " + state()
+                        + ". Give the nodes their archive with exchange.archive, or accept the gap with " + name
+                        + ".accept-gap=" + awaited);
     }
 
     /** Returns the connected node or the reason for a lost connection, as a text for people. */
@@ -173,10 +199,38 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         return subscription.time();
     }
 
+    /** Returns the monotonic time of the host in nanoseconds. */
+    protected final long nanoTime() {
+        return runtime.nanoTime();
+    }
+
     /** Returns the start of a model without a snapshot. This method and those below run on the model's thread. */
     protected ModelStart first() {
         return ModelStart.first();
     }
+
+    /** Returns the timelines up to the last applied output. */
+    protected final Timelines timelines() {
+        return subscription.timelines();
+    }
+
+    /** See {@link OutputFollower#keepsRecords}. */
+    protected boolean keepsRecords() {
+        return false;
+    }
+
+    /** See {@link OutputFollower#resume}. */
+    protected long resume(Timelines exchange) {
+        return 0;
+    }
+
+    /** See {@link OutputFollower#acceptsGap}. */
+    protected boolean acceptsGap(long firstMissing) {
+        return true;
+    }
+
+    /** See {@link OutputFollower#onAbandoned}. */
+    protected void onAbandoned(String what) {}
 
     /** Returns whether the model can take more outputs now. If not, it gets them later. */
     protected boolean isReady() {
@@ -219,10 +273,16 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     protected void end() {}
 
     private final class Work implements Agent {
+        private long reported;
+        private long pacedAt = runtime.nanoTime();
+        private long pacedMicros;
+        private long retryAt;
+        private long retryNanos = FIRST_RETRY_NANOS;
+
         @Override
         public int doWork() {
             int done = answerQueries();
-            if (restart) {
+            if (restart || (stopped && runtime.nanoTime() - retryAt >= 0)) {
                 restart = false;
                 stopped = false;
                 failure = Optional.empty();
@@ -231,8 +291,8 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
             if (!stopped) {
                 try {
                     // The model must not change while a snapshot copies it. Queries are still answered.
-                    done += snapshots.isHolding() || !isReady() ? 0 : follow();
-                    done += work(System.nanoTime());
+                    done += snapshots.isHolding() ? 0 : followIfReady();
+                    done += work(runtime.nanoTime());
                 } catch (RuntimeException fault) {
                     fail(fault);
                 }
@@ -243,12 +303,12 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         /** Returns the number of answered queries. */
         private int answerQueries() {
             int answered = 0;
-            long end = System.nanoTime() + QUERY_NANOS;
+            long end = runtime.nanoTime() + QUERY_NANOS;
             Consumer<M> query = queries.poll();
             while (query != null) {
                 query.accept(model);
                 answered++;
-                query = System.nanoTime() < end ? queries.poll() : null;
+                query = runtime.nanoTime() < end ? queries.poll() : null;
             }
             return answered;
         }
@@ -262,24 +322,63 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
                 LOG.error("{}", reason.get(), fault);
             }
             if (stopped) {
+                retryAt = runtime.nanoTime() + retryNanos;
+                retryNanos = Math.min(2 * retryNanos, LAST_RETRY_NANOS);
                 onStopped(fault);
             }
         }
 
+        private int followIfReady() {
+            if (isReady()) {
+                return follow();
+            }
+            subscription.suspend();
+            return 0;
+        }
+
         private int follow() {
             int read = subscription.poll();
-            long now = System.nanoTime();
+            long now = runtime.nanoTime();
             readAt = read > 0 ? now : readAt;
+            report(subscription.awaited());
+            if (!subscription.hasBegun()) {
+                // The model is empty, or it has outputs that no longer count.
+                number = 0;
+                caughtUp = false;
+                return read;
+            }
             update(model, !caughtUp);
             long applied = applied();
             failure = applied == number ? failure : Optional.empty();
             number = applied;
             since = model.since();
-            caughtUp |= subscription.isAtBeginning() || (number > 0 && (now - readAt > QUIET_NANOS || isPresent()));
+            caughtUp |= subscription.isAtBeginning()
+                    || (number > 0 && (now - readAt > QUIET_NANOS || isPresent() || (!caughtUp && keepsPace(now))));
             if (snapshots.isDue(last.number())) {
                 snapshots.take(model, last, () -> {});
             }
             return read;
+        }
+
+        private void report(long awaited) {
+            if (awaited != 0 && awaited != reported) {
+                LOG.error("{}", failure().orElse(""));
+            }
+            reported = awaited;
+        }
+
+        /**
+         * If the exchange's time is behind this clock, the present shows in outputs that come as fast as time passes.
+         */
+        private boolean keepsPace(long now) {
+            long passedMicros = (now - pacedAt) / 1_000;
+            if (passedMicros < PACE_MICROS) {
+                return false;
+            }
+            long loggedMicros = subscription.time() - pacedMicros;
+            pacedAt = now;
+            pacedMicros = subscription.time();
+            return Math.abs(loggedMicros - passedMicros) < passedMicros / 10;
         }
 
         private boolean isPresent() {
@@ -288,9 +387,11 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
 
         @Override
         public void onClose() {
-            ended = true;
-            end();
-            subscription.close();
+            if (!ended) {
+                ended = true;
+                end();
+                subscription.close();
+            }
         }
 
         @Override
@@ -306,13 +407,33 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         }
 
         @Override
+        public boolean keepsRecords() {
+            return ModelHost.this.keepsRecords();
+        }
+
+        @Override
+        public long resume(Timelines exchange) {
+            return ModelHost.this.resume(exchange);
+        }
+
+        @Override
+        public boolean acceptsGap(long firstMissing) {
+            return ModelHost.this.acceptsGap(firstMissing);
+        }
+
+        @Override
+        public void onAbandoned(String what) {
+            ModelHost.this.onAbandoned(what);
+        }
+
+        @Override
         public void begin(ModelStart start) {
             M fresh = models.get();
             start.fill(fresh);
             model = fresh;
             last = new LastOutput();
             caughtUp = false;
-            readAt = System.nanoTime();
+            readAt = runtime.nanoTime();
             ModelHost.this.begin(fresh);
         }
 

@@ -1,8 +1,10 @@
 package dev.bourse.exchange.follow;
 
+import dev.bourse.exchange.output.ClientRuntime;
 import dev.bourse.exchange.output.LastOutput;
 import dev.bourse.exchange.snapshot.SnapshotWriter;
 import dev.bourse.exchange.state.ExchangeModel;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.market.snapshot.SnapshotException;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -39,28 +41,34 @@ public final class ModelSnapshots {
     private static final long MIN_INTERVAL_NANOS = 10_000_000_000L;
 
     private final String kind;
-    private final int layout;
     private final SnapshotOptions options;
+    private final ClientRuntime runtime;
     private final Set<Path> ignored = new HashSet<>();
     private final AtomicLong taken = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private final AtomicLong unusable = new AtomicLong();
+    private volatile Timelines timelines = Timelines.NONE;
     private volatile long output;
     private volatile long bytes;
     private volatile long blockedNanos;
     private volatile boolean holding;
     private volatile boolean writing;
-    private long takenAt = System.nanoTime();
+    private long takenAt;
 
     /**
      * Creates the snapshots of a model.
      *
      * @param kind the model's name, which is part of the file names
-     * @param layout version of the saved format. Increase it with each change of the format
      */
-    public ModelSnapshots(String kind, int layout, SnapshotOptions options) {
+    public ModelSnapshots(String kind, SnapshotOptions options) {
+        this(kind, options, ClientRuntime.SYSTEM);
+    }
+
+    /** Creates snapshots that are taken by the time and on the threads of a runtime. */
+    public ModelSnapshots(String kind, SnapshotOptions options, ClientRuntime runtime) {
+        this.runtime = runtime;
+        takenAt = runtime.nanoTime();
         this.kind = kind;
-        this.layout = layout;
         this.options = options;
     }
 
@@ -107,7 +115,7 @@ public final class ModelSnapshots {
         for (Path path : files().reversed()) {
             if (!ignored.contains(path)) {
                 try {
-                    return Optional.of(SnapshotFile.open(path, kind, layout));
+                    return Optional.of(SnapshotFile.open(path, kind));
                 } catch (SnapshotException | UncheckedIOException invalid) {
                     ignore(path, String.valueOf(invalid.getMessage()));
                 }
@@ -123,16 +131,26 @@ public final class ModelSnapshots {
         LOG.warn("ignoring snapshot {}: {}", path, why);
     }
 
+    /** Sets the timelines of the model's outputs. */
+    void follow(Timelines history) {
+        timelines = history;
+    }
+
+    /** Notes that the model starts again, perhaps at an earlier output than its newest snapshot has. */
+    void forget() {
+        output = 0;
+    }
+
     /** Marks a snapshot as used, so that the next one is due later. */
     void used(SnapshotFile file) {
         output = file.head().number();
-        takenAt = System.nanoTime();
+        takenAt = runtime.nanoTime();
         LOG.info("model {} starts from snapshot {}, output {}", kind, file.path(), output);
     }
 
     /** Returns whether a snapshot is due for a model with the outputs up to this number. */
     public boolean isDue(long number) {
-        long since = System.nanoTime() - takenAt;
+        long since = runtime.nanoTime() - takenAt;
         return options.areTaken()
                 && !writing
                 && number > output
@@ -152,11 +170,12 @@ public final class ModelSnapshots {
      * @param last the last output in the model
      */
     public void take(ExchangeModel model, LastOutput last, Runnable released) {
-        SnapshotFile.Head head = new SnapshotFile.Head(kind, layout, last.number(), last.checksum());
+        SnapshotFile.Head head = new SnapshotFile.Head(
+                kind, last.version(), last.number(), last.checksum(), timelines.upTo(last.number()));
         holding = true;
         writing = true;
-        takenAt = System.nanoTime();
-        Thread.ofPlatform().daemon().name(kind + "-snapshot").start(() -> write(model, head, released));
+        takenAt = runtime.nanoTime();
+        runtime.runOnce(kind + "-snapshot", () -> write(model, head, released));
     }
 
     private void write(ExchangeModel model, SnapshotFile.Head head, Runnable released) {
@@ -176,16 +195,17 @@ public final class ModelSnapshots {
     }
 
     private SnapshotBuffer hold(ExchangeModel model, SnapshotFile.Head head, Runnable released) {
-        long began = System.nanoTime();
+        long began = runtime.nanoTime();
         try {
             SnapshotBuffer snapshot = new SnapshotBuffer();
             SnapshotWriter writer = new SnapshotWriter(snapshot);
+            writer.version("the snapshot", head.version());
             writer.value("head", head);
             model.transfer(writer);
             writer.finish();
             return snapshot;
         } finally {
-            blockedNanos = System.nanoTime() - began;
+            blockedNanos = runtime.nanoTime() - began;
             holding = false;
             released.run();
         }

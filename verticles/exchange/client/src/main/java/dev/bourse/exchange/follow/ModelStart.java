@@ -1,6 +1,7 @@
 package dev.bourse.exchange.follow;
 
 import dev.bourse.exchange.state.ExchangeModel;
+import dev.bourse.exchange.state.ExchangeState;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +26,11 @@ public record ModelStart(Kind kind, long number, long missed, Consumer<ExchangeM
     /** Returns the start at output 1. */
     public static ModelStart first() {
         return new ModelStart(Kind.FIRST, 0, 0, model -> {});
+    }
+
+    /** Returns a start from a state of the exchange. */
+    public static ModelStart from(ExchangeState state, long missed) {
+        return new ModelStart(Kind.WORLD, state.number(), missed, model -> model.seed(state));
     }
 
     /**

@@ -1,27 +1,37 @@
 package dev.bourse.exchange.follow;
 
+import dev.bourse.exchange.output.ClientRuntime;
 import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.OutputsPurgedException;
+import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.exchange.protocol.TimelineBeganDecoder;
+import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.Timeline;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.flow.Backoff;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Delivers the exchange's outputs to a model, and reconnects after failures.
  *
  * <p>The model starts from its newest snapshot that is valid and belongs to this exchange. Without one it begins with
  * {@link OutputFollower#first}, usually at output 1. If the outputs it needs were purged, it starts from the newest
- * state of the exchange itself. It fails if the exchange was replaced by another one.
+ * state of the exchange itself. A follower that keeps records gets them from the archive instead.
  *
- * <p>Used by one thread. {@link #missed}, {@link #worlds} and {@link #state} are thread-safe.
+ * <p>If a restore has abandoned outputs that the model has, it starts again. It fails if the exchange was replaced in
+ * any other way.
+ *
+ * <p>Used by one thread. {@link #missed}, {@link #awaited}, {@link #worlds} and {@link #state} are thread-safe.
  */
 public final class ModelSubscription implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ModelSubscription.class);
@@ -31,13 +41,15 @@ public final class ModelSubscription implements AutoCloseable {
     private static final int AHEAD_TIMES = 4;
 
     private static final long LONGEST_GAP_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** While the exchange lacks outputs of the model, it is asked this often whether it was restored. */
+    private static final long INQUIRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final FollowedOutputs.Source source;
     private final ModelSnapshots snapshots;
     private final OutputFollower follower;
     private final long aheadNanos;
-    private final Backoff backoff =
-            new Backoff(Duration.ofMillis(500), Duration.ofSeconds(10), ThreadLocalRandom.current());
+    private final ClientRuntime runtime;
+    private final Backoff backoff;
     private final AtomicLong missed = new AtomicLong();
     private final AtomicLong worlds = new AtomicLong();
     private @Nullable FollowedOutputs outputs;
@@ -45,7 +57,28 @@ public final class ModelSubscription implements AutoCloseable {
     private @Nullable SnapshotFile snapshotToVerify;
 
     private @Nullable String rejection;
-    private boolean needsWorld;
+    /** Why the outputs that the model needs are not available. */
+    private @Nullable String purged;
+    /** Whether the exchange must be asked for its timelines before more outputs are read. */
+    private boolean doubted;
+    /** The failure that stops the model, unless a restore explains it. */
+    private @Nullable ExchangeReplacedException contradiction;
+    /** The timelines up to the model's last output. */
+    private Timelines timelines = Timelines.NONE;
+    /** The timelines of the exchange when the follower's records were compared with them. */
+    private Timelines ofExchange = Timelines.NONE;
+    /** The last output in the follower's records at the start. */
+    private long recorded;
+
+    private final TimelineBeganDecoder timelineBegan = new TimelineBeganDecoder();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    /** The first output of the current subscription. */
+    private long openedAt;
+
+    private boolean connected;
+    private long inquiredAt;
+    private volatile long awaited;
+    private volatile Optional<String> refusal = Optional.empty();
     private boolean begun;
     private long next = 1;
     /** Number of the last output in the model or in a snapshot of it. */
@@ -57,7 +90,7 @@ public final class ModelSubscription implements AutoCloseable {
     private long behindAt;
     private boolean behind;
 
-    private long retryAt = System.nanoTime();
+    private long retryAt;
     private long time;
     private volatile String state = "not connected yet";
 
@@ -72,6 +105,9 @@ public final class ModelSubscription implements AutoCloseable {
         this.snapshots = snapshots;
         this.follower = follower;
         this.aheadNanos = aheadNanos;
+        runtime = source.runtime();
+        backoff = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(10), runtime.random());
+        retryAt = runtime.nanoTime();
     }
 
     /**
@@ -85,7 +121,7 @@ public final class ModelSubscription implements AutoCloseable {
     public int poll() {
         FollowedOutputs current = outputs;
         if (current == null) {
-            if (System.nanoTime() - retryAt < 0) {
+            if (runtime.nanoTime() - retryAt < 0) {
                 return 0;
             }
             current = open();
@@ -97,13 +133,35 @@ public final class ModelSubscription implements AutoCloseable {
         try {
             int read = current.poll(this::take);
             time = Math.max(time, current.time());
-            state = current.state();
+            state = awaited == 0 ? current.state() : state;
             check(current);
             return read;
         } catch (OutputsPurgedException gone) {
-            needsWorld(String.valueOf(gone.getMessage()));
+            onPurged(String.valueOf(gone.getMessage()));
+            return 0;
+        } catch (ExchangeReplacedException other) {
+            if (timelines.all().isEmpty()) {
+                throw other;
+            }
+            contradiction = other;
+            doubt();
             return 0;
         }
+    }
+
+    /** Returns the timelines up to the last output that the follower has received. */
+    public Timelines timelines() {
+        return timelines;
+    }
+
+    /** Returns why the follower's records cannot be continued yet. Thread-safe. */
+    public Optional<String> refusal() {
+        return refusal;
+    }
+
+    /** Returns the output that the follower waits for because no node and no archive has it, or 0. */
+    public long awaited() {
+        return awaited;
     }
 
     /** Returns the log's time of the last outputs, in microseconds, or 0 before the first. */
@@ -142,15 +200,29 @@ public final class ModelSubscription implements AutoCloseable {
         return state;
     }
 
+    /** Forgets why the follower waits, because it has stopped to poll, for example since another process writes. */
+    void suspend() {
+        if (awaited != 0 || refusal.isPresent()) {
+            awaited = 0;
+            refusal = Optional.empty();
+        }
+    }
+
     /** Closes the connection. The next poll begins like the first one. */
     void restart() {
         begun = false;
-        needsWorld = false;
+        purged = null;
+        doubted = false;
+        contradiction = null;
+        awaited = 0;
+        known = 0;
+        timelines = Timelines.NONE;
+        snapshots.forget();
         snapshotToVerify = null;
         rejection = null;
         next = 1;
         time = 0;
-        retryAt = System.nanoTime();
+        retryAt = runtime.nanoTime();
         close();
     }
 
@@ -165,31 +237,134 @@ public final class ModelSubscription implements AutoCloseable {
 
     private @Nullable FollowedOutputs open() {
         try {
-            if (needsWorld) {
-                beginWithWorld(source.exchangeState());
-            } else if (!begun) {
-                snapshotToVerify = snapshots.newest().orElse(null);
-                if (snapshotToVerify == null) {
-                    begin(follower.first());
-                } else {
-                    next = snapshotToVerify.head().number();
-                }
+            if (doubted) {
+                resolveDoubt();
+            }
+            if (purged != null && !bridge(purged)) {
+                retryAt = runtime.nanoTime() + backoff.nextNanos();
+                return null;
+            }
+            if (!begun) {
+                start();
             }
             behind = false;
-            return source.lasting(next);
+            connected = false;
+            openedAt = next;
+            return follower.keepsRecords() ? source.complete(next) : source.lasting(next);
+        } catch (ExchangeReplacedException other) {
+            throw other;
         } catch (RuntimeException failure) {
-            state = (needsWorld ? "cannot start from the exchange's state: " : "cannot start: ") + failure.getMessage();
-            LOG.warn("{}", state, failure);
-            retryAt = System.nanoTime() + backoff.nextNanos();
+            String was = state;
+            state = (purged != null ? "cannot start from the exchange's state: " : "cannot start: ")
+                    + failure.getMessage();
+            LOG.atLevel(state.equals(was) || failure instanceof IllegalStateException ? Level.INFO : Level.WARN)
+                    .log("model {} {}", snapshots.kind(), state);
+            LOG.debug("cause of the failed start", failure);
+            retryAt = runtime.nanoTime() + backoff.nextNanos();
             return null;
         }
     }
 
-    private void beginWithWorld(ExchangeState exchangeState) {
+    private void start() {
+        boolean keepsRecords = follower.keepsRecords();
+        ofExchange = keepsRecords ? source.timelines() : Timelines.NONE;
+        recorded = keepsRecords ? resume() : 0;
+        SnapshotFile snapshot = snapshots.newest().orElse(null);
+        while (snapshot != null && keepsRecords && snapshot.head().number() > recorded) {
+            snapshots.ignore(snapshot.path(), "it is ahead of the records, which end at output " + recorded);
+            snapshot = snapshots.newest().orElse(null);
+        }
+        snapshotToVerify = snapshot;
+        if (snapshot == null) {
+            begin(follower.first(), ofExchange);
+        } else {
+            next = snapshot.head().number();
+        }
+    }
+
+    private long resume() {
+        try {
+            long last = follower.resume(ofExchange);
+            refusal = Optional.empty();
+            return last;
+        } catch (RuntimeException refused) {
+            refusal = Optional.of(String.valueOf(refused.getMessage()));
+            throw refused;
+        }
+    }
+
+    /** Closes the connection, and reads on only after the exchange has told its timelines. */
+    private void doubt() {
+        doubted = !timelines.all().isEmpty();
+        close();
+    }
+
+    private void resolveDoubt() {
+        Timelines now = source.timelines();
+        doubted = false;
+        if (!restartIfAbandoned(now) && contradiction != null) {
+            throw contradiction;
+        }
+    }
+
+    /** @throws ExchangeReplacedException if these are the timelines of another exchange */
+    private boolean restartIfAbandoned(Timelines now) {
+        Timelines.Place place = now.locate(timelines, known);
+        if (place instanceof Timelines.Foreign) {
+            throw new ExchangeReplacedException(
+                    "the model belongs to " + timelines.describe() + ", and the nodes have " + now.describe());
+        }
+        if (!(place instanceof Timelines.Abandoned branch)) {
+            return false;
+        }
+        String what = "a restore has abandoned outputs " + (branch.fork() + 1) + " to " + known
+                + ", and the nodes have " + now.describe();
+        follower.onAbandoned(what);
+        LOG.warn("{}. Model {} starts again", what, snapshots.kind());
+        restart();
+        return true;
+    }
+
+    /** Lets the model continue behind outputs that are not available. Returns false if it must wait for them. */
+    private boolean bridge(String why) {
+        if (!follower.keepsRecords()) {
+            ExchangeState newest = source.exchangeState();
+            beginWithWorld(newest, known > 0 ? Math.max(0, newest.number() - known) : 0);
+            return true;
+        }
+        Optional<ExchangeState> inRecords = stateInRecords();
+        long missing = Math.max(known, recorded) + 1;
+        if (inRecords.isPresent()) {
+            beginWithWorld(inRecords.get(), 0);
+        } else if (follower.acceptsGap(missing)) {
+            ExchangeState later = source.stateAfter(missing);
+            beginWithWorld(later, later.number() - missing + 1);
+        } else {
+            purged = null;
+            awaited = missing;
+            state = why;
+            return false;
+        }
+        return true;
+    }
+
+    /**
+     * Returns a later state whose outputs the records have already, so that nothing is lost if the model skips them.
+     */
+    private Optional<ExchangeState> stateInRecords() {
+        try {
+            return recorded < next
+                    ? Optional.empty()
+                    : Optional.of(source.stateBefore(recorded)).filter(found -> found.number() >= next);
+        } catch (OutputsPurgedException none) {
+            return Optional.empty();
+        }
+    }
+
+    private void beginWithWorld(ExchangeState exchangeState, long lost) {
         long number = exchangeState.number();
-        long lost = known > 0 ? Math.max(0, number - known) : 0;
-        begin(new ModelStart(ModelStart.Kind.WORLD, number, lost, model -> model.seed(exchangeState)));
-        needsWorld = false;
+        begin(ModelStart.from(exchangeState, lost), exchangeState.timelines());
+        purged = null;
         worlds.incrementAndGet();
         missed.addAndGet(lost);
         time = Math.max(time, exchangeState.time());
@@ -200,11 +375,39 @@ public final class ModelSubscription implements AutoCloseable {
         backoff.reset();
     }
 
-    private void begin(ModelStart start) {
+    /** @param history has the timelines up to the start, and may have later ones */
+    private void begin(ModelStart start, Timelines history) {
+        follow(history.upTo(start.number()));
         follower.begin(start);
         next = start.number() + 1;
         known = start.number();
+        awaited = 0;
         begun = true;
+    }
+
+    private void follow(Timelines history) {
+        timelines = history;
+        snapshots.follow(history);
+    }
+
+    private void pass(long number, DirectBuffer buffer, int offset, int length) {
+        if (length >= MessageHeaderDecoder.ENCODED_LENGTH
+                && Messages.templateId(buffer, offset) == TimelineBeganDecoder.TEMPLATE_ID) {
+            Timelines longer = timelines
+                    .upTo(number - 1)
+                    .with(Timeline.of(timelineBegan.wrapAndApplyHeader(buffer, offset, header)));
+            if (ofExchange.locate(longer, number) instanceof Timelines.Foreign) {
+                throw new ExchangeReplacedException("output " + number + " belongs to " + longer.describe()
+                        + ", and the nodes have " + ofExchange.describe() + ". Check their exchange.archive");
+            }
+            follow(longer);
+        }
+        follower.onOutput(number, buffer, offset, length);
+        next = number + 1;
+        known = number;
+        if (awaited != 0 && number >= awaited) {
+            awaited = 0;
+        }
     }
 
     private void take(long number, DirectBuffer buffer, int offset, int length) {
@@ -213,9 +416,7 @@ public final class ModelSubscription implements AutoCloseable {
             return;
         }
         if (snapshot == null) {
-            follower.onOutput(number, buffer, offset, length);
-            next = number + 1;
-            known = number;
+            pass(number, buffer, offset, length);
         } else if (number != snapshot.head().number()) {
             rejection = "received output " + number + " instead of its last output "
                     + snapshot.head().number();
@@ -223,7 +424,9 @@ public final class ModelSubscription implements AutoCloseable {
             rejection = "output " + number + " of this exchange is different, the snapshot belongs to another exchange";
         } else {
             try {
-                begin(new ModelStart(ModelStart.Kind.SNAPSHOT, number, 0, snapshot::load));
+                begin(
+                        new ModelStart(ModelStart.Kind.SNAPSHOT, number, 0, snapshot::load),
+                        snapshot.head().timelines());
                 snapshots.used(snapshot);
                 snapshotToVerify = null;
             } catch (RuntimeException damaged) {
@@ -239,7 +442,7 @@ public final class ModelSubscription implements AutoCloseable {
         SnapshotFile snapshot = snapshotToVerify;
         long had = snapshot == null ? known : snapshot.head().number();
         long timeout = snapshot == null ? AHEAD_TIMES * aheadNanos : aheadNanos;
-        long now = System.nanoTime();
+        long now = runtime.nanoTime();
         if (current.end() > had) {
             behind = false;
         } else if (current.end() > 0) {
@@ -249,6 +452,19 @@ public final class ModelSubscription implements AutoCloseable {
             behindAt = now;
             behind = true;
         }
+        if (behind && behindAt == now && now - behindSince > INQUIRY_NANOS && inquire(current, now)) {
+            return;
+        }
+        // A new connection is compared by the last output, but there is none yet.
+        if (connected
+                && current.end() == 0
+                && next == openedAt
+                && snapshot == null
+                && !timelines.all().isEmpty()) {
+            doubt();
+            return;
+        }
+        connected = current.end() > 0;
         if (behind && behindAt == now && now - behindSince > timeout) {
             String foreign = "has output " + had + ", but the last output of the exchange is " + (current.end() - 1)
                     + ". It belongs to another exchange";
@@ -258,21 +474,59 @@ public final class ModelSubscription implements AutoCloseable {
             rejection = "it " + foreign;
         }
         if (snapshot != null && rejection != null) {
-            snapshots.ignore(snapshot.path(), rejection);
-            snapshotToVerify = null;
-            rejection = null;
-            close();
+            reject(snapshot, rejection);
         }
     }
 
-    private void needsWorld(String why) {
-        LOG.warn("{}", why);
+    /** Asks an exchange that lacks outputs whether a restore has abandoned them. Returns true if so. */
+    private boolean inquire(FollowedOutputs current, long now) {
+        SnapshotFile snapshot = snapshotToVerify;
+        Timelines own = snapshot == null ? timelines : snapshot.head().timelines();
+        if (own.all().isEmpty() || (inquiredAt != 0 && now - inquiredAt < INQUIRY_NANOS)) {
+            return false;
+        }
+        Timelines answer;
+        try {
+            answer = current.askTimelines().orElseGet(source::timelines);
+        } catch (RuntimeException unanswered) {
+            LOG.debug("the exchange does not tell its timelines", unanswered);
+            return false;
+        } finally {
+            inquiredAt = runtime.nanoTime();
+        }
+        if (snapshot == null) {
+            return restartIfAbandoned(answer);
+        }
+        Timelines.Place place = answer.locate(own, snapshot.head().number());
+        if (place instanceof Timelines.Abandoned || place instanceof Timelines.Foreign) {
+            reject(snapshot, "it belongs to " + own.describe() + ", and the nodes have " + answer.describe());
+        }
+        return snapshotToVerify == null;
+    }
+
+    private void reject(SnapshotFile snapshot, String why) {
+        snapshots.ignore(snapshot.path(), why);
+        snapshotToVerify = null;
+        rejection = null;
+        close();
+    }
+
+    private void onPurged(String why) {
+        if (awaited == 0) {
+            LOG.warn("{}", why);
+        }
         state = why;
-        if (snapshotToVerify != null) {
-            known = snapshotToVerify.head().number();
+        SnapshotFile snapshot = snapshotToVerify;
+        if (follower.keepsRecords() && snapshot != null) {
+            reject(snapshot, why);
+            return;
+        }
+        if (snapshot != null) {
+            known = snapshot.head().number();
             snapshotToVerify = null;
         }
-        needsWorld = true;
-        close();
+        // The output that is missing may be the last one, which was only wanted for a comparison.
+        purged = follower.keepsRecords() && next > openedAt ? null : why;
+        doubt();
     }
 }

@@ -4,6 +4,7 @@ import dev.bourse.exchange.output.LastOutput;
 import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.snapshot.SnapshotWriter;
 import dev.bourse.exchange.state.ExchangeModel;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.market.snapshot.SnapshotException;
 import dev.bourse.platform.file.AtomicFiles;
 import java.io.BufferedInputStream;
@@ -28,12 +29,14 @@ record SnapshotFile(Path path, Head head) {
      * The beginning of the file.
      *
      * @param kind the model's name
-     * @param layout version of the format of the model's data
+     * @param version that of the last output, so that the earlier build can load it until the exchange switches
      * @param number number of the last output in the model
      * @param checksum checksum of that output's bytes
+     * @param timelines those of the exchange up to that output
      */
-    record Head(String kind, int layout, long number, long checksum) {
-        static Head read(SnapshotReader reader) {
+    record Head(String kind, int version, long number, long checksum, Timelines timelines) {
+        static Head read(SnapshotReader reader, Path path) {
+            reader.version(path.toString(), 0);
             return reader.value("head", Head.class, null);
         }
     }
@@ -41,18 +44,14 @@ record SnapshotFile(Path path, Head head) {
     /**
      * Opens a file and reads its head.
      *
-     * @throws SnapshotException if the file is not a snapshot of this kind and layout
+     * @throws SnapshotException if the file is not a snapshot of this kind
+     * @throws dev.bourse.market.snapshot.VersionException if it is that of a newer release
      */
-    static SnapshotFile open(Path path, String kind, int layout) {
+    static SnapshotFile open(Path path, String kind) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(path), BUFFER)) {
-            Head head = Head.read(new SnapshotReader((into, length) -> fill(in, into, length)));
+            Head head = Head.read(new SnapshotReader((into, length) -> fill(in, into, length)), path);
             if (!head.kind().equals(kind)) {
                 throw new SnapshotException("it is a snapshot of model " + head.kind() + ", not of " + kind);
-            }
-            if (head.layout() != layout) {
-                throw new SnapshotException("it has version " + head.layout() + " of the format of " + kind
-                        + ", and this program reads version " + layout
-                        + (head.layout() > layout ? ". A newer program wrote it" : ". An older program wrote it"));
             }
             return new SnapshotFile(path, head);
         } catch (IOException unreadable) {
@@ -73,7 +72,7 @@ record SnapshotFile(Path path, Head head) {
     void load(ExchangeModel fresh) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(path), BUFFER)) {
             SnapshotReader reader = new SnapshotReader((into, length) -> fill(in, into, length));
-            Head.read(reader);
+            Head.read(reader, path);
             fresh.transfer(reader);
             reader.finish();
         } catch (IOException unreadable) {

@@ -1,5 +1,10 @@
 package dev.bourse.exchange.journal;
 
+import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.session.DivergenceException;
+import dev.bourse.market.snapshot.DataVersion;
+import dev.bourse.market.snapshot.VersionException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -7,7 +12,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -22,9 +26,11 @@ public final class JournalReader implements AutoCloseable {
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER).order(ByteOrder.LITTLE_ENDIAN);
     private final UnsafeBuffer bytes = new UnsafeBuffer(buffer.array());
     private final CRC32C checksum = new CRC32C();
+    private final CommandResult result = new CommandResult();
     private long filePosition;
     private long number;
     private long timestamp;
+    private int outputs;
     private int offset;
     private int length;
 
@@ -37,12 +43,11 @@ public final class JournalReader implements AutoCloseable {
             if (!isAvailable(JournalFormat.FILE_HEADER) || buffer.getLong(buffer.position()) != JournalFormat.MAGIC) {
                 throw new JournalException(file + " is not a journal: it does not begin with BOURSEJ1");
             }
-            int version = buffer.getInt(buffer.position() + Long.BYTES);
-            if (version != JournalFormat.VERSION) {
-                throw new JournalException(file + " is a journal of version " + version + ", supported is version "
-                        + JournalFormat.VERSION);
-            }
+            DataVersion.require(file.toString(), buffer.getInt(buffer.position() + Long.BYTES));
             advance(JournalFormat.FILE_HEADER);
+        } catch (VersionException newer) {
+            channel.close();
+            throw new JournalException(String.valueOf(newer.getMessage()));
         } catch (IOException | JournalException e) {
             channel.close();
             throw e;
@@ -78,34 +83,33 @@ public final class JournalReader implements AutoCloseable {
         }
         number = found;
         timestamp = buffer.getLong(at + JournalFormat.TIME);
+        outputs = buffer.getInt(at + JournalFormat.OUTPUTS);
         offset = at + JournalFormat.RECORD_HEADER;
         advance(whole);
         return true;
     }
 
-    /** Returns the buffer with the current command's message, valid until {@link #next}. */
-    public DirectBuffer buffer() {
-        return bytes;
-    }
-
-    /** Returns the offset of the message in {@link #buffer}. */
-    public int offset() {
-        return offset;
-    }
-
-    /** Returns the length of the message in bytes. */
-    public int length() {
-        return length;
+    /**
+     * Applies the current command to a core.
+     *
+     * @throws JournalException if its outputs are not the recorded ones, which are then not passed on
+     */
+    public void applyTo(ExchangeCore core, OutputConsumer output) throws JournalException {
+        long first = core.outputNumber() + 1;
+        try {
+            if (result.apply(core, bytes, offset, length, timestamp) != outputs) {
+                throw new DivergenceException(
+                        number, first, "it or a later output of the command has another checksum");
+            }
+        } catch (DivergenceException | VersionException refused) {
+            throw new JournalException("cannot replay " + file + ": " + refused.getMessage());
+        }
+        result.passTo(output);
     }
 
     /** Returns the current command's number, 0 before the first. */
     public long number() {
         return number;
-    }
-
-    /** Returns the current command's time in microseconds. */
-    public long timestamp() {
-        return timestamp;
     }
 
     @Override

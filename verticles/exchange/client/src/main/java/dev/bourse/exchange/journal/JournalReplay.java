@@ -21,7 +21,7 @@ public final class JournalReplay {
         try (JournalReader reader = new JournalReader(journal)) {
             while (reader.number() < until && reader.next()) {
                 if (reader.number() > core.commandNumber()) {
-                    core.apply(reader.buffer(), reader.offset(), reader.length(), reader.timestamp(), output);
+                    reader.applyTo(core, output);
                 }
             }
         }

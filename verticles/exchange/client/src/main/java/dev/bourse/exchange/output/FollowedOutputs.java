@@ -1,6 +1,8 @@
 package dev.bourse.exchange.output;
 
 import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.Timelines;
+import java.util.Optional;
 
 /**
  * A subscription to the exchange's outputs, starting at any number. Each output is delivered once and in order,
@@ -29,6 +31,19 @@ public interface FollowedOutputs extends AutoCloseable {
         return 0;
     }
 
+    /**
+     * Asks for {@link Source#timelines} over this subscription's connection. Empty if it has none that can do so.
+     * Blocks.
+     */
+    default Optional<Timelines> askTimelines() {
+        return Optional.empty();
+    }
+
+    /** Returns whether no further output comes, so that the next one needs another subscription. */
+    default boolean hasEnded() {
+        return false;
+    }
+
     /** Returns the connected node or the reason for a lost connection, as a text for people. */
     String state();
 
@@ -45,9 +60,54 @@ public interface FollowedOutputs extends AutoCloseable {
          */
         FollowedOutputs open(long from);
 
+        /** Returns the time and the threads of those who read from this source. */
+        default ClientRuntime runtime() {
+            return ClientRuntime.SYSTEM;
+        }
+
         /** Subscribes to the outputs from this number, and reconnects after failures. */
         default FollowedOutputs lasting(long from) {
             return new ReconnectingOutputs(this, from);
+        }
+
+        /**
+         * Subscribes like {@link #lasting}, and takes outputs from the archive while the nodes do not retain them. This
+         * is for readers that keep records.
+         */
+        default FollowedOutputs complete(long from) {
+            return new ReconnectingOutputs(this, from, true);
+        }
+
+        /**
+         * Subscribes to archived outputs from this number, until they have {@linkplain #hasEnded ended}.
+         *
+         * @throws OutputsPurgedException here or in a poll, if no archive has the first one
+         */
+        default FollowedOutputs archived(long from) {
+            throw new OutputsPurgedException("output " + from + " was purged, and there is no archive");
+        }
+
+        /**
+         * Returns the timelines that the exchange has now. Blocks.
+         *
+         * @throws RuntimeException if no node serves the exchange
+         */
+        default Timelines timelines() {
+            return Timelines.NONE;
+        }
+
+        /**
+         * Copies the newest state in the nodes and the archive that includes no output after this one. Blocks.
+         *
+         * @throws OutputsPurgedException if there is none
+         */
+        default ExchangeState stateBefore(long output) {
+            throw new OutputsPurgedException("there is no state from before output " + (output + 1));
+        }
+
+        /** Copies the oldest state in the nodes and the archive that includes this output. Blocks. */
+        default ExchangeState stateAfter(long output) {
+            return exchangeState();
         }
 
         /**

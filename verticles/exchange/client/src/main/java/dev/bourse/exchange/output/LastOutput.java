@@ -1,5 +1,7 @@
 package dev.bourse.exchange.output;
 
+import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.market.snapshot.DataVersion;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -23,6 +25,13 @@ public final class LastOutput {
     /** Returns its number, or 0 before the first. */
     public long number() {
         return number;
+    }
+
+    /** Returns the version that was in force when the exchange wrote it. */
+    public int version() {
+        return length < MessageHeaderDecoder.ENCODED_LENGTH
+                ? DataVersion.OLDEST
+                : new MessageHeaderDecoder().wrap(bytes, 0).version();
     }
 
     /** Returns a checksum of its bytes. */

@@ -96,12 +96,12 @@ public final class NodeSnapshots {
         throw new IllegalStateException("no node has a readable snapshot of the exchange: " + failures);
     }
 
-    /** Empty if the node has purged the snapshot since it was listed. Its newer ones are still of use then. */
+    /** Empty if the node has purged the snapshot or refused to complete it. Its other ones are still of use then. */
     private Optional<Found> find(AeronArchive archive, OutputSource source, ArchiveRecording recording) {
         try {
             long number = SnapshotReplay.read(archive, source, recording, NodeSnapshots::numberOf);
             return Optional.of(new Found(source, recording, number));
-        } catch (ArchiveException refused) {
+        } catch (ArchiveException | IllegalStateException | SnapshotException refused) {
             failures.add(source.name() + ": " + refused.getMessage());
             return Optional.empty();
         }
@@ -132,6 +132,7 @@ public final class NodeSnapshots {
             long progressAt = System.nanoTime();
             while (replay.position() < end) {
                 int fragments = replay.poll(handler, FRAGMENTS);
+                log.requireApplied();
                 if (fragments > 0) {
                     progressAt = System.nanoTime();
                 } else if (System.nanoTime() - progressAt > timeoutNanos) {
@@ -145,8 +146,8 @@ public final class NodeSnapshots {
     }
 
     /** Returns the second number of a state, after the version of its format. */
-    private static long numberOf(SnapshotReader reader) {
-        reader.number("version of the state", 0);
+    public static long numberOf(SnapshotReader reader) {
+        reader.version("the snapshot of the exchange", 0);
         return reader.number("output number", 0);
     }
 

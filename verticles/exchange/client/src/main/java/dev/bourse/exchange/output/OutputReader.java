@@ -1,16 +1,10 @@
 package dev.bourse.exchange.output;
 
 import io.aeron.Aeron;
-import io.aeron.FragmentAssembler;
-import io.aeron.archive.client.AeronArchive;
-import io.aeron.archive.client.ArchiveException;
-import io.aeron.exceptions.AeronException;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,28 +20,20 @@ import org.jspecify.annotations.Nullable;
  * seconds if a node does not respond.
  */
 public final class OutputReader implements FollowedOutputs {
-    private static final int FRAGMENTS = 16;
     /** After this number of attempts at each node, the reader does not wait for nodes that do not respond. */
     private static final int MAX_ROUNDS = 10;
 
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final Aeron aeron;
-    private final List<OutputSource> sources;
+    private final List<? extends OutputNode> sources;
+    private final ClientRuntime runtime;
     private final long timeoutNanos;
     private final OutputSequence sequence;
-    private final FragmentAssembler assembler =
-            Replay.assembling((buffer, offset, length, header) -> onBatch(buffer, offset, length));
-    /**
-     * A copy of the current batch. Aeron's buffers are mapped memory. If the media driver ends while a consumer waits,
-     * reading them would crash the JVM.
-     */
-    private final ExpandableArrayBuffer batch = new ExpandableArrayBuffer();
+    private final OutputNode.BatchHandler handler = this::onBatch;
 
     private NumberedOutputConsumer consumer = (number, buffer, offset, length) -> {};
     private int sourceIndex;
-    private @Nullable AeronArchive archive;
-    private @Nullable Replay replay;
+    private OutputNode.@Nullable Batches replay;
     private boolean gap;
     private @Nullable ExchangeReplacedException other;
     /** Nodes that have reported, since the last output, that they purged the next one. */
@@ -71,15 +57,26 @@ public final class OutputReader implements FollowedOutputs {
      * @param timeoutMillis time without any message after which the reader switches to another node. More than 1,000
      */
     public OutputReader(Aeron aeron, List<OutputSource> sources, long from, long timeoutMillis) {
+        this(
+                sources.stream()
+                        .map(source -> new AeronOutputNode(aeron, source, TimeUnit.MILLISECONDS.toNanos(timeoutMillis)))
+                        .toList(),
+                from,
+                timeoutMillis,
+                ClientRuntime.SYSTEM);
+    }
+
+    /** Creates a reader of nodes that are reached in any way. */
+    public OutputReader(List<? extends OutputNode> sources, long from, long timeoutMillis, ClientRuntime runtime) {
         if (sources.isEmpty() || from < 1) {
             throw new IllegalArgumentException(
                     "got " + sources.size() + " nodes and first output " + from + ", both must be 1 or more");
         }
-        this.aeron = aeron;
+        this.runtime = runtime;
         this.sources = List.copyOf(sources);
         timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         sequence = new OutputSequence(from);
-        retryAt = System.nanoTime();
+        retryAt = runtime.nanoTime();
     }
 
     /** Returns the number of the next output. All outputs before it were passed to the consumer. */
@@ -117,16 +114,14 @@ public final class OutputReader implements FollowedOutputs {
      */
     @Override
     public int poll(NumberedOutputConsumer newConsumer) {
-        Replay current = replay;
+        OutputNode.Batches current = replay;
         if (current == null) {
-            return System.nanoTime() - retryAt < 0 ? 0 : connect();
+            return runtime.nanoTime() - retryAt < 0 ? 0 : connect();
         }
         consumer = newConsumer;
         delivered = 0;
-        int fragments = current.poll(assembler, FRAGMENTS);
-        // The archive ends a session whose pings are not read.
-        Objects.requireNonNull(archive).controlResponsePoller().poll();
-        long now = System.nanoTime();
+        int fragments = current.poll(handler);
+        long now = runtime.nanoTime();
         if (fragments > 0) {
             lastReceivedAt = now;
         }
@@ -161,8 +156,7 @@ public final class OutputReader implements FollowedOutputs {
             return;
         }
         try {
-            batch.putBytes(0, buffer, offset, length);
-            int taken = sequence.take(batch, 0, length, consumer);
+            int taken = sequence.take(buffer, offset, length, consumer);
             gap = taken < 0;
             delivered += Math.max(0, taken);
         } catch (ExchangeReplacedException found) {
@@ -172,56 +166,33 @@ public final class OutputReader implements FollowedOutputs {
     }
 
     private int connect() {
-        OutputSource source = sources.get(sourceIndex);
+        OutputNode source = sources.get(sourceIndex);
         attempts++;
         try {
-            AeronArchive connected = source.connect(aeron, timeoutNanos);
-            archive = connected;
-            begin(connected, source);
-        } catch (AeronException | IllegalStateException | IllegalArgumentException unreachable) {
+            replay = source.open(sequence.next(), sequence.from());
+        } catch (OutputsPurgedException lacks) {
+            onPurged(String.valueOf(lacks.getMessage()));
+            return 0;
+        } catch (IllegalStateException unreachable) {
             switchNode(String.valueOf(unreachable.getMessage()));
-        }
-        return 0;
-    }
-
-    private void begin(AeronArchive connected, OutputSource source) {
-        RecordingProbe probe = new RecordingProbe(connected, source);
-        OutputRecording chosen = null;
-        long oldest = Long.MAX_VALUE;
-        for (OutputRecording recording : OutputRecording.list(connected)) {
-            if (recording.first() <= sequence.next() && !recording.isEmpty()) {
-                chosen = recording;
-            }
-            oldest = Math.min(oldest, recording.first());
-        }
-        if (chosen != null) {
-            oldest = probe.firstOf(chosen);
-        }
-        if (oldest > sequence.next() && oldest < Long.MAX_VALUE) {
-            onPurged(oldest);
-            return;
-        }
-        if (chosen == null) {
-            switchNode("it has no outputs before " + sequence.next());
-            return;
+            return 0;
         }
         purged.clear();
         attempts = 0;
-        long from = probe.positionOf(chosen, sequence.from());
         sequence.connectionChanged();
-        replay = Replay.open(connected, source, chosen.id(), from, AeronArchive.REPLAY_ALL_AND_FOLLOW);
-        lastReceivedAt = System.nanoTime();
+        lastReceivedAt = runtime.nanoTime();
         lastUpToDateAt = lastReceivedAt;
         state = "reading from " + source.name();
+        return 0;
     }
 
     /**
      * Handles a node that lacks the next output. A single node may be new, so the others are tried first. Nodes that do
      * not respond are not waited for forever.
      */
-    private void onPurged(long oldest) {
+    private void onPurged(String why) {
         purged.set(sourceIndex);
-        switchNode("its first output is " + oldest);
+        switchNode(why);
         if (purged.cardinality() == sources.size() || attempts > MAX_ROUNDS * sources.size()) {
             throw new OutputsPurgedException("output " + sequence.next() + " was purged from " + purged.cardinality()
                     + " of " + sources.size() + " nodes, " + state);
@@ -234,7 +205,7 @@ public final class OutputReader implements FollowedOutputs {
         gap = false;
         changes++;
         sourceIndex = (sourceIndex + 1) % sources.size();
-        retryAt = System.nanoTime() + RETRY_NANOS;
+        retryAt = runtime.nanoTime() + RETRY_NANOS;
     }
 
     private void disconnect() {
@@ -242,14 +213,10 @@ public final class OutputReader implements FollowedOutputs {
             if (replay != null) {
                 replay.close();
             }
-            if (archive != null) {
-                archive.close();
-            }
-        } catch (ArchiveException | IllegalStateException gone) {
+        } catch (IllegalStateException gone) {
             state = state + ", " + gone.getMessage();
         } finally {
             replay = null;
-            archive = null;
         }
     }
 }

@@ -1,8 +1,9 @@
 package dev.bourse.exchange.output;
 
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.flow.Backoff;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Optional;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,19 +22,32 @@ public final class ReconnectingOutputs implements FollowedOutputs {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
 
     private final Source source;
+    private final ClientRuntime runtime;
+    private final boolean usesArchive;
+    private boolean inArchive;
+    private long afterArchive;
     private @Nullable FollowedOutputs open;
     private @Nullable RuntimeException fault;
     private final LastOutput last = new LastOutput();
     private long next;
     private long time;
     private long end;
-    private final Backoff backoff = new Backoff(MIN_PAUSE, MAX_PAUSE, ThreadLocalRandom.current());
-    private long retryAt = System.nanoTime();
+    private final Backoff backoff;
+    private long retryAt;
     private String state = "not connected yet";
 
     /** @param from number of the first output, 1 or more */
     public ReconnectingOutputs(Source source, long from) {
+        this(source, from, false);
+    }
+
+    /** @param usesArchive whether outputs that the nodes have purged are read from the archive */
+    ReconnectingOutputs(Source source, long from, boolean usesArchive) {
         this.source = source;
+        this.usesArchive = usesArchive;
+        runtime = source.runtime();
+        backoff = new Backoff(MIN_PAUSE, MAX_PAUSE, runtime.random());
+        retryAt = runtime.nanoTime();
         next = from;
     }
 
@@ -45,14 +59,16 @@ public final class ReconnectingOutputs implements FollowedOutputs {
     @Override
     public int poll(NumberedOutputConsumer consumer) {
         FollowedOutputs current = open;
-        if (current == null && System.nanoTime() - retryAt < 0) {
+        if (current == null && runtime.nanoTime() - retryAt < 0) {
             return 0;
         }
         int read = 0;
         try {
             if (current == null) {
                 // Read the last output again, to check that the exchange is still the same.
-                current = source.open(last.number() == next - 1 ? Math.max(1, next - 1) : next);
+                // The nodes may begin exactly where the archive has ended.
+                long from = last.number() == next - 1 && next != afterArchive ? Math.max(1, next - 1) : next;
+                current = inArchive ? source.archived(from) : source.open(from);
                 open = current;
             }
             read = current.poll((number, buffer, offset, length) -> take(consumer, number, buffer, offset, length));
@@ -62,8 +78,19 @@ public final class ReconnectingOutputs implements FollowedOutputs {
             if (read > 0 && fault == null) {
                 backoff.reset();
             }
-        } catch (OutputsPurgedException | ExchangeReplacedException gone) {
-            throw gone;
+            if (current.hasEnded()) {
+                afterArchive = next;
+                change(false);
+            }
+        } catch (OutputsPurgedException gone) {
+            if (!usesArchive || inArchive) {
+                change(false);
+                throw gone;
+            }
+            LOG.info("{}. Continuing from the archive", gone.getMessage());
+            change(true);
+        } catch (ExchangeReplacedException other) {
+            throw other;
         } catch (RuntimeException broken) {
             logFailure(current == null, broken);
             reconnect();
@@ -80,6 +107,11 @@ public final class ReconnectingOutputs implements FollowedOutputs {
     @Override
     public long time() {
         return time;
+    }
+
+    @Override
+    public Optional<Timelines> askTimelines() {
+        return open == null ? Optional.empty() : open.askTimelines();
     }
 
     @Override
@@ -131,8 +163,14 @@ public final class ReconnectingOutputs implements FollowedOutputs {
         LOG.debug("cause of the lost connection", why);
     }
 
+    private void change(boolean toArchive) {
+        inArchive = toArchive;
+        close();
+    }
+
     private void reconnect() {
-        retryAt = System.nanoTime() + backoff.nextNanos();
+        inArchive = false;
+        retryAt = runtime.nanoTime() + backoff.nextNanos();
         try {
             close();
         } catch (RuntimeException gone) {

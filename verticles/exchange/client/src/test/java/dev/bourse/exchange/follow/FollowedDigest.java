@@ -11,7 +11,6 @@ import org.agrona.DirectBuffer;
 
 /** A model with its snapshots in a folder and its outputs. Used by one thread, the test's. */
 public final class FollowedDigest implements OutputFollower, AutoCloseable {
-    public static final int LAYOUT = 4;
     private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
     public final List<String> starts = new ArrayList<>();
@@ -21,14 +20,14 @@ public final class FollowedDigest implements OutputFollower, AutoCloseable {
     private LastOutput last = new LastOutput();
 
     public FollowedDigest(FollowedOutputs.Source source, Path folder) {
-        snapshots = new ModelSnapshots("digest", LAYOUT, new SnapshotOptions(folder, Duration.ofNanos(1), 1));
+        snapshots = new ModelSnapshots("digest", new SnapshotOptions(folder, Duration.ofNanos(1), 1));
         subscription = new ModelSubscription(source, snapshots, this);
     }
 
-    /** Creates a reader that does not wait for missing outputs. */
-    public FollowedDigest(FollowedOutputs.Source source, Path folder, int layout) {
-        snapshots = new ModelSnapshots("digest", layout, new SnapshotOptions(folder, Duration.ofNanos(1), 1));
-        subscription = new ModelSubscription(source, snapshots, this, 0);
+    /** Creates a reader that waits this long for missing outputs. */
+    public FollowedDigest(FollowedOutputs.Source source, Path folder, Duration patience) {
+        snapshots = new ModelSnapshots("digest", new SnapshotOptions(folder, Duration.ofNanos(1), 1));
+        subscription = new ModelSubscription(source, snapshots, this, patience.toNanos());
     }
 
     @Override

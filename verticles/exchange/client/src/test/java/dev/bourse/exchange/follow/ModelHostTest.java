@@ -24,7 +24,7 @@ class ModelHostTest {
 
     private ModelHost<Digest> host(SnapshotOptions snapshots) {
         return new ModelHost<>(
-                source, new ModelSnapshots("digest", 1, snapshots), BreakingDigest::new, Clock.SYSTEM, MAX_QUERIES);
+                source, new ModelSnapshots("digest", snapshots), BreakingDigest::new, Clock.SYSTEM, MAX_QUERIES);
     }
 
     /** Fails at one of the outputs. */
@@ -49,6 +49,22 @@ class ModelHostTest {
         Eventually.equal(100L, host::number);
         assertThat(ask()).isTrue();
         Eventually.equal(List.of(source.all().hash), () -> List.copyOf(answers));
+    }
+
+    @Test
+    void aRunningModelFollowsARestoreWhetherTheNewTimelineIsLongerOrShorter() {
+        RestorableExchange exchange = new RestorableExchange(1).trade(10).purge();
+        long fork = exchange.trade(10).size();
+        host = new ModelHost<>(
+                exchange, new ModelSnapshots("digest", SnapshotOptions.none()), Digest::new, Clock.SYSTEM, MAX_QUERIES);
+        host.start();
+        Eventually.equal(exchange.trade(50).size(), host::number);
+
+        Eventually.equal(exchange.restore(fork).trade(200).size(), host::number);
+        Eventually.equal(exchange.restore(fork).size(), host::number);
+
+        assertThat(host.seeds()).isEqualTo(3);
+        assertThat(host.failure()).isEmpty();
     }
 
     @Test
@@ -106,7 +122,7 @@ class ModelHostTest {
         host =
                 new ModelHost<>(
                         source,
-                        new ModelSnapshots("digest", 1, SnapshotOptions.none()),
+                        new ModelSnapshots("digest", SnapshotOptions.none()),
                         BreakingDigest::new,
                         Clock.SYSTEM,
                         MAX_QUERIES) {
@@ -130,7 +146,7 @@ class ModelHostTest {
     @Test
     void itContinuesFromItsSnapshotAfterARestart(@TempDir Path folder) {
         SnapshotOptions each = new SnapshotOptions(folder, Duration.ofNanos(1), 1);
-        ModelSnapshots snapshots = new ModelSnapshots("digest", 1, each);
+        ModelSnapshots snapshots = new ModelSnapshots("digest", each);
         host = new ModelHost<>(source, snapshots, Digest::new, Clock.SYSTEM, MAX_QUERIES);
         host.start();
         Eventually.equal(100L, snapshots::output);

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.exchange.output.ExchangeReplacedException;
+import dev.bourse.exchange.snapshot.SnapshotWriter;
+import dev.bourse.market.snapshot.DataVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,12 +27,12 @@ class ModelSubscriptionTest {
     @Test
     @DisplayName("A model without a snapshot starts at output 1, and after a restart at its snapshot")
     void startsFromItsSnapshot() {
-        try (FollowedDigest reader = new FollowedDigest(source, folder, FollowedDigest.LAYOUT).readTo(10)) {
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(10)) {
             reader.snapshot();
             assertThat(reader.starts).containsExactly("FIRST 0 missed 0");
         }
         source.append(1, 10);
-        try (FollowedDigest reader = new FollowedDigest(source, folder, FollowedDigest.LAYOUT).readTo(20)) {
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(20)) {
             assertThat(reader.starts).containsExactly("SNAPSHOT 10 missed 0");
             assertThat(reader.model.hash).isEqualTo(source.all().hash);
             assertThat(reader.snapshots.unusable()).isZero();
@@ -40,7 +43,7 @@ class ModelSubscriptionTest {
     @DisplayName("A model of an exchange without outputs is up to date until the first output")
     void isUpToDateWithoutOutputs() {
         RecordedSource empty = new RecordedSource();
-        try (FollowedDigest reader = new FollowedDigest(empty, folder, FollowedDigest.LAYOUT)) {
+        try (FollowedDigest reader = new FollowedDigest(empty, folder, Duration.ZERO)) {
             assertThat(reader.subscription.isAtBeginning()).isFalse();
             reader.subscription.poll();
             assertThat(reader.subscription.isAtBeginning()).isTrue();
@@ -53,7 +56,7 @@ class ModelSubscriptionTest {
     @Test
     @DisplayName("The two newest snapshots are kept, and unfinished ones are ignored")
     void keepsTheTwoNewestSnapshots() throws IOException {
-        try (FollowedDigest reader = new FollowedDigest(source, folder, FollowedDigest.LAYOUT)) {
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO)) {
             for (int i = 1; i <= 4; i++) {
                 source.append(1, 5);
                 reader.readTo(10 + 5L * i).snapshot();
@@ -65,7 +68,7 @@ class ModelSubscriptionTest {
                         "digest-000000000003.snapshot",
                         "digest-000000000004.snapshot",
                         "digest-000000000009.snapshot.unfinished");
-        try (FollowedDigest reader = new FollowedDigest(source, folder, FollowedDigest.LAYOUT).readTo(30)) {
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(30)) {
             assertThat(reader.starts).containsExactly("SNAPSHOT 30 missed 0");
         }
     }
@@ -87,15 +90,22 @@ class ModelSubscriptionTest {
     }
 
     @Test
-    @DisplayName("Snapshots with a newer or older format are ignored")
-    void ignoresOtherFormats() {
+    @DisplayName("The snapshot of a newer release is refused, and stays as it is")
+    void refusesANewerSnapshot() throws IOException {
         twoSnapshots();
-        for (int layout : new int[] {FollowedDigest.LAYOUT - 1, FollowedDigest.LAYOUT + 1}) {
-            try (FollowedDigest reader = new FollowedDigest(source, folder, layout).readTo(20)) {
-                assertThat(reader.starts).containsExactly("FIRST 0 missed 0");
-                assertThat(reader.snapshots.unusable()).isEqualTo(2);
-                assertThat(reader.model.hash).isEqualTo(source.all().hash);
-            }
+        Path newer = folder.resolve("digest-000000000009.snapshot");
+        SnapshotBuffer bytes = new SnapshotBuffer();
+        SnapshotWriter writer = new SnapshotWriter(bytes);
+        writer.integer("version", DataVersion.NEWEST + 1);
+        writer.finish();
+        SnapshotFile.write(newer, bytes);
+
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO)) {
+            reader.subscription.poll();
+
+            assertThat(reader.starts).isEmpty();
+            assertThat(reader.subscription.state()).contains(newer.toString(), "A newer release wrote it");
+            assertThat(newer).hasSize(bytes.length());
         }
     }
 
@@ -104,14 +114,14 @@ class ModelSubscriptionTest {
     void ignoresSnapshotsOfAnotherExchange() {
         twoSnapshots();
         RecordedSource longer = new RecordedSource().append(2, 40);
-        try (FollowedDigest reader = new FollowedDigest(longer, folder, FollowedDigest.LAYOUT).readTo(40)) {
+        try (FollowedDigest reader = new FollowedDigest(longer, folder, Duration.ZERO).readTo(40)) {
             assertThat(reader.starts).containsExactly("FIRST 0 missed 0");
             assertThat(reader.snapshots.unusable()).isEqualTo(2);
             assertThat(reader.model.hash).isEqualTo(longer.all().hash);
             reader.snapshot();
         }
         RecordedSource shorter = new RecordedSource().append(3, 5);
-        try (FollowedDigest reader = new FollowedDigest(shorter, folder, FollowedDigest.LAYOUT).readTo(5)) {
+        try (FollowedDigest reader = new FollowedDigest(shorter, folder, Duration.ZERO).readTo(5)) {
             assertThat(reader.starts).containsExactly("FIRST 0 missed 0");
             assertThat(reader.model.hash).isEqualTo(shorter.all().hash);
         }
@@ -121,14 +131,14 @@ class ModelSubscriptionTest {
     @DisplayName(
             "If the exchange is replaced by another one, the reader fails and the next one" + " ignores its snapshots")
     void failsIfTheExchangeIsReplaced() {
-        try (FollowedDigest reader = new FollowedDigest(source, folder, FollowedDigest.LAYOUT).readTo(10)) {
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(10)) {
             reader.snapshot();
             source.replaceExchange(2, 40);
             assertThatThrownBy(() -> reader.readTo(11))
                     .isInstanceOf(ExchangeReplacedException.class)
                     .hasMessageContaining("output 10 differs from the one that was read before");
         }
-        try (FollowedDigest reader = new FollowedDigest(source, folder, FollowedDigest.LAYOUT).readTo(40)) {
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(40)) {
             assertThat(reader.starts).containsExactly("FIRST 0 missed 0");
             assertThat(reader.model.hash).isEqualTo(source.all().hash);
             source.replaceExchange(3, 5);
@@ -141,7 +151,7 @@ class ModelSubscriptionTest {
     @Test
     @DisplayName("After a reconnection no output is missing or duplicated")
     void continuesAfterAReconnection() {
-        try (FollowedDigest reader = new FollowedDigest(source, folder, FollowedDigest.LAYOUT).readTo(10)) {
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(10)) {
             source.replaceExchange(1, 25);
             reader.readTo(25);
             assertThat(reader.starts).containsExactly("FIRST 0 missed 0");
@@ -153,7 +163,7 @@ class ModelSubscriptionTest {
     @DisplayName("If output 1 was purged, a model without a snapshot starts from the exchange's state")
     void startsFromTheExchangesState() {
         source.delete(6);
-        try (FollowedDigest reader = new FollowedDigest(source, folder, FollowedDigest.LAYOUT).readTo(10)) {
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(10)) {
             assertThat(reader.starts).containsExactly("FIRST 0 missed 0", "WORLD 6 missed 0");
             assertThat(reader.subscription.worlds()).isEqualTo(1);
             assertThat(reader.subscription.missed()).isZero();
@@ -164,20 +174,20 @@ class ModelSubscriptionTest {
     @DisplayName("If needed outputs are purged, a model continues from the exchange's state and"
             + " counts the missed outputs")
     void countsMissedOutputs() {
-        try (FollowedDigest reader = new FollowedDigest(source, folder, FollowedDigest.LAYOUT).readTo(10)) {
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(10)) {
             reader.snapshot();
             source.append(1, 10).delete(15);
             reader.readTo(20);
             assertThat(reader.starts).containsExactly("FIRST 0 missed 0", "WORLD 15 missed 5");
         }
-        try (FollowedDigest reader = new FollowedDigest(source, folder, FollowedDigest.LAYOUT).readTo(20)) {
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(20)) {
             assertThat(reader.starts).containsExactly("WORLD 15 missed 5");
             assertThat(reader.subscription.missed()).isEqualTo(5);
         }
     }
 
     private void twoSnapshots() {
-        try (FollowedDigest reader = new FollowedDigest(source, folder, FollowedDigest.LAYOUT).readTo(10)) {
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(10)) {
             reader.snapshot();
             source.append(1, 10);
             reader.readTo(20).snapshot();
@@ -185,7 +195,7 @@ class ModelSubscriptionTest {
     }
 
     private void startsFromTheFirst(String what) {
-        try (FollowedDigest reader = new FollowedDigest(source, folder, FollowedDigest.LAYOUT).readTo(20)) {
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(20)) {
             assertThat(reader.starts).as(what).containsExactly("SNAPSHOT 10 missed 0");
             assertThat(reader.snapshots.unusable()).as(what).isEqualTo(1);
             assertThat(reader.model.hash).as(what).isEqualTo(source.all().hash);

@@ -2,6 +2,7 @@ package dev.bourse.exchange.account;
 
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.TransferType;
 
 /**
  * The accounts, with their verification state, kill switch and number of open orders. Account 0 belongs to the
@@ -31,6 +32,11 @@ public final class Accounts {
     private static final int ASSET_SHIFT = 16;
     private static final long ASSET_MASK = 0xFFFFL << ASSET_SHIFT;
     private static final long LOW = 0xFFFF_FFFFL;
+    // The word of the transfers has the open deposits, the open withdrawals, the pending give-ups and the freeze.
+    private static final int WITHDRAWALS_SHIFT = 16;
+    private static final long OPEN_TRANSFERS_MASK = 0xFFFF;
+    private static final long FROZEN = 1L << 48;
+    private static final int GIVE_UPS_SHIFT = 32;
     /** Status of an account without a firm that can trade. */
     private static final long MAY_TRADE = OPEN | Kyc.VERIFIED.value();
 
@@ -87,7 +93,8 @@ public final class Accounts {
         return isKilled(firm(account)) ? RejectReason.FIRM_KILLED : RejectReason.NULL_VAL;
     }
 
-    private RejectReason checkVerified(int account) {
+    /** Returns why this is no open and verified account, or {@link RejectReason#NULL_VAL} if it is one. */
+    public RejectReason checkVerified(int account) {
         RejectReason notOpen = checkDeposit(account);
         if (notOpen != RejectReason.NULL_VAL) {
             return notOpen;
@@ -108,17 +115,19 @@ public final class Accounts {
         if (accountId <= EXCHANGE || accountId > Ledger.MAX_ACCOUNT_ID) {
             return RejectReason.ACCOUNT_ID_OUT_OF_RANGE;
         }
-        return find(accountId) == Ledger.NONE ? RejectReason.NULL_VAL : RejectReason.ACCOUNT_EXISTS;
+        return find(accountId) == Ledger.NONE && !ledger.isForgotten(accountId)
+                ? RejectReason.NULL_VAL
+                : RejectReason.ACCOUNT_EXISTS;
     }
 
-    /** Opens an account. */
-    public void open(int accountId) {
-        setStatus(ledger.addAccount(accountId), OPEN | Kyc.NONE.value());
+    /** Opens an account. The capacity is the number of records from which on those of abandoned accounts are used. */
+    public void open(int accountId, int capacity) {
+        setStatus(ledger.addAccount(accountId, capacity), OPEN | Kyc.NONE.value());
     }
 
     /** Creates a firm. */
-    public void openFirm(int firmId) {
-        setStatus(ledger.addAccount(firmId), OPEN | IS_FIRM);
+    public void openFirm(int firmId, int capacity) {
+        setStatus(ledger.addAccount(firmId, capacity), OPEN | IS_FIRM);
     }
 
     /** Adds a new account to a firm, for ever. */
@@ -145,6 +154,16 @@ public final class Accounts {
         return (int) ledger.get(account + Ledger.FIRM);
     }
 
+    /** Returns the record that counts an account's share of the tables: that of its firm, or its own. */
+    public int holder(int account) {
+        return ledger.holder(account);
+    }
+
+    /** Returns the number of accounts of a firm, including closed ones. */
+    public int accountsOf(int firm) {
+        return (int) ledger.get(firm + Ledger.FIRM_ACCOUNTS);
+    }
+
     /** Returns the newest account of a firm, the next older one after an account, and at last {@link Ledger#NONE}. */
     public int nextOfFirm(int account) {
         return (int) ledger.get(account + Ledger.NEXT_OF_FIRM);
@@ -152,7 +171,7 @@ public final class Accounts {
 
     /** Returns whether a firm may open another account. */
     public boolean hasRoom(int firm) {
-        return ledger.get(firm + Ledger.FIRM_ACCOUNTS) < maxAccounts(firm);
+        return accountsOf(firm) < maxAccounts(firm);
     }
 
     /** Returns the maximum number of accounts of a firm, including closed ones. */
@@ -165,8 +184,17 @@ public final class Accounts {
         ledger.set(firm + Ledger.MAX_FIRM_ACCOUNTS, max);
     }
 
-    /** Closes an account. */
+    /**
+     * Closes an account. One that never had a balance is <em>abandoned</em> and no longer counts for the capacity, so
+     * that registrations which come to nothing cannot fill the exchange.
+     */
     public void close(int account) {
+        if (!hadBalance(account)
+                && accountId(account) < FIRST_OF_FIRMS
+                && firm(account) == Ledger.NONE
+                && ledger.get(account + Ledger.TIMERS) == 0) {
+            ledger.abandon(account);
+        }
         setStatus(account, CLOSED | (status(account) & (KYC_MASK | BLOCK)));
     }
 
@@ -186,14 +214,46 @@ public final class Accounts {
         ledger.set(account + Ledger.KYC_CHANGE, outputNumber);
     }
 
-    /** Returns the number of transfers that are not paid or refused yet. */
+    /** Returns the number of transfers and give-ups that have no final state yet. */
     public int openTransfers(int account) {
-        return (int) ledger.get(account + Ledger.TRANSFERS);
+        return openTransfers(account, TransferType.DEPOSIT)
+                + openTransfers(account, TransferType.WITHDRAWAL)
+                + openGiveUps(account);
     }
 
-    /** Changes the number of transfers that are not paid or refused yet. */
-    public void addOpenTransfers(int account, int change) {
-        ledger.add(account + Ledger.TRANSFERS, change);
+    /** Returns the number of give-ups that wait for the other firm. */
+    public int openGiveUps(int account) {
+        return (int) ((ledger.get(account + Ledger.TRANSFERS) >>> GIVE_UPS_SHIFT) & OPEN_TRANSFERS_MASK);
+    }
+
+    /** Changes the number of give-ups that wait for the other firm. */
+    public void addOpenGiveUps(int account, long change) {
+        ledger.add(account + Ledger.TRANSFERS, change << GIVE_UPS_SHIFT);
+    }
+
+    /** Returns the number of open transfers in one direction. */
+    public int openTransfers(int account, TransferType type) {
+        return (int) ((ledger.get(account + Ledger.TRANSFERS) >>> shift(type)) & OPEN_TRANSFERS_MASK);
+    }
+
+    /** Changes the number of open transfers in one direction. */
+    public void addOpenTransfers(int account, TransferType type, long change) {
+        ledger.add(account + Ledger.TRANSFERS, change << shift(type));
+    }
+
+    private static int shift(TransferType type) {
+        return type == TransferType.WITHDRAWAL ? WITHDRAWALS_SHIFT : 0;
+    }
+
+    /** Returns whether the withdrawals of this very account or firm are frozen. */
+    public boolean isFrozen(int account) {
+        return (ledger.get(account + Ledger.TRANSFERS) & FROZEN) != 0;
+    }
+
+    /** Freezes or releases the withdrawals of an account or a firm. */
+    public void setFrozen(int account, boolean frozen) {
+        int at = account + Ledger.TRANSFERS;
+        ledger.set(at, frozen ? ledger.get(at) | FROZEN : ledger.get(at) & ~FROZEN);
     }
 
     /** Returns whether the kill switch is engaged. */

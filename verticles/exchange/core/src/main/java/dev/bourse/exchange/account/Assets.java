@@ -27,15 +27,33 @@ public final class Assets {
         return records.find(assetId) >= 0;
     }
 
-    /** Returns why an asset with this number cannot be added, or {@link RejectReason#NULL_VAL} if it can. */
-    public RejectReason checkNew(int assetId, int decimals) {
+    /** Returns the lowest number from {@code first} on that no asset has. */
+    public int freeId(int first) {
+        int id = first;
+        while (exists(id)) {
+            id++;
+        }
+        return id;
+    }
+
+    /** Returns why an asset with this number and symbol cannot be added, or {@link RejectReason#NULL_VAL} if it can. */
+    public RejectReason checkNew(int assetId, int decimals, long symbolFirst, long symbolLast) {
         if (assetId < 1 || assetId > MAX_ASSET_ID) {
             return RejectReason.ASSET_ID_OUT_OF_RANGE;
         }
-        if (exists(assetId)) {
+        if (exists(assetId) || hasSymbol(symbolFirst, symbolLast)) {
             return RejectReason.ASSET_EXISTS;
         }
         return decimals < 0 || decimals > MAX_DECIMALS ? RejectReason.INVALID_DECIMALS : RejectReason.NULL_VAL;
+    }
+
+    private boolean hasSymbol(long first, long last) {
+        for (int index = 0; index < count(); index++) {
+            if (records.get(index, SYMBOL) == first && records.get(index, SYMBOL + 1) == last) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Adds an asset. */
@@ -81,12 +99,12 @@ public final class Assets {
         records.add(records.find(assetId), TOTAL, amount);
     }
 
-    /** Returns the amount up to which transfers are approved without an operator. */
+    /** Returns the day's sum up to which transfers are approved without an operator. */
     public long approvalLimit(int assetId) {
         return records.get(records.find(assetId), APPROVAL_LIMIT);
     }
 
-    /** Sets the amount up to which transfers are approved without an operator. */
+    /** Sets the day's sum up to which transfers are approved without an operator. */
     public void setApprovalLimit(int assetId, long amount) {
         records.set(records.find(assetId), APPROVAL_LIMIT, amount);
     }

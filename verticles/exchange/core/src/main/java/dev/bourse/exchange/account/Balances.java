@@ -70,17 +70,26 @@ public final class Balances {
 
     /** Visits every balance that ever existed, without the sums of firms. */
     public void visit(Visitor visitor) {
-        ledger.visit((at, isAccount) -> {
-            int assetId = isAccount ? accounts.ownAsset(at) : (int) ledger.get(at);
-            // Holdings whose key is not an asset only contain exposures.
-            if (assetId > 0) {
-                int accountId = isAccount ? accounts.accountId(at) : (int) (ledger.get(at) >>> Integer.SIZE);
-                int balance = at + (isAccount ? Ledger.OWN_BALANCE : Ledger.BALANCE);
-                if (!accounts.isFirm(accounts.find(accountId))) {
-                    visitor.balance(accountId, assetId, available(balance), held(balance));
-                }
+        for (int at = ledger.first(); at != Ledger.NONE; at = ledger.after(at)) {
+            if (assetOf(at) > 0 && !accounts.isFirm(accounts.find(ownerOf(at)))) {
+                visitor.balance(ownerOf(at), assetOf(at), available(in(at)), held(in(at)));
             }
-        });
+        }
+    }
+
+    /** Returns the asset of the balance in a record of the ledger. It is 0 or less if the record has no balance. */
+    public int assetOf(int record) {
+        return ledger.isAccount(record) ? accounts.ownAsset(record) : (int) ledger.get(record);
+    }
+
+    /** Returns the number of the account to which a record of the ledger belongs. */
+    public int ownerOf(int record) {
+        return ledger.isAccount(record) ? accounts.accountId(record) : (int) (ledger.get(record) >>> Integer.SIZE);
+    }
+
+    /** Returns the balance in a record of the ledger. */
+    public int in(int record) {
+        return record + (ledger.isAccount(record) ? Ledger.OWN_BALANCE : Ledger.BALANCE);
     }
 
     /** Returns the available amount in the asset's smallest units. */
@@ -100,6 +109,7 @@ public final class Balances {
 
     /** Adds a deposit to the available amount. */
     public void deposit(int balance, long amount) {
+        assert balance != NONE && amount > 0 : "a deposit adds to a balance that exists";
         ledger.add(balance, amount);
     }
 
@@ -107,21 +117,25 @@ public final class Balances {
     public void hold(int balance, long amount) {
         ledger.add(balance, -amount);
         ledger.add(balance + HELD, amount);
+        assert isCovered(balance) : "an account holds no more than it has";
     }
 
     /** Moves an amount from held to available. */
     public void release(int balance, long amount) {
         ledger.add(balance, amount);
         ledger.add(balance + HELD, -amount);
+        assert isCovered(balance) : "no more is released than was held";
     }
 
     /** Pays an amount from the held amount. */
     public void payHeld(int balance, long amount) {
+        assert amount >= 0 && amount <= held(balance) : "a payment was held before";
         ledger.add(balance + HELD, -amount);
     }
 
     /** Adds an amount that another balance paid. */
     public void receive(int balance, long amount) {
+        assert balance != NONE || amount == 0 : "an amount goes to a balance that exists";
         ledger.add(balance, amount);
     }
 
@@ -131,6 +145,10 @@ public final class Balances {
         if (firm != Ledger.NONE) {
             ledger.add(balance(firm, assetId), change);
         }
+    }
+
+    private boolean isCovered(int balance) {
+        return available(balance) >= 0 && held(balance) >= 0;
     }
 
     private long key(int account, int assetId) {

@@ -2,6 +2,7 @@ package dev.bourse.exchange.account;
 
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.LongPredicate;
 
 /**
@@ -9,8 +10,8 @@ import java.util.function.LongPredicate;
  * changes.
  *
  * <ul>
- *   <li>An <em>account</em> has two cache lines and is found by its number. It contains the account's balance in one
- *       asset.
+ *   <li>An <em>account</em> has four cache lines and is found by its number. It contains the account's balance in one
+ *       asset. Most orders only need the first two lines.
  *   <li>A <em>holding</em> has one cache line and is found by a key. It contains an account's balance in another asset,
  *       and its exposure in the instrument that trades this asset.
  * </ul>
@@ -31,19 +32,37 @@ public final class Ledger {
     static final int ORDERS = 1;
     /** The address of the account's firm, or {@link #NONE}. */
     public static final int FIRM = 2;
-    /** Two words of the risk rules. */
+    /** The orders of the current second. */
     public static final int RISK = 3;
 
-    static final int OWN_BALANCE = 5;
-    /** Four more words of the risk rules. */
-    public static final int LIMITS = 7;
+    static final int OWN_BALANCE = 4;
+    /** Five words with the limits that the operator has set. */
+    public static final int LIMITS = 6;
 
-    static final int TRANSFERS = 11;
-    static final int KYC_CHANGE = 12;
+    /** Two words that count the client order ids. */
+    public static final int ORDER_IDS = 11;
 
     static final int NEXT_OF_FIRM = 13;
     static final int FIRM_ACCOUNTS = 14;
     static final int MAX_FIRM_ACCOUNTS = 15;
+    static final int TRANSFERS = 16;
+    static final int KYC_CHANGE = 17;
+    /** Two words that count the references of transfers. */
+    public static final int TRANSFER_REFERENCES = 18;
+    /** Two words that count the references of allocations. */
+    public static final int ALLOCATION_REFERENCES = 20;
+    /** Five words with the limits that the account's firm has set. */
+    public static final int FIRM_LIMITS = 22;
+
+    // What a firm, or an account without a firm, has in the tables that all share.
+    /** The number of holdings. */
+    public static final int HOLDINGS = 27;
+    /** The number of cancel timers of connections. */
+    public static final int TIMERS = 28;
+    /** The number of API keys whose sums are stored. */
+    public static final int KEYS = 29;
+    /** The number of pending allocations. */
+    public static final int ALLOCATIONS = 30;
 
     // Words of a holding. The first one is the key.
     static final int BALANCE = 1;
@@ -56,10 +75,14 @@ public final class Ledger {
      */
     static final long IS_ACCOUNT = Long.MIN_VALUE;
 
-    private static final int ACCOUNT = 16;
+    private static final int ACCOUNT = 32;
+    private static final int TWO_LINES = 16;
     private static final int HOLDING = 8;
-    /** Start of the first record. Records fill whole cache lines if the array itself starts at a cache line. */
-    private static final int FIRST = 14;
+    /**
+     * Start of the first record, after the zeros of {@link #NONE}. Records fill whole cache lines if the array itself
+     * starts at a cache line.
+     */
+    private static final int FIRST = 14 + ACCOUNT;
 
     private static final int MIN_CAPACITY = 64;
     private static final int LINE_BITS = 28;
@@ -72,6 +95,12 @@ public final class Ledger {
 
     private int accountEnd;
     private int accountCount;
+    /** The newest record of an abandoned account, which links to the next older one. */
+    private int abandoned = NONE;
+
+    private int abandonedCount;
+    /** The numbers of the accounts whose records were used again. */
+    private BitSet forgotten = new BitSet();
 
     /**
      * A hash table of the holdings with open addressing, at most 3/4 full. Each bucket contains the cache line of a
@@ -101,14 +130,32 @@ public final class Ledger {
         return accountId >= 0 && accountId < accountEnd ? accounts[accountId] : NONE;
     }
 
+    /** Returns the record that counts an account's share of the tables: that of its firm, or its own. */
+    public int holder(int account) {
+        int firm = (int) words[account + FIRM];
+        return firm == NONE ? account : firm;
+    }
+
     /** Returns the highest used account number plus 1. */
     public int accountEnd() {
         return accountEnd;
     }
 
-    /** Returns the number of accounts, including closed ones. */
+    /** Returns the number of accounts, including closed ones that are not abandoned. */
     public int accounts() {
-        return accountCount;
+        return accountCount - abandonedCount;
+    }
+
+    /** Notes a closed account without a firm to which nothing refers, so that its record can be used again. */
+    void abandon(int account) {
+        words[account + NEXT_OF_FIRM] = abandoned;
+        abandoned = account;
+        abandonedCount++;
+    }
+
+    /** Returns whether an account had this number, and has lost its record. */
+    boolean isForgotten(int accountId) {
+        return forgotten.get(accountId);
     }
 
     /** Returns the number of holdings. */
@@ -116,11 +163,30 @@ public final class Ledger {
         return holdings;
     }
 
+    /** Creates an account and returns its address. If there are that many records, it takes an abandoned one. */
+    int addAccount(int accountId, int maxRecords) {
+        int at = abandoned;
+        if (accountCount < maxRecords || at == NONE) {
+            return addAccount(accountId);
+        }
+        int before = (int) (words[at] >>> Integer.SIZE) & MAX_ACCOUNT_ID;
+        forgotten.set(before);
+        accounts[before] = NONE;
+        accountCount--;
+        abandoned = (int) words[at + NEXT_OF_FIRM];
+        abandonedCount--;
+        Arrays.fill(words, at, at + ACCOUNT, 0);
+        return begin(accountId, at);
+    }
+
     /** Creates an account and returns its address. */
     int addAccount(int accountId) {
-        // Align the account so that the CPU fetches its two cache lines as a pair.
-        end = ((end - FIRST + ACCOUNT - 1) & -ACCOUNT) + FIRST;
-        int at = allocate(ACCOUNT);
+        // Align the account so that the CPU fetches its first two cache lines as a pair.
+        end = ((end - FIRST + TWO_LINES - 1) & -TWO_LINES) + FIRST;
+        return begin(accountId, allocate(ACCOUNT));
+    }
+
+    private int begin(int accountId, int at) {
         words[at + STATUS] = IS_ACCOUNT | ((long) accountId << Integer.SIZE);
         register(accountId, at);
         return at;
@@ -170,22 +236,34 @@ public final class Ledger {
         int at = allocate(HOLDING);
         words[at] = key;
         index(key, at);
+        int owner = account((int) (key >>> Integer.SIZE));
+        if (owner != NONE) {
+            words[holder(owner) + HOLDINGS]++;
+        }
         return at;
     }
 
-    /** Receives records by their addresses. */
-    @FunctionalInterface
-    interface RecordVisitor {
-        void record(int at, boolean isAccount);
+    /** Returns the address of the first account or holding, or {@link #NONE}. */
+    public int first() {
+        return from(FIRST);
     }
 
-    /** Visits all accounts and holdings. */
-    void visit(RecordVisitor visitor) {
-        for (int at = FIRST; at < end; at += words[at] < 0 ? ACCOUNT : HOLDING) {
-            if (words[at] != 0) {
-                visitor.record(at, words[at] < 0);
-            }
+    /** Returns the address of the account or holding after a record, or {@link #NONE}. */
+    public int after(int record) {
+        return from(record + (isAccount(record) ? ACCOUNT : HOLDING));
+    }
+
+    /** Returns whether a record is an account and not a holding. */
+    boolean isAccount(int record) {
+        return words[record] < 0;
+    }
+
+    private int from(int address) {
+        int at = address;
+        while (at < end && words[at] == 0) {
+            at += HOLDING;
         }
+        return at < end ? at : NONE;
     }
 
     /** Sets a word in all holdings whose key matches the filter. */
@@ -197,7 +275,7 @@ public final class Ledger {
         }
     }
 
-    /** Reads both cache lines of an account to load them into the CPU cache. The result has no meaning. */
+    /** Reads the first two cache lines of an account to load them into the CPU cache. The result has no meaning. */
     public long readAccountAhead(int account) {
         return words[account] + words[account + HOLDING];
     }
@@ -209,7 +287,12 @@ public final class Ledger {
             words = new long[capacity(end)];
         }
         snapshot.numbers("ledger", words, FIRST, end);
+        abandoned = snapshot.integer("abandoned account", abandoned, NONE, end);
+        abandonedCount = snapshot.integer("abandoned accounts", abandonedCount);
+        byte[] numbers = forgotten.toByteArray();
+        numbers = snapshot.bytes("forgotten accounts", numbers, 0, numbers.length);
         if (snapshot.isLoading()) {
+            forgotten = BitSet.valueOf(numbers);
             reindex();
         }
     }
@@ -220,13 +303,13 @@ public final class Ledger {
         accountCount = 0;
         buckets = new int[MIN_CAPACITY];
         holdings = 0;
-        visit((at, isAccount) -> {
-            if (isAccount) {
+        for (int at = first(); at != NONE; at = after(at)) {
+            if (isAccount(at)) {
                 register((int) (words[at] >>> Integer.SIZE) & MAX_ACCOUNT_ID, at);
             } else {
                 index(words[at], at);
             }
-        });
+        }
     }
 
     private int allocate(int length) {

@@ -1,6 +1,7 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.protocol.ChangeKycDecoder;
 import dev.bourse.exchange.protocol.CloseAccountDecoder;
 import dev.bourse.exchange.protocol.Kyc;
@@ -31,7 +32,7 @@ final class AccountCommands {
             reason = RejectReason.CAPACITY;
         }
         if (reason == RejectReason.NULL_VAL) {
-            accounts.open(subject.accountId);
+            accounts.open(subject.accountId, state.capacities.accounts());
             outputs.opened(subject.accountId);
         }
         return reason;
@@ -91,20 +92,35 @@ final class AccountCommands {
             return RejectReason.INVALID_LIMIT;
         }
         RejectReason reason = accounts.isFirm(account) ? RejectReason.NULL_VAL : checkCustomer(accountId, account);
+        int firm = accounts.firm(account);
+        boolean byFirm = command.firmId() != 0;
+        if (reason == RejectReason.NULL_VAL
+                && byFirm
+                && (firm == Ledger.NONE || firm != accounts.find(command.firmId()))) {
+            reason = RejectReason.UNKNOWN_FIRM;
+        }
         if (reason == RejectReason.NULL_VAL) {
-            AccountLimits limits = state.accountLimits;
-            outputs.limitsBefore(limits, account);
-            limits.set(
-                    account,
-                    OptionalLimits.after(command.maxOpenOrders(), limits.maxOpenOrders(account)),
-                    OptionalLimits.after(command.maxOrdersPerSecond(), limits.maxOrdersPerSecond(account)),
-                    OptionalLimits.after(command.maxOrderQuantity(), limits.maxOrderQuantity(account)),
-                    OptionalLimits.after(command.maxOrderValue(), limits.maxOrderValue(account)),
-                    OptionalLimits.after(command.maxPosition(), limits.maxPosition(account)),
-                    OptionalLimits.after(command.maxDayVolume(), limits.maxDayVolume(account)));
-            outputs.limitsSet(limits, account, accountId);
+            change(command, AccountLimits.setOf(account, byFirm));
         }
         return reason;
+    }
+
+    private void change(SetAccountLimitsDecoder command, int set) {
+        AccountLimits limits = state.accountLimits;
+        outputs.limitsBefore(limits, set);
+        limits.setOrders(
+                set,
+                OptionalLimits.after(command.maxOpenOrders(), limits.openOrdersIn(set)),
+                OptionalLimits.after(command.maxOrdersPerSecond(), limits.ordersPerSecondIn(set)));
+        change(set, AccountLimits.ORDER_QUANTITY, command.maxOrderQuantity());
+        change(set, AccountLimits.ORDER_VALUE, command.maxOrderValue());
+        change(set, AccountLimits.POSITION, command.maxPosition());
+        change(set, AccountLimits.DAY_VOLUME, command.maxDayVolume());
+        outputs.limitsSet(limits, set, command.accountId(), command.firmId());
+    }
+
+    private void change(int set, int word, long given) {
+        state.accountLimits.set(set, word, OptionalLimits.after(given, state.accountLimits.in(set, word)));
     }
 
     private RejectReason checkCustomer(int accountId, int account) {

@@ -58,31 +58,31 @@ final class AccountOutputs {
     }
 
     /** Writes the previous limits of an account. {@link #limitsSet} adds the new limits and sends the message. */
-    void limitsBefore(AccountLimits limits, int account) {
+    void limitsBefore(AccountLimits limits, int set) {
         limitsSet
                 .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .oldMaxOpenOrders(limits.maxOpenOrders(account))
-                .oldMaxOrdersPerSecond(limits.maxOrdersPerSecond(account))
-                .oldMaxOrderQuantity(limits.maxOrderQuantity(account))
-                .oldMaxOrderValue(limits.maxOrderValue(account))
-                .oldMaxPosition(limits.maxPosition(account))
-                .oldMaxDayVolume(limits.maxDayVolume(account));
+                .oldMaxOpenOrders(limits.openOrdersIn(set))
+                .oldMaxOrdersPerSecond(limits.ordersPerSecondIn(set))
+                .oldMaxOrderQuantity(limits.in(set, AccountLimits.ORDER_QUANTITY))
+                .oldMaxOrderValue(limits.in(set, AccountLimits.ORDER_VALUE))
+                .oldMaxPosition(limits.in(set, AccountLimits.POSITION))
+                .oldMaxDayVolume(limits.in(set, AccountLimits.DAY_VOLUME));
     }
 
-    void limitsSet(AccountLimits limits, int account, int accountId) {
+    void limitsSet(AccountLimits limits, int set, int accountId, int firmId) {
         limitsSet
                 .outputNumber(numbering.next())
                 .commandNumber(numbering.commandNumber)
                 .timestamp(numbering.timestamp)
                 .correlationId(numbering.correlationId)
                 .accountId(accountId)
-                .maxOpenOrders(limits.maxOpenOrders(account))
-                .maxOrdersPerSecond(limits.maxOrdersPerSecond(account))
-                .maxOrderQuantity(limits.maxOrderQuantity(account))
-                .maxOrderValue(limits.maxOrderValue(account))
-                .maxPosition(limits.maxPosition(account))
-                .maxDayVolume(limits.maxDayVolume(account));
-        numbering.buffer.putInt(limitsSet.offset() + AccountLimitsSetEncoder.paddingEncodingOffset(), 0);
+                .maxOpenOrders(limits.openOrdersIn(set))
+                .maxOrdersPerSecond(limits.ordersPerSecondIn(set))
+                .maxOrderQuantity(limits.in(set, AccountLimits.ORDER_QUANTITY))
+                .maxOrderValue(limits.in(set, AccountLimits.ORDER_VALUE))
+                .maxPosition(limits.in(set, AccountLimits.POSITION))
+                .maxDayVolume(limits.in(set, AccountLimits.DAY_VOLUME));
+        limitsSet.firmId(firmId);
         numbering.send(AccountLimitsSetEncoder.BLOCK_LENGTH);
     }
 

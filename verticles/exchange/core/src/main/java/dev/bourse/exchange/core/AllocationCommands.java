@@ -106,7 +106,11 @@ final class AllocationCommands {
         if (command.quantity() < 1 || instrument.baseUnits(command.quantity()) == Money.OVERFLOW) {
             return RejectReason.INVALID_QUANTITY;
         }
-        return accounts.checkTrading(accounts.find(command.accountId()), command.accountId());
+        int account = accounts.find(command.accountId());
+        RejectReason reason = accounts.checkTrading(account, command.accountId());
+        return reason != RejectReason.NULL_VAL || state.allocations.canRemember(account)
+                ? reason
+                : RejectReason.REFERENCE_RATE;
     }
 
     /** Sets the terms of a new allocation. */
@@ -132,10 +136,10 @@ final class AllocationCommands {
         if (firm == accounts.firm(block())) {
             return RejectReason.INVALID_RECEIVER;
         }
-        if (accounts.openTransfers(block()) >= TransferCommands.MAX_OPEN_TRANSFERS) {
+        if (accounts.openGiveUps(block()) >= TransferCommands.MAX_OPEN_TRANSFERS) {
             return RejectReason.MAX_OPEN_TRANSFERS;
         }
-        return state.allocations.hasRoom() ? RejectReason.NULL_VAL : RejectReason.CAPACITY;
+        return state.allocations.checkRoom(block());
     }
 
     /** The limits of the receiver apply as if it traded. So do those of its firm, unless the firm made the trades. */
@@ -143,11 +147,11 @@ final class AllocationCommands {
         if (accounts.firm(receiver) != firm || receiver == block()) {
             return RejectReason.INVALID_RECEIVER;
         }
-        if (!state.hasRoomForHoldings()
-                && state.exposures.find(allocation.receiverId, instrument().holding) == Exposures.NONE) {
-            return RejectReason.CAPACITY;
-        }
         RejectReason reason = accounts.checkTrading(receiver, allocation.receiverId);
+        if (reason == RejectReason.NULL_VAL
+                && state.exposures.find(allocation.receiverId, instrument().holding) == Exposures.NONE) {
+            reason = state.checkHoldings(receiver);
+        }
         if (reason == RejectReason.NULL_VAL) {
             reason = state.firmRisk.checkExposure(receiver, instrument(), allocation.buy, allocation.lots);
         }
@@ -166,16 +170,16 @@ final class AllocationCommands {
     }
 
     private void begin(ClientId reference) {
-        allocation.id = state.numbering.outputNumber + 1;
+        allocation.id = state.identity.nextId();
         trades.add(allocation.tradesOf(allocation.accountId), -allocation.lots, -allocation.value, -allocation.fee);
         balances.hold(balances.find(block(), asset(allocation.buy)), amount(allocation.buy));
-        accounts.addOpenTransfers(block(), 1);
+        accounts.addOpenGiveUps(block(), 1);
         change(reference, AllocationState.PENDING);
     }
 
     private void end(ClientId reference, AllocationState result) {
         balances.release(balances.find(block(), asset(allocation.buy)), amount(allocation.buy));
-        accounts.addOpenTransfers(block(), -1);
+        accounts.addOpenGiveUps(block(), -1);
         change(reference, result);
         int ownerId = result == AllocationState.BOOKED ? allocation.receiverId : allocation.accountId;
         int owner = accounts.find(ownerId);

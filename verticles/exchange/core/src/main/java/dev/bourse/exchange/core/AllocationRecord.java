@@ -5,7 +5,7 @@ import dev.bourse.exchange.protocol.AllocationState;
 
 /** The terms and the state of one allocation. Reusable object. */
 final class AllocationRecord {
-    /** Number of the first output. */
+    /** Number of the first output, plus the offset of the timeline. */
     long id;
     /** The block account. */
     int accountId;

@@ -1,6 +1,9 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.protocol.AllocationState;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.risk.Shares;
 import dev.bourse.exchange.state.Allocation;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.Comparator;
@@ -20,16 +23,26 @@ final class AllocationRecords {
     private static final int STATE = ID + 8;
 
     private final ClientIds references;
+    private final Ledger ledger;
     private final int maxPending;
 
-    /** @param kept minimum number of latest allocations, and maximum number of pending ones */
-    AllocationRecords(OutputNumbering numbering, int kept) {
-        references = new ClientIds(numbering, STATE - ID + 1, kept);
+    /** @param kept number of further allocations that are remembered, and maximum number of pending ones */
+    AllocationRecords(OutputNumbering numbering, Ledger ledger, int kept) {
+        this.ledger = ledger;
+        Retention retention = new Retention(numbering, ledger, Ledger.ALLOCATION_REFERENCES, Retention.MINUTE, 0);
+        references = ClientIds.ofReferences(numbering, retention, STATE - ID + 1, kept);
         maxPending = kept;
     }
 
-    boolean hasRoom() {
-        return references.open() < maxPending;
+    /** Returns whether a new reference of the account at this address can be remembered. */
+    boolean canRemember(int account) {
+        return references.admits(account, Retention.REFERENCES_PER_MINUTE);
+    }
+
+    /** Returns why the account at this address cannot have another pending allocation, or NULL_VAL. */
+    RejectReason checkRoom(int account) {
+        long held = ledger.get(ledger.holder(account) + Ledger.ALLOCATIONS);
+        return Shares.check(held, references.open(), maxPending, Shares.OF_FIRM);
     }
 
     /** Reads the allocation with this reference. Returns false if there is none. */
@@ -44,6 +57,9 @@ final class AllocationRecords {
     /** Adds a pending allocation, or stores its end. */
     void put(ClientId reference, AllocationRecord allocation) {
         int entry = references.find(reference);
+        ledger.add(
+                ledger.holder(ledger.account(reference.account())) + Ledger.ALLOCATIONS,
+                entry == ClientIds.NONE ? 1 : -1);
         if (entry == ClientIds.NONE) {
             entry = references.add(reference, 0);
         } else {
@@ -82,7 +98,12 @@ final class AllocationRecords {
         references.transfer(snapshot);
     }
 
-    private void read(int entry, AllocationRecord into) {
+    /** Returns the number of entries. */
+    int end() {
+        return references.end();
+    }
+
+    void read(int entry, AllocationRecord into) {
         into.accountId = references.account(entry);
         into.id = references.word(entry, ID);
         into.addresseeId = (int) references.word(entry, ADDRESSEE);

@@ -40,6 +40,9 @@ final class CancelTimers {
     private final CoreState state;
     private final MassCancels massCancels;
     private final OptionOutputs outputs;
+    /** The number of timers of connections. Those of whole accounts are bounded by the accounts. */
+    private int connections;
+
     private final DueQueue<Timer> queue = new DueQueue<>();
     private final Int2ObjectHashMap<Long2ObjectHashMap<Timer>> byAccount = new Int2ObjectHashMap<>();
 
@@ -73,7 +76,7 @@ final class CancelTimers {
         }
         if (timeout == REMOVE) {
             if (timer != null) {
-                remove(timer);
+                end(timer);
             }
             outputs.timerSet(accountId, connectionId, 0);
             return RejectReason.NULL_VAL;
@@ -87,6 +90,7 @@ final class CancelTimers {
                 return reason;
             }
             timer = add(state.numbering.commandNumber, accountId, connectionId);
+            count(timer, 1);
         }
         queue.put(timer, state.numbering.timestamp + timeout);
         outputs.timerSet(accountId, connectionId, timer.key);
@@ -98,7 +102,7 @@ final class CancelTimers {
     void expire(long until) {
         while (queue.size() > 0 && queue.firstKey() <= until) {
             Timer timer = queue.first();
-            remove(timer);
+            end(timer);
             massCancels.ofConnection(timer.accountId, timer.connectionId);
         }
     }
@@ -107,6 +111,7 @@ final class CancelTimers {
         if (snapshot.isLoading()) {
             queue.byId().forEach(this::remove);
         }
+        connections = snapshot.integer("timers of connections", connections);
         List<Saved> timers = queue.byId().stream()
                 .map(timer -> new Saved(timer.id, timer.accountId, timer.connectionId, timer.key))
                 .toList();
@@ -122,7 +127,25 @@ final class CancelTimers {
         if (timers != null && timers.size() - (timers.containsKey(WHOLE_ACCOUNT) ? 1 : 0) >= MAX_CONNECTIONS) {
             return RejectReason.MAX_CANCEL_TIMERS;
         }
-        return queue.size() >= state.capacities.accounts() ? RejectReason.CAPACITY : RejectReason.NULL_VAL;
+        int account = state.accounts.find(accountId);
+        RejectReason reason =
+                state.accounts.isFirm(account) ? RejectReason.NULL_VAL : state.accounts.checkVerified(account);
+        return reason == RejectReason.NULL_VAL
+                ? state.checkShare(account, Ledger.TIMERS, connections, state.capacities.accounts())
+                : reason;
+    }
+
+    private void end(Timer timer) {
+        remove(timer);
+        count(timer, -1);
+    }
+
+    private void count(Timer timer, int change) {
+        if (timer.connectionId != WHOLE_ACCOUNT) {
+            connections += change;
+            int holder = state.accounts.holder(state.accounts.find(timer.accountId));
+            state.accounts.ledger().add(holder + Ledger.TIMERS, change);
+        }
     }
 
     private @Nullable Timer find(int accountId, long connectionId) {

@@ -25,8 +25,8 @@ final class ClientId {
     long fourth;
     /** Low half: the last four characters. High half: the number of the account. */
     long last;
-    /** The hash that {@link ClientIds#find} has calculated. */
-    long hash;
+    /** The fingerprint that {@link ClientIds#find} has calculated. */
+    long fingerprint;
 
     /** Reads an id and the account number that follows it. */
     void read(DirectBuffer buffer, int at) {
@@ -77,13 +77,27 @@ final class ClientId {
     }
 
     /**
-     * Returns the hash of the id. The seed is unknown outside the exchange, so that no client can choose many ids with
-     * the same hash.
+     * Returns 64 bits that stand for the characters of the id. Only fingerprints of the same account are compared, so
+     * nobody can disturb another account by choosing an id.
      */
-    long hash(long seed) {
+    long fingerprint() {
         return mix(
-                mix(first ^ seed, second ^ 0x9E37_79B9_7F4A_7C15L) ^ last,
-                mix(third ^ seed, fourth ^ 0xD6E8_FEB8_6659_FD93L) ^ 0xA076_1D64_78BD_642FL);
+                mix(first ^ 0xE703_7ED1_A0B4_28DBL, second ^ 0x9E37_79B9_7F4A_7C15L) ^ (last & LOW),
+                mix(third ^ 0x8EBC_6AF0_9C88_C6E3L, fourth ^ 0xD6E8_FEB8_6659_FD93L) ^ 0xA076_1D64_78BD_642FL);
+    }
+
+    /** Returns the number of the account. */
+    int account() {
+        return (int) (last >>> Integer.SIZE);
+    }
+
+    /** Copies the longs of the id into an array. */
+    void copyTo(long[] words, int at) {
+        words[at] = first;
+        words[at + 1] = second;
+        words[at + 2] = third;
+        words[at + 3] = fourth;
+        words[at + 4] = last;
     }
 
     /** Returns the characters of an id whose longs are in an array. */
@@ -109,7 +123,7 @@ final class ClientId {
         return printable && (unused == 0 || following == 0);
     }
 
-    private static long mix(long a, long b) {
+    static long mix(long a, long b) {
         return Math.multiplyHigh(a, b) ^ (a * b);
     }
 }

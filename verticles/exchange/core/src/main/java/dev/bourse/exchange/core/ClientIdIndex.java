@@ -51,7 +51,7 @@ final class ClientIdIndex {
     }
 
     long readAhead(long hash) {
-        return slots[FIRST + line(hash) * LINE];
+        return (long) slots[FIRST + line(hash) * LINE] + passedBy[line(hash)];
     }
 
     /** Returns the most likely entry of an id without reading the id. If there is none, returns any entry. */
@@ -95,6 +95,11 @@ final class ClientIdIndex {
                 passedBy[line]--;
             }
         }
+    }
+
+    /** Returns the number of entries for which there is room. */
+    int capacity() {
+        return passedBy.length * LINE / 2;
     }
 
     /** Removes all entries and makes room for this number of entries. */

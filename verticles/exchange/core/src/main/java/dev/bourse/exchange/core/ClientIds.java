@@ -2,64 +2,88 @@ package dev.bourse.exchange.core;
 
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
-import org.agrona.BitUtil;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The ids that accounts chose for their orders or transfers. The table knows the ids of all open orders, and a minimum
- * number of the latest ids, whether their orders are open or not.
+ * The ids that accounts chose for their orders or transfers. The table knows the ids of all open orders, and those that
+ * its {@link Retention} promises.
  *
- * <p>Each id has an <em>entry</em> with a fixed number. A new id replaces the oldest one whose order is closed, so the
- * memory only depends on the number of open orders. Consecutive ids are next to each other in memory. A full table
- * doubles its capacity. Not thread-safe.
+ * <p>Each id has an <em>entry</em> with a fixed number. A new id replaces the next one in the ring that may be
+ * forgotten, so consecutive ids are next to each other in memory. If too few may be forgotten, the ring grows, a page
+ * at a time. Not thread-safe.
+ *
+ * <p>A busy exchange remembers millions of ids, so an entry has a fingerprint of 64 bits in place of the 36 characters.
+ * If an account has a million ids in the table, one in 10^13 new ones is taken for a repetition, and rejected. A real
+ * repetition is never missed.
  */
 final class ClientIds {
-    /** Default number of latest ids that a table knows. */
+    /** Default number of further ids that a table keeps, although it may forget them. */
     static final int DEFAULT_KEPT = 100_000;
     /** Means that there is no entry. */
     static final int NONE = -1;
 
-    private static final int MIN_CAPACITY = 64;
-    /** Value of an entry without an open order. */
+    private static final int FINGERPRINT = 0;
+    /** High half: the number of the account. Low half: the serial number of the id in the account. */
+    private static final int ACCOUNT_AND_SERIAL = 1;
+    /** The number of the open order plus 1, or {@link #CLOSED}. */
+    private static final int ORDER = 2;
+    /** High half: the period in which the id was added. Low half: its slot in the index. */
+    private static final int PERIOD_AND_SLOT = 3;
+
+    private static final int HEADER = 4;
     private static final int CLOSED = 0;
+    private static final long LOW = 0xFFFF_FFFFL;
+    private static final int PAGE_BITS = 10;
+    private static final int PAGE = 1 << PAGE_BITS;
+    /** An eighth of the ring may be forgotten, so the search for such an entry takes eight steps on average. */
+    private static final int SPARE_SHIFT = 3;
 
     private final OutputNumbering numbering;
+    private final @Nullable Retention retention;
     private final ClientIdIndex index = new ClientIdIndex(this);
-    /** For each entry: the longs of its id, then the longs of the owner. */
-    private long[] words = {};
-
     private final int width;
     private final int kept;
-    /** For each entry: its slot in the index. */
-    private int[] slots = {};
-    /** For each entry: the number of the open order plus 1, or {@link #CLOSED}. */
-    private int[] orders = {};
-    /** Reused for ids that are read from their entries. */
-    private final ClientId known = new ClientId();
+    /** For each entry: the header, then the longs of the id and of the owner if the table has them. */
+    private long[][] pages = new long[1][];
     /** The first entry that was never used. */
     private int end;
-    /** The entry from which the search for a closed one starts. */
+    /** The entry from which the search for one to forget starts. */
     private int oldest;
 
     private int open;
     private long seed;
 
-    /**
-     * Creates an empty table.
-     *
-     * @param more number of longs for each id that belong to the owner
-     * @param kept minimum number of latest ids that the table knows
-     */
-    ClientIds(OutputNumbering numbering, int more, int kept) {
+    private ClientIds(OutputNumbering numbering, @Nullable Retention retention, int words, int kept) {
         this.numbering = numbering;
+        this.retention = retention;
         this.kept = kept;
-        width = ClientId.WORDS + more;
-        resize(MIN_CAPACITY);
+        width = HEADER + words;
+    }
+
+    /** Creates a table without the characters of the ids, which keeps a number of further ids. */
+    static ClientIds ofOrders(OutputNumbering numbering, Retention retention, int kept) {
+        return new ClientIds(numbering, retention, 0, kept);
+    }
+
+    /** Creates a table with the characters of each id, and {@code more} longs that belong to the owner. */
+    static ClientIds ofReferences(OutputNumbering numbering, Retention retention, int more, int kept) {
+        return new ClientIds(numbering, retention, ClientId.WORDS + more, kept);
+    }
+
+    /** Creates a table with the characters of each id, for entries that stay open for ever. */
+    static ClientIds ofNames(OutputNumbering numbering) {
+        return new ClientIds(numbering, null, ClientId.WORDS, 1);
     }
 
     /** Returns the entry of an id, or {@link #NONE}. */
     int find(ClientId id) {
-        id.hash = id.hash(seed);
-        return index.find(id, id.hash);
+        id.fingerprint = id.fingerprint();
+        return index.find(id, hash(id.fingerprint, id.account()));
+    }
+
+    /** Returns whether the account at this address may add an id now. The capacity is that of a period. */
+    boolean admits(int account, int capacity) {
+        return retention == null || (retention.admits(account, capacity) && needed() < ClientIdIndex.MAX_ENTRY / 4 * 3);
     }
 
     /**
@@ -68,7 +92,7 @@ final class ClientIds {
      */
     int add(ClientId id, int order) {
         int entry = add(id);
-        orders[entry] = order + 1;
+        set(entry, ORDER, order + 1L);
         open++;
         return entry;
     }
@@ -78,40 +102,39 @@ final class ClientIds {
      * before.
      */
     int add(ClientId id) {
-        long seedBefore = seed;
         int entry = room();
-        if (seed != seedBefore) {
-            id.hash = id.hash(seed);
+        int serial = retention == null ? 0 : retention.add(id.account());
+        int period = retention == null ? 0 : retention.period();
+        long[] page = pages[entry >>> PAGE_BITS];
+        int at = at(entry);
+        page[at + FINGERPRINT] = id.fingerprint;
+        page[at + ACCOUNT_AND_SERIAL] = pack(id.account(), serial);
+        page[at + PERIOD_AND_SLOT] = pack(period, index.add(entry, hash(id.fingerprint, id.account())));
+        if (width > HEADER) {
+            id.copyTo(page, at + HEADER);
         }
-        int at = entry * width;
-        words[at] = id.first;
-        words[at + 1] = id.second;
-        words[at + 2] = id.third;
-        words[at + 3] = id.fourth;
-        words[at + 4] = id.last;
-        slots[entry] = index.add(entry, id.hash);
         return entry;
     }
 
     /** Returns the number of the open order of an entry, or -1. */
     int order(int entry) {
-        return orders[entry] - 1;
+        return (int) get(entry, ORDER) - 1;
     }
 
     /** Marks the order of an entry as closed. */
     void close(int entry) {
-        orders[entry] = CLOSED;
+        set(entry, ORDER, CLOSED);
         open--;
     }
 
     /** Returns a long of an entry. The longs of the id come first, then those of the owner. */
     long word(int entry, int word) {
-        return words[entry * width + word];
+        return get(entry, HEADER + word);
     }
 
     /** Sets a long of an entry that belongs to the owner. */
     void setWord(int entry, int word, long value) {
-        words[entry * width + word] = value;
+        set(entry, HEADER + word, value);
     }
 
     /** Returns the number of entries with an open order. */
@@ -126,36 +149,30 @@ final class ClientIds {
 
     /** Returns the account of an entry. */
     int account(int entry) {
-        return (int) (words[entry * width + ClientId.WORDS - 1] >>> Integer.SIZE);
+        return high(entry, ACCOUNT_AND_SERIAL);
     }
 
-    /** Returns the characters of an entry's id. */
+    /** Returns the characters of an entry's id, if the table has them. */
     String text(int entry) {
-        return ClientId.text(words, entry * width);
+        return ClientId.text(pages[entry >>> PAGE_BITS], at(entry) + HEADER);
     }
 
     boolean matches(int entry, ClientId id) {
-        int at = entry * width;
-        return words[at] == id.first
-                && words[at + 1] == id.second
-                && words[at + 2] == id.third
-                && words[at + 3] == id.fourth
-                && words[at + 4] == id.last;
+        return get(entry, FINGERPRINT) == id.fingerprint && account(entry) == id.account();
     }
 
     /** Returns the hash of an id for {@link #readAhead} and {@link #guess}. */
     long hash(ClientId id) {
-        return id.hash(seed);
+        return hash(id.fingerprint(), id.account());
     }
 
     long hash(int entry) {
-        int at = entry * width;
-        known.first = words[at];
-        known.second = words[at + 1];
-        known.third = words[at + 2];
-        known.fourth = words[at + 3];
-        known.last = words[at + 4];
-        return known.hash(seed);
+        return hash(get(entry, FINGERPRINT), account(entry));
+    }
+
+    /** The seed is unknown outside the exchange, so that no client can choose many ids with the same hash. */
+    private long hash(long fingerprint, int account) {
+        return ClientId.mix(fingerprint ^ seed, (2L * account + 1) * 0x9E37_79B9_7F4A_7C15L);
     }
 
     /** Reads the index line of an id to load it into the CPU cache. The result has no meaning. */
@@ -163,63 +180,116 @@ final class ClientIds {
         return index.readAhead(hash);
     }
 
+    /** Reads the accounts of the ids that the next new ones replace. The result has no meaning. */
+    long readOldestAhead(int count) {
+        long sum = 0;
+        if (retention != null && !mustGrow()) {
+            for (int entry = oldest; entry < Math.min(end, oldest + count); entry++) {
+                sum += retention.serial(account(entry));
+            }
+        }
+        return sum;
+    }
+
     /** Returns the most likely order number of an id without reading the id. If there is none, returns any number. */
     int guess(long hash) {
-        return Math.max(0, orders[index.guess(hash)] - 1);
+        return end == 0 ? 0 : Math.max(0, order(index.guess(hash)));
     }
 
     void transfer(Snapshot snapshot) {
+        if (retention != null) {
+            retention.transfer(snapshot);
+        }
         seed = snapshot.number("seed", seed);
         end = snapshot.integer("ids", end, 0, ClientIdIndex.MAX_ENTRY);
         oldest = snapshot.integer("oldest id", oldest, 0, end);
-        if (snapshot.isLoading()) {
-            words = new long[0];
-            orders = new int[0];
-            resize(Math.max(MIN_CAPACITY, BitUtil.findNextPositivePowerOfTwo(end)));
+        open = snapshot.integer("open ids", open, 0, end);
+        for (int entry = 0; entry < end; entry++) {
+            long[] page = page(entry);
+            int at = at(entry);
+            snapshot.numbers("id", page, at, at + PERIOD_AND_SLOT);
+            int period = snapshot.integer("period of an id", high(entry, PERIOD_AND_SLOT));
+            snapshot.numbers("words of an id", page, at + HEADER, at + width);
+            if (snapshot.isLoading()) {
+                page[at + PERIOD_AND_SLOT] = pack(period, 0);
+            }
         }
-        snapshot.numbers("id", words, 0, end * width);
-        snapshot.integers("order of an id", orders, 0, end);
         if (snapshot.isLoading()) {
-            open = (int) Arrays.stream(orders, 0, end)
-                    .filter(order -> order != CLOSED)
-                    .count();
-            reindex();
+            reindex(end);
         }
     }
 
-    /** Returns a new entry, or the oldest one that is no longer needed. */
+    /** Returns an upper bound of the number of entries that cannot be forgotten. */
+    private long needed() {
+        return open + (retention == null ? 0 : retention.kept());
+    }
+
+    private boolean mustGrow() {
+        return end - needed() < Math.max(kept, end >> SPARE_SHIFT);
+    }
+
+    /** Returns a new entry, or the oldest one that may be forgotten. */
     private int room() {
-        if (end == slots.length) {
-            if (end - open >= kept) {
-                return replace();
-            }
-            resize(Math.multiplyExact(end, 2));
-            seed = numbering.timestamp * 0x9E37_79B9_7F4A_7C15L;
-            reindex();
+        if (retention != null && !mustGrow()) {
+            return replace(retention);
         }
+        if (end == index.capacity()) {
+            seed = numbering.timestamp * 0x9E37_79B9_7F4A_7C15L;
+            reindex(end + 1);
+        }
+        page(end)[at(end) + ORDER] = CLOSED;
         return end++;
     }
 
-    private int replace() {
-        while (orders[oldest] != CLOSED) {
-            oldest = (oldest + 1) & (slots.length - 1);
+    private int replace(Retention rules) {
+        while (true) {
+            int entry = oldest;
+            oldest = entry + 1 == end ? 0 : entry + 1;
+            if (get(entry, ORDER) == CLOSED
+                    && !rules.keeps(
+                            account(entry), (int) get(entry, ACCOUNT_AND_SERIAL), high(entry, PERIOD_AND_SLOT))) {
+                index.remove(entry, (int) get(entry, PERIOD_AND_SLOT));
+                return entry;
+            }
         }
-        int entry = oldest;
-        index.remove(entry, slots[entry]);
-        oldest = (oldest + 1) & (slots.length - 1);
-        return entry;
     }
 
-    private void resize(int capacity) {
-        words = Arrays.copyOf(words, Math.multiplyExact(capacity, width));
-        slots = Arrays.copyOf(slots, capacity);
-        orders = Arrays.copyOf(orders, capacity);
+    /** Returns the page of an entry, and creates it if it is new. */
+    private long[] page(int entry) {
+        int number = entry >>> PAGE_BITS;
+        if (number == pages.length) {
+            pages = Arrays.copyOf(pages, 2 * number);
+        }
+        if (pages[number] == null) {
+            pages[number] = new long[PAGE * width];
+        }
+        return pages[number];
     }
 
-    private void reindex() {
-        index.clear(slots.length);
+    private void reindex(int entries) {
+        index.clear(Integer.highestOneBit(Math.max(1, entries - 1)) * 2);
         for (int entry = 0; entry < end; entry++) {
-            slots[entry] = index.add(entry, hash(entry));
+            set(entry, PERIOD_AND_SLOT, pack(high(entry, PERIOD_AND_SLOT), index.add(entry, hash(entry))));
         }
+    }
+
+    private int at(int entry) {
+        return (entry & (PAGE - 1)) * width;
+    }
+
+    private long get(int entry, int word) {
+        return pages[entry >>> PAGE_BITS][at(entry) + word];
+    }
+
+    private int high(int entry, int word) {
+        return (int) (get(entry, word) >>> Integer.SIZE);
+    }
+
+    private void set(int entry, int word, long value) {
+        pages[entry >>> PAGE_BITS][at(entry) + word] = value;
+    }
+
+    private static long pack(int high, int low) {
+        return ((long) high << Integer.SIZE) | (low & LOW);
     }
 }

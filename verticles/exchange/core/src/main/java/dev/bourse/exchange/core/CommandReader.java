@@ -4,6 +4,7 @@ import dev.bourse.exchange.protocol.AddAssetDecoder;
 import dev.bourse.exchange.protocol.AddInstrumentDecoder;
 import dev.bourse.exchange.protocol.AllocateDecoder;
 import dev.bourse.exchange.protocol.AnnounceDepositDecoder;
+import dev.bourse.exchange.protocol.BeginTimelineDecoder;
 import dev.bourse.exchange.protocol.CancelAllOfAccountDecoder;
 import dev.bourse.exchange.protocol.CancelAllOfInstrumentDecoder;
 import dev.bourse.exchange.protocol.CancelOrderDecoder;
@@ -12,6 +13,8 @@ import dev.bourse.exchange.protocol.ChangePhaseDecoder;
 import dev.bourse.exchange.protocol.ChangeTransferDecoder;
 import dev.bourse.exchange.protocol.CloseAccountDecoder;
 import dev.bourse.exchange.protocol.CorrectTransferDecoder;
+import dev.bourse.exchange.protocol.DeclareMarketDecoder;
+import dev.bourse.exchange.protocol.DeclareStoreDecoder;
 import dev.bourse.exchange.protocol.DelistInstrumentDecoder;
 import dev.bourse.exchange.protocol.DepositDecoder;
 import dev.bourse.exchange.protocol.EndDayDecoder;
@@ -19,6 +22,7 @@ import dev.bourse.exchange.protocol.EndGiveUpDecoder;
 import dev.bourse.exchange.protocol.HashBookDecoder;
 import dev.bourse.exchange.protocol.MarkSnapshotDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.exchange.protocol.OfferVersionDecoder;
 import dev.bourse.exchange.protocol.OpenAccountDecoder;
 import dev.bourse.exchange.protocol.OpenFirmAccountDecoder;
 import dev.bourse.exchange.protocol.OverrideDayDecoder;
@@ -26,9 +30,11 @@ import dev.bourse.exchange.protocol.PlaceOrderDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
+import dev.bourse.exchange.protocol.ReplaceOrderWithKeyDecoder;
 import dev.bourse.exchange.protocol.ScheduleTransitionDecoder;
 import dev.bourse.exchange.protocol.SetAccountLimitsDecoder;
 import dev.bourse.exchange.protocol.SetApprovalLimitDecoder;
+import dev.bourse.exchange.protocol.SetBoundsDecoder;
 import dev.bourse.exchange.protocol.SetCalendarDecoder;
 import dev.bourse.exchange.protocol.SetCancelTimerDecoder;
 import dev.bourse.exchange.protocol.SetCapacitiesDecoder;
@@ -39,8 +45,12 @@ import dev.bourse.exchange.protocol.SetKillSwitchDecoder;
 import dev.bourse.exchange.protocol.SetMarketHaltDecoder;
 import dev.bourse.exchange.protocol.SetMatchingPolicyDecoder;
 import dev.bourse.exchange.protocol.SetPriceBandsDecoder;
+import dev.bourse.exchange.protocol.SetWithdrawalFreezeDecoder;
 import dev.bourse.exchange.protocol.TickDecoder;
 import dev.bourse.exchange.protocol.WithdrawDecoder;
+import dev.bourse.exchange.schema.CoreSchema;
+import dev.bourse.exchange.schema.Widening;
+import dev.bourse.market.snapshot.DataVersion;
 import org.agrona.DirectBuffer;
 
 /**
@@ -51,6 +61,9 @@ final class CommandReader {
     private static final int CORRELATION_ID_END = HEADER + Long.BYTES;
 
     private final OutputNumbering numbering;
+    private final VersionInForce inForce;
+    private final VersionOffers offers;
+    private final Widening widening = new Widening(CoreSchema.CORE, true);
     private final AccountCommands accounts;
     private final TransferCommands transfers;
     private final MarketCommands market;
@@ -58,6 +71,7 @@ final class CommandReader {
     private final MassCancels massCancels;
     private final Markets markets;
     private final Firms firms;
+    private final Identity identity;
     private final AllocationCommands allocations;
 
     private final CancelTimers cancelTimers;
@@ -73,11 +87,16 @@ final class CommandReader {
     private final ChangeTransferDecoder changeTransfer = new ChangeTransferDecoder();
     private final CorrectTransferDecoder correctTransfer = new CorrectTransferDecoder();
     private final SetApprovalLimitDecoder setApprovalLimit = new SetApprovalLimitDecoder();
+    private final SetWithdrawalFreezeDecoder setWithdrawalFreeze = new SetWithdrawalFreezeDecoder();
+    private final DeclareMarketDecoder declareMarket = new DeclareMarketDecoder();
+    private final BeginTimelineDecoder beginTimeline = new BeginTimelineDecoder();
+    private final DeclareStoreDecoder declareStore = new DeclareStoreDecoder();
     private final AddAssetDecoder addAsset = new AddAssetDecoder();
     private final AddInstrumentDecoder addInstrument = new AddInstrumentDecoder();
     private final SetInstrumentLimitsDecoder setInstrumentLimits = new SetInstrumentLimitsDecoder();
     private final SetAccountLimitsDecoder setAccountLimits = new SetAccountLimitsDecoder();
     private final SetCapacitiesDecoder setCapacities = new SetCapacitiesDecoder();
+    private final SetBoundsDecoder setBounds = new SetBoundsDecoder();
     private final SetFeesDecoder setFees = new SetFeesDecoder();
     private final SetMatchingPolicyDecoder setMatchingPolicy = new SetMatchingPolicyDecoder();
     private final SetPriceBandsDecoder setPriceBands = new SetPriceBandsDecoder();
@@ -89,6 +108,7 @@ final class CommandReader {
     private final PlaceOrderWithOptionsDecoder placeOrderWithOptions = new PlaceOrderWithOptionsDecoder();
     private final SetCancelTimerDecoder setCancelTimer = new SetCancelTimerDecoder();
     private final ReplaceOrderDecoder replaceOrder = new ReplaceOrderDecoder();
+    private final ReplaceOrderWithKeyDecoder replaceOrderWithKey = new ReplaceOrderWithKeyDecoder();
     private final CancelOrderDecoder cancelOrder = new CancelOrderDecoder();
     private final CancelAllOfAccountDecoder cancelAllOfAccount = new CancelAllOfAccountDecoder();
     private final CancelAllOfInstrumentDecoder cancelAllOfInstrument = new CancelAllOfInstrumentDecoder();
@@ -102,9 +122,13 @@ final class CommandReader {
     private final OpenFirmAccountDecoder openFirmAccount = new OpenFirmAccountDecoder();
     private final AllocateDecoder allocate = new AllocateDecoder();
     private final EndGiveUpDecoder endGiveUp = new EndGiveUpDecoder();
+    private final OfferVersionDecoder offerVersion = new OfferVersionDecoder();
+    private int versionOfSender;
 
     CommandReader(CoreState state, CommandOutputs outputs, CommandOutputs.StateHashing hashing) {
         numbering = state.numbering;
+        inForce = state.version;
+        offers = state.offers;
         accounts = new AccountCommands(state);
         transfers = new TransferCommands(state);
         market = new MarketCommands(state);
@@ -112,6 +136,7 @@ final class CommandReader {
         massCancels = new MassCancels(state);
         markets = state.markets;
         firms = state.firms;
+        identity = state.identity;
         allocations = new AllocationCommands(state);
         cancelTimers = state.cancelTimers;
         this.outputs = outputs;
@@ -121,28 +146,33 @@ final class CommandReader {
     /** Runs everything that is due by the current time. */
     void passTime() {
         markets.passTime();
+        transfers.passTime();
     }
 
     /** Executes a command. Returns the reason for a rejection, or NULL_VAL. */
     RejectReason read(
             DirectBuffer buffer, int offset, int length, MessageHeaderDecoder header, CommandSubject subject) {
-        int templateId = header.templateId();
-        int blockLength = header.blockLength();
-        int version = header.version();
         if (length >= CORRELATION_ID_END) {
             numbering.correlationId = buffer.getLong(offset + HEADER, MessageHeaderDecoder.BYTE_ORDER);
         }
-        if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID || version > MessageHeaderDecoder.SCHEMA_VERSION) {
-            return RejectReason.UNKNOWN_VERSION;
+        if (numbering.commandNumber == 1 && header.schemaId() == MessageHeaderDecoder.SCHEMA_ID) {
+            inForce.set(DataVersion.require("the journal", header.version()));
         }
-        int min = minBlockLength(templateId);
-        if (min < 0) {
-            return RejectReason.UNKNOWN_TEMPLATE;
+        RejectReason unknown = inForce.check(buffer, offset, length, header);
+        if (unknown != RejectReason.NULL_VAL) {
+            return unknown;
         }
-        if (blockLength < min || length < HEADER + blockLength) {
-            return RejectReason.MALFORMED;
-        }
-        int at = offset + HEADER;
+        int templateId = header.templateId();
+        int blockLength = header.blockLength();
+        versionOfSender = header.version();
+        return widening.widen(buffer, offset)
+                ? execute(widening.message(), HEADER, templateId, widening.length() - HEADER, subject)
+                : execute(buffer, offset + HEADER, templateId, blockLength, subject);
+    }
+
+    /** Executes a command that has all fields of this build. */
+    private RejectReason execute(DirectBuffer buffer, int at, int templateId, int blockLength, CommandSubject subject) {
+        int version = MessageHeaderDecoder.SCHEMA_VERSION;
         return switch (templateId) {
             case PlaceOrderDecoder.TEMPLATE_ID ->
                 orders.place(placeOrder.wrap(buffer, at, blockLength, version), subject);
@@ -154,12 +184,16 @@ final class CommandReader {
         };
     }
 
-    /** Executes a command about options of orders. */
+    /** Executes a command about options and bounds of orders. */
     private RejectReason readOptions(
             DirectBuffer buffer, int at, int templateId, int blockLength, int version, CommandSubject subject) {
         return switch (templateId) {
             case PlaceOrderWithOptionsDecoder.TEMPLATE_ID ->
                 orders.place(placeOrderWithOptions.wrap(buffer, at, blockLength, version), subject);
+            case ReplaceOrderWithKeyDecoder.TEMPLATE_ID ->
+                orders.replace(replaceOrderWithKey.wrap(buffer, at, blockLength, version), subject);
+            case SetBoundsDecoder.TEMPLATE_ID ->
+                market.setBounds(setBounds.wrap(buffer, at, blockLength, version), subject);
             case SetCancelTimerDecoder.TEMPLATE_ID ->
                 cancelTimers.set(setCancelTimer.wrap(buffer, at, blockLength, version), subject);
             default -> readRare(buffer, at, templateId, blockLength, version, subject);
@@ -234,14 +268,22 @@ final class CommandReader {
                 transfers.correct(correctTransfer.wrap(buffer, at, blockLength, version), subject);
             case SetApprovalLimitDecoder.TEMPLATE_ID ->
                 transfers.setApprovalLimit(setApprovalLimit.wrap(buffer, at, blockLength, version), subject);
+            case SetWithdrawalFreezeDecoder.TEMPLATE_ID ->
+                transfers.setFreeze(setWithdrawalFreeze.wrap(buffer, at, blockLength, version), subject);
             default -> readDay(buffer, at, templateId, blockLength, version, subject);
         };
     }
 
-    /** Executes a command about trading days. */
+    /** Executes a command about the identity of the market or its trading days. */
     private RejectReason readDay(
             DirectBuffer buffer, int at, int templateId, int blockLength, int version, CommandSubject subject) {
         return switch (templateId) {
+            case DeclareMarketDecoder.TEMPLATE_ID ->
+                market.declare(declareMarket.wrap(buffer, at, blockLength, version));
+            case BeginTimelineDecoder.TEMPLATE_ID ->
+                identity.begin(beginTimeline.wrap(buffer, at, blockLength, version));
+            case DeclareStoreDecoder.TEMPLATE_ID ->
+                identity.declare(declareStore.wrap(buffer, at, blockLength, version), subject);
             case SetCalendarDecoder.TEMPLATE_ID ->
                 markets.setCalendar(setCalendar.wrap(buffer, at, blockLength, version), subject);
             case ScheduleTransitionDecoder.TEMPLATE_ID ->
@@ -252,7 +294,7 @@ final class CommandReader {
         };
     }
 
-    /** Executes a command about firms and allocations. */
+    /** Executes a command about firms, allocations or versions. */
     private RejectReason readFirm(
             DirectBuffer buffer, int at, int templateId, int blockLength, int version, CommandSubject subject) {
         return switch (templateId) {
@@ -263,55 +305,9 @@ final class CommandReader {
                 allocations.allocate(allocate.wrap(buffer, at, blockLength, version), subject);
             case EndGiveUpDecoder.TEMPLATE_ID ->
                 allocations.endGiveUp(endGiveUp.wrap(buffer, at, blockLength, version), subject);
+            case OfferVersionDecoder.TEMPLATE_ID ->
+                offers.offer(offerVersion.wrap(buffer, at, blockLength, version), versionOfSender);
             default -> RejectReason.UNKNOWN_TEMPLATE;
-        };
-    }
-
-    /**
-     * Returns the block length of a command in this version of the schema, or -1 if the template id is not a command.
-     */
-    private static int minBlockLength(int templateId) {
-        return switch (templateId) {
-            case PlaceOrderDecoder.TEMPLATE_ID -> PlaceOrderDecoder.BLOCK_LENGTH;
-            case CancelOrderDecoder.TEMPLATE_ID -> CancelOrderDecoder.BLOCK_LENGTH;
-            case ReplaceOrderDecoder.TEMPLATE_ID -> ReplaceOrderDecoder.BLOCK_LENGTH;
-            case PlaceOrderWithOptionsDecoder.TEMPLATE_ID -> PlaceOrderWithOptionsDecoder.BLOCK_LENGTH;
-            case SetCancelTimerDecoder.TEMPLATE_ID -> SetCancelTimerDecoder.BLOCK_LENGTH;
-            case OpenAccountDecoder.TEMPLATE_ID -> OpenAccountDecoder.BLOCK_LENGTH;
-            case ChangeKycDecoder.TEMPLATE_ID -> ChangeKycDecoder.BLOCK_LENGTH;
-            case CloseAccountDecoder.TEMPLATE_ID -> CloseAccountDecoder.BLOCK_LENGTH;
-            case DepositDecoder.TEMPLATE_ID -> DepositDecoder.BLOCK_LENGTH;
-            case WithdrawDecoder.TEMPLATE_ID -> WithdrawDecoder.BLOCK_LENGTH;
-            case AnnounceDepositDecoder.TEMPLATE_ID -> AnnounceDepositDecoder.BLOCK_LENGTH;
-            case ChangeTransferDecoder.TEMPLATE_ID -> ChangeTransferDecoder.BLOCK_LENGTH;
-            case CorrectTransferDecoder.TEMPLATE_ID -> CorrectTransferDecoder.BLOCK_LENGTH;
-            case SetApprovalLimitDecoder.TEMPLATE_ID -> SetApprovalLimitDecoder.BLOCK_LENGTH;
-            case AddAssetDecoder.TEMPLATE_ID -> AddAssetDecoder.BLOCK_LENGTH;
-            case AddInstrumentDecoder.TEMPLATE_ID -> AddInstrumentDecoder.BLOCK_LENGTH;
-            case SetInstrumentLimitsDecoder.TEMPLATE_ID -> SetInstrumentLimitsDecoder.BLOCK_LENGTH;
-            case SetAccountLimitsDecoder.TEMPLATE_ID -> SetAccountLimitsDecoder.BLOCK_LENGTH;
-            case SetCapacitiesDecoder.TEMPLATE_ID -> SetCapacitiesDecoder.BLOCK_LENGTH;
-            case SetFeesDecoder.TEMPLATE_ID -> SetFeesDecoder.BLOCK_LENGTH;
-            case SetMatchingPolicyDecoder.TEMPLATE_ID -> SetMatchingPolicyDecoder.BLOCK_LENGTH;
-            case SetPriceBandsDecoder.TEMPLATE_ID -> SetPriceBandsDecoder.BLOCK_LENGTH;
-            case ChangePhaseDecoder.TEMPLATE_ID -> ChangePhaseDecoder.BLOCK_LENGTH;
-            case SetMarketHaltDecoder.TEMPLATE_ID -> SetMarketHaltDecoder.BLOCK_LENGTH;
-            case HashBookDecoder.TEMPLATE_ID -> HashBookDecoder.BLOCK_LENGTH;
-            case DelistInstrumentDecoder.TEMPLATE_ID -> DelistInstrumentDecoder.BLOCK_LENGTH;
-            case CancelAllOfAccountDecoder.TEMPLATE_ID -> CancelAllOfAccountDecoder.BLOCK_LENGTH;
-            case CancelAllOfInstrumentDecoder.TEMPLATE_ID -> CancelAllOfInstrumentDecoder.BLOCK_LENGTH;
-            case SetKillSwitchDecoder.TEMPLATE_ID -> SetKillSwitchDecoder.BLOCK_LENGTH;
-            case TickDecoder.TEMPLATE_ID -> TickDecoder.BLOCK_LENGTH;
-            case EndDayDecoder.TEMPLATE_ID -> EndDayDecoder.BLOCK_LENGTH;
-            case MarkSnapshotDecoder.TEMPLATE_ID -> MarkSnapshotDecoder.BLOCK_LENGTH;
-            case SetCalendarDecoder.TEMPLATE_ID -> SetCalendarDecoder.BLOCK_LENGTH;
-            case ScheduleTransitionDecoder.TEMPLATE_ID -> ScheduleTransitionDecoder.BLOCK_LENGTH;
-            case OverrideDayDecoder.TEMPLATE_ID -> OverrideDayDecoder.BLOCK_LENGTH;
-            case SetFirmDecoder.TEMPLATE_ID -> SetFirmDecoder.BLOCK_LENGTH;
-            case OpenFirmAccountDecoder.TEMPLATE_ID -> OpenFirmAccountDecoder.BLOCK_LENGTH;
-            case AllocateDecoder.TEMPLATE_ID -> AllocateDecoder.BLOCK_LENGTH;
-            case EndGiveUpDecoder.TEMPLATE_ID -> EndGiveUpDecoder.BLOCK_LENGTH;
-            default -> -1;
         };
     }
 }

@@ -14,7 +14,8 @@ import dev.bourse.exchange.order.OrderOptions;
 
 /**
  * Lets contingent orders follow the trades of a command, after the book has finished and triggered its own stop orders.
- * All of it happens within the command. Not thread-safe.
+ * Stop legs and trails that the budget has no room for wait in the {@link Backlog}. Exit orders never wait, and there
+ * is at most one for each trade. Not thread-safe.
  *
  * <ul>
  *   <li>A <em>one-cancels-other</em> order is one order with one held amount. It rests as a limit order, and becomes
@@ -41,6 +42,9 @@ final class Contingencies {
     void follow(CoreInstrument instrument) {
         if (instrument.hasTriggers()) {
             followAll(instrument);
+        }
+        if (instrument.book.budget().isSpent()) {
+            state.backlog.add(instrument);
         }
     }
 
@@ -92,10 +96,13 @@ final class Contingencies {
     }
 
     private static boolean isDue(OrderBook book, DueQueue<ContingentOrder> queue, long key) {
-        return queue.firstKey() <= key && book.phase() == Phase.CONTINUOUS;
+        return queue.firstKey() <= key
+                && book.phase() == Phase.CONTINUOUS
+                && !book.budget().isSpent();
     }
 
     private void switchLegs(CoreInstrument instrument, ContingentOrder order) {
+        instrument.book.budget().spend(1);
         instrument.book.find(order.id, terms);
         long stopPrice = order.options.ocoStopPrice();
         long limit = order.options.ocoLimitPrice();
@@ -106,6 +113,8 @@ final class Contingencies {
 
     /** Moves the stop price and the limit. The limit of a buy only falls, so it never needs more money. */
     private void trail(CoreInstrument instrument, ContingentOrder order, long bestPrice) {
+        instrument.book.budget().spend(1);
+        state.store.step();
         instrument.book.find(order.id, terms);
         instrument.triggers().awaitBetter(order, bestPrice);
         long stopPrice = order.options.trailingStop(order.buy, bestPrice);
@@ -115,7 +124,7 @@ final class Contingencies {
         long moved = terms.type == OrderType.STOP ? 0 : Math.max(1, terms.price + (stopPrice - terms.stopPrice));
         long limit = instrument.value(moved, terms.remaining) == Money.OVERFLOW ? terms.price : moved;
         announceChange(0, stopPrice);
-        instrument.book.replace(order.id, order.accountId, limit, terms.filled + terms.remaining, stopPrice);
+        instrument.book.automatic().moveStop(order.id, stopPrice, limit);
     }
 
     private void protect(CoreInstrument instrument, ContingentOrder bracket) {

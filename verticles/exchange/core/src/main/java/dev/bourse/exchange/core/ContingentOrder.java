@@ -1,6 +1,7 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.order.MutableOptions;
+import org.jspecify.annotations.Nullable;
 
 /** The options of an open order, and their state. The id is that of the order. Reusable object. */
 final class ContingentOrder extends DueQueue.Entry {
@@ -11,4 +12,11 @@ final class ContingentOrder extends DueQueue.Entry {
     long exitId;
     /** Lots that a bracket order has bought and that are in no exit order yet. Always 0 between two commands. */
     long unprotected;
+
+    /** The neighbours among the open orders of the same connection. */
+    @Nullable
+    ContingentOrder newer;
+
+    @Nullable
+    ContingentOrder older;
 }

@@ -1,12 +1,16 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.order.MutableOptions;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,13 +19,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class ContingentOrders {
     private final OrderRecords records;
+    private final Accounts accounts;
     private final Int2ObjectHashMap<ContingentOrder> byNumber = new Int2ObjectHashMap<>();
     private final ArrayDeque<ContingentOrder> unused = new ArrayDeque<>();
     /** Bracket orders with unprotected lots, in the order of their executions. They may have ended. */
     private final ArrayDeque<ContingentOrder> unprotected = new ArrayDeque<>();
 
-    ContingentOrders(OrderRecords records) {
+    /** The newest order of each connection, so that a cancel timer does not search all orders of its account. */
+    private final Long2ObjectHashMap<ContingentOrder> byConnection = new Long2ObjectHashMap<>();
+
+    ContingentOrders(OrderRecords records, Accounts accounts) {
         this.records = records;
+        this.accounts = accounts;
     }
 
     int count() {
@@ -33,9 +42,16 @@ final class ContingentOrders {
         return Objects.requireNonNull(byNumber.get(number));
     }
 
+    /** Returns the start of a list with all orders of a connection, newest first. It may also have other orders. */
+    @Nullable
+    ContingentOrder newestOf(int account, long connectionId) {
+        return byConnection.get(connectionKey(account, connectionId));
+    }
+
     void accepted(CoreInstrument instrument, int number, MutableOptions options) {
         ContingentOrder order = add(instrument, number);
         order.options.set(options);
+        index(instrument, order);
         if (options.isOco()) {
             instrument.triggers().awaitStop(order);
             instrument.triggers().repeatLastTrade(instrument.book);
@@ -66,7 +82,7 @@ final class ContingentOrders {
     /** Removes the options that only apply until the stop price is reached. */
     void triggered(CoreInstrument instrument, int number) {
         ContingentOrder order = get(number);
-        instrument.triggers().queueOf(order).remove(order);
+        endWaiting(instrument, order);
         order.options.set(OrderField.OCO_STOP_PRICE, 0);
         order.options.set(OrderField.OCO_LIMIT_PRICE, 0);
         order.options.set(OrderField.TRAILING_DISTANCE, 0);
@@ -75,7 +91,8 @@ final class ContingentOrders {
 
     void ended(CoreInstrument instrument, int number) {
         ContingentOrder order = Objects.requireNonNull(byNumber.remove(number));
-        instrument.triggers().queueOf(order).remove(order);
+        endWaiting(instrument, order);
+        leaveConnection(order);
         instrument.triggers().orders--;
         if (order.unprotected == 0) {
             unused.push(order);
@@ -102,6 +119,7 @@ final class ContingentOrders {
     void transfer(Snapshot snapshot, Instruments instruments) {
         if (snapshot.isLoading()) {
             byNumber.clear();
+            byConnection.clear();
         }
         List<Integer> numbers = byNumber.keySet().stream().sorted().toList();
         snapshot.objects("orders with options", numbers, int.class, number -> number, number -> number, number -> {
@@ -116,6 +134,62 @@ final class ContingentOrders {
                 }
             }
         });
+        if (snapshot.isLoading()) {
+            byNumber.values().stream()
+                    .sorted(Comparator.comparingLong(order -> order.id))
+                    .forEach(order -> index(instruments.get(records.instrumentId(records.find(order.id))), order));
+        }
+    }
+
+    /** Counts the newest order if it is a trailing stop, and adds it to its connection if it has one. */
+    private void index(CoreInstrument instrument, ContingentOrder order) {
+        if (order.options.isTrailing()) {
+            instrument.triggers().trailingStops.incrementAndGet(order.accountId);
+        }
+        if (order.options.connectionId() != 0) {
+            ContingentOrder older = byConnection.put(connectionKey(order), order);
+            order.older = older;
+            if (older != null) {
+                older.newer = order;
+            }
+        }
+    }
+
+    private static void endWaiting(CoreInstrument instrument, ContingentOrder order) {
+        instrument.triggers().queueOf(order).remove(order);
+        if (order.options.isTrailing()) {
+            instrument.triggers().trailingStops.decrementAndGet(order.accountId);
+        }
+    }
+
+    private void leaveConnection(ContingentOrder order) {
+        if (order.options.connectionId() == 0) {
+            return;
+        }
+        ContingentOrder newer = order.newer;
+        ContingentOrder older = order.older;
+        if (older != null) {
+            older.newer = newer;
+        }
+        if (newer != null) {
+            newer.older = older;
+        } else if (older != null) {
+            byConnection.put(connectionKey(order), older);
+        } else {
+            byConnection.remove(connectionKey(order));
+        }
+        order.newer = null;
+        order.older = null;
+    }
+
+    private long connectionKey(ContingentOrder order) {
+        return connectionKey(accounts.find(order.accountId), order.options.connectionId());
+    }
+
+    /** The connection of a firm has orders of all its accounts. */
+    private long connectionKey(int account, long connectionId) {
+        int firm = accounts.firm(account);
+        return connectionId * 0x9E37_79B9_7F4A_7C15L + (firm == Ledger.NONE ? account : firm);
     }
 
     private ContingentOrder add(CoreInstrument instrument, int number) {

@@ -19,6 +19,7 @@ import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.InstrumentRules;
 import dev.bourse.exchange.state.ScheduledTransition;
+import dev.bourse.exchange.state.Timelines;
 
 /** The current state of a core. Use it on the core's thread. */
 final class CoreExchangeState implements ExchangeState {
@@ -41,8 +42,16 @@ final class CoreExchangeState implements ExchangeState {
     }
 
     @Override
+    public Timelines timelines() {
+        return state.identity.timelines();
+    }
+
+    @Override
     public void visit(ExchangeStateVisitor visitor) {
         visitor.market(state.phases.isHalted());
+        if (state.transfers.isFrozen()) {
+            visitor.marketFrozen();
+        }
         for (int i = 0; i < view.assetCount(); i++) {
             int id = view.assetId(i);
             visitor.asset(id, view.assetSymbol(id), view.assetDecimals(id));
@@ -59,7 +68,13 @@ final class CoreExchangeState implements ExchangeState {
             int account = state.accounts.find(id);
             if (account != Ledger.NONE) {
                 visitor.account(account(id, account));
-                visitor.limits(limits(id, account));
+                visitor.limits(limits(id, account, /* ofFirm= */ false));
+                if (state.accounts.firm(account) != Ledger.NONE) {
+                    visitor.limits(limits(id, account, /* ofFirm= */ true));
+                }
+                if (state.accounts.isFrozen(account)) {
+                    visitor.frozen(id);
+                }
             }
         }
         state.firms.visit(visitor);
@@ -123,20 +138,23 @@ final class CoreExchangeState implements ExchangeState {
         rules.maxOrderValue = of.limits.maxOrderValue();
         rules.maxPosition = of.limits.maxPosition();
         rules.maxDayVolume = of.limits.maxDayVolume();
+        rules.bounds = of.bounds();
         rules.delisted = of.delisted;
         return rules.build();
     }
 
-    private AccountRiskLimits limits(int id, int account) {
+    private AccountRiskLimits limits(int id, int account, boolean ofFirm) {
         AccountLimits limits = state.accountLimits;
+        int set = AccountLimits.setOf(account, ofFirm);
         return new AccountRiskLimits(
                 id,
-                limits.maxOpenOrders(account),
-                limits.maxOrdersPerSecond(account),
-                limits.maxOrderQuantity(account),
-                limits.maxOrderValue(account),
-                limits.maxPosition(account),
-                limits.maxDayVolume(account));
+                ofFirm,
+                limits.openOrdersIn(set),
+                limits.ordersPerSecondIn(set),
+                limits.in(set, AccountLimits.ORDER_QUANTITY),
+                limits.in(set, AccountLimits.ORDER_VALUE),
+                limits.in(set, AccountLimits.POSITION),
+                limits.in(set, AccountLimits.DAY_VOLUME));
     }
 
     private ExchangeAccount account(int id, int account) {
@@ -152,30 +170,36 @@ final class CoreExchangeState implements ExchangeState {
     private ExchangeOrder order(OrderImage image) {
         int number = image.user;
         OrderRecords orders = state.orders;
-        int id = orders.clientOrderId(number);
+
         NewOrder.Builder terms = NewOrder.of(orders.instrumentId(number))
-                .clientOrderId(id == ClientIds.NONE ? "" : state.clientOrderIds.text(id))
+                .clientOrderId(orders.clientOrderIdText(number))
                 .side(
                         orders.isBuy(number)
                                 ? dev.bourse.exchange.protocol.Side.BUY
                                 : dev.bourse.exchange.protocol.Side.SELL)
-                .type(OrderType.get((short) image.type.code()))
+                .type(type(image))
                 .timeInForce(timeInForce(number, image))
                 .price(orders.price(number))
                 .quantity(image.filled + image.displayed + image.hidden)
-                .set(OrderField.STOP_PRICE, image.stopPrice)
+                .set(OrderField.STOP_PRICE, image.paused ? 0 : image.stopPrice)
                 .set(OrderField.DISPLAY_QUANTITY, image.displayQuantity)
                 .set(OrderField.POST_ONLY, image.postOnly ? 1 : 0);
         if (orders.hasOptions(number)) {
             terms.options(state.contingent.get(number).options);
         }
+        long displayed = image.paused ? 0 : image.displayed;
         return new ExchangeOrder(
                 orders.orderId(number),
                 orders.accountId(number),
                 terms.build(),
-                image.displayed,
-                image.hidden,
+                displayed,
+                image.remaining() - displayed,
                 orders.held(number));
+    }
+
+    private static OrderType type(OrderImage image) {
+        OrderType type = OrderType.get((short) image.type.code());
+        return !image.paused ? type : type == OrderType.STOP ? OrderType.MARKET : OrderType.LIMIT;
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.bourse.exchange.matching.OrderVisitor;
 import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.MatchingPolicy;
+import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.exchange.risk.InstrumentLimits;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.function.BiConsumer;
@@ -55,6 +56,11 @@ final class CoreInstrument {
      */
     long timer = Long.MAX_VALUE;
 
+    /** Whether the instrument is in the {@link Backlog}. */
+    boolean hasBacklog;
+
+    private Bounds bounds = Bounds.DEFAULT;
+
     /** Null until the first order with options, so that plain orders only pay for one comparison. */
     private @Nullable PriceTriggers triggers;
 
@@ -81,6 +87,16 @@ final class CoreInstrument {
         this.book = book;
         this.feeBalance = feeBalance;
         this.holding = holding;
+        setBounds(bounds);
+    }
+
+    Bounds bounds() {
+        return bounds;
+    }
+
+    void setBounds(Bounds newBounds) {
+        bounds = newBounds;
+        book.budget().set(bounds.maxTrades(), bounds.maxRoundOrders());
     }
 
     Listing listing() {
@@ -134,6 +150,7 @@ final class CoreInstrument {
         phaseAfterHalt = due == NO_PHASE ? null : Phase.of(due);
         timer = snapshot.number("timer", timer);
         limits.transfer(snapshot);
+        setBounds(snapshot.value("bounds", bounds));
         BookImage image = new BookImage();
         book.copyTo(image);
         image.transfer(snapshot);

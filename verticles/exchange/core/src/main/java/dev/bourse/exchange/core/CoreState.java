@@ -4,21 +4,25 @@ import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Assets;
 import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.account.BlockTrades;
+import dev.bourse.exchange.account.DaySums;
 import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderStore;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.risk.AccountLimits;
 import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.risk.Exposures;
 import dev.bourse.exchange.risk.RiskRules;
+import dev.bourse.exchange.risk.Shares;
+import dev.bourse.exchange.schema.CoreSchema;
 import dev.bourse.market.snapshot.Snapshot;
 
 /** The complete state of the core, which its parts share. Not thread-safe. */
 final class CoreState {
-    /** Version of the snapshot. Increase it with every change of its format, or of the hash of the same state. */
-    static final int VERSION = 9;
-
-    final OutputNumbering numbering = new OutputNumbering();
+    final VersionInForce version = new VersionInForce(CoreSchema.CORE);
+    final OutputNumbering numbering = new OutputNumbering(version);
+    final VersionOffers offers = new VersionOffers(numbering, version);
     final Assets assets = new Assets();
     final Accounts accounts = new Accounts();
     final Balances balances = new Balances(accounts);
@@ -27,8 +31,13 @@ final class CoreState {
     final Capacities capacities = new Capacities();
     final RiskRules rules = new RiskRules(accounts, accountLimits, exposures, capacities);
     final Instruments instruments = new Instruments();
+    final Retention orderIdRetention =
+            new Retention(numbering, accounts.ledger(), Ledger.ORDER_IDS, 1, Retention.LATEST);
     final ClientIds clientOrderIds;
+    final KeyRisk keyRisk = new KeyRisk(this);
     final CoreTransfers transfers;
+    final Announcements announcements = new Announcements();
+    final DaySums daySums = new DaySums();
     final Firms firms = new Firms(this);
     final FirmRisk firmRisk = new FirmRisk(this);
     final BlockTrades blockTrades = new BlockTrades();
@@ -38,30 +47,41 @@ final class CoreState {
     final ContingentOrders contingent;
     final Contingencies contingencies = new Contingencies(this);
     final CancelTimers cancelTimers;
+    final OrderMoney money;
     final Settlement settlement;
+    final Invariants invariants;
     final Markets markets;
     final Phases phases = new Phases(this);
+    final Backlog backlog = new Backlog(this);
+    final Identity identity = new Identity(this);
 
     /** The orders of all books. */
     final OrderStore store;
 
+    /** Whether the money is play money, NULL_VAL until the market is declared. */
+    Flag simulated = Flag.NULL_VAL;
+
     CoreState(int expectedOrders, int keptIds) {
-        clientOrderIds = new ClientIds(numbering, 0, keptIds);
-        transfers = new CoreTransfers(numbering, keptIds);
-        allocations = new AllocationRecords(numbering, keptIds);
+        orderIdRetention.setPeriods(capacities.idSeconds());
+        clientOrderIds = ClientIds.ofOrders(numbering, orderIdRetention, keptIds);
+        transfers = new CoreTransfers(numbering, accounts.ledger(), keptIds);
+        allocations = new AllocationRecords(numbering, accounts.ledger(), keptIds);
         store = OrderStore.numbered(expectedOrders, OrderRecords.NUMBER_BITS);
         orders = new OrderRecords(accounts, clientOrderIds, store, expectedOrders);
         expiries = new Expiries(orders);
-        contingent = new ContingentOrders(orders);
+        contingent = new ContingentOrders(orders, accounts);
         cancelTimers = new CancelTimers(this);
-        settlement = new Settlement(this, new OrderMoney(this));
+        money = new OrderMoney(this);
+        settlement = new Settlement(this, money);
+        invariants = new Invariants(this);
         markets = new Markets(this);
         store.setMaxOrders(capacities.orders());
     }
 
     /** Returns the time of the next change that needs no command, or {@link Long#MAX_VALUE}. */
     long nextMoment() {
-        return Math.min(Math.min(expiries.first(), cancelTimers.first()), Math.min(markets.first(), phases.first()));
+        long ofOrders = Math.min(backlog.first(), Math.min(expiries.first(), cancelTimers.first()));
+        return Math.min(Math.min(ofOrders, announcements.first()), Math.min(markets.first(), phases.first()));
     }
 
     /**
@@ -77,18 +97,35 @@ final class CoreState {
         return accounts.ledger().get(orders.account(order)) + accounts.ledger().get(orders.exposure(order));
     }
 
-    /** Returns whether an account can get an asset that it never had, or an instrument that it never traded. */
-    boolean hasRoomForHoldings() {
+    /**
+     * Returns why an account cannot get an asset that it never had or an instrument that it never traded, or NULL_VAL.
+     */
+    RejectReason checkHoldings(int account) {
         // The first order of an account in an instrument may create three holdings: one for each asset and one for the
         // instrument.
-        return accounts.ledger().holdings() + blockTrades.count() + 3 <= capacities.holdings();
+        int used = accounts.ledger().holdings() + blockTrades.count() + 2;
+        return checkShare(account, Ledger.HOLDINGS, used, capacities.holdings());
+    }
+
+    /** Returns why an account cannot add to a table, or NULL_VAL. A word of its holder counts what it has there. */
+    RejectReason checkShare(int account, int word, int used, int capacity) {
+        int holder = accounts.holder(account);
+        int divisor = accounts.isFirm(holder) ? Shares.OF_FIRM : Shares.OF_ACCOUNT;
+        return Shares.check(accounts.ledger().get(holder + word), used, capacity, divisor);
     }
 
     /** Returns the exposure of an account or a firm in an instrument, and creates it if it is new. */
     int exposure(int account, CoreInstrument instrument) {
+        int accountId = accounts.accountId(account);
+        if (accounts.isBlock(account) && exposures.find(accountId, instrument.holding) == Exposures.NONE) {
+            // A trade cannot be refused, so its two sums take their room now.
+            blockTrades.add(BlockTrades.key(accountId, instrument.id, true), 0, 0, 0);
+            blockTrades.add(BlockTrades.key(accountId, instrument.id, false), 0, 0, 0);
+            accounts.ledger().add(accounts.holder(account) + Ledger.HOLDINGS, 2);
+        }
         int firm = accounts.firm(account);
         return exposures.add(
-                accounts.accountId(account),
+                accountId,
                 instrument.holding,
                 balances.balance(account, instrument.baseAssetId),
                 balances.balance(account, instrument.quoteAssetId),
@@ -111,21 +148,26 @@ final class CoreState {
      * numbers, whether a core has applied all commands or was loaded.
      */
     void transfer(Snapshot snapshot) {
-        snapshot.expect("version of the state", VERSION);
+        version.transfer(snapshot);
         if (snapshot.isLoading()) {
             instruments.clear();
             store.clear();
         }
         numbering.transfer(snapshot);
+        offers.transfer(snapshot);
         settlement.transfer(snapshot);
         capacities.transfer(snapshot);
         if (snapshot.isLoading()) {
             store.setMaxOrders(capacities.orders());
         }
+        simulated = Flag.get((short) snapshot.integer("simulated", simulated.value()));
+        identity.transfer(snapshot);
         assets.transfer(snapshot);
         accounts.ledger().transfer(snapshot);
         clientOrderIds.transfer(snapshot);
         transfers.transfer(snapshot);
+        announcements.transfer(snapshot);
+        daySums.transfer(snapshot);
         firms.transfer(snapshot);
         blockTrades.transfer(snapshot);
         allocations.transfer(snapshot);
@@ -147,5 +189,7 @@ final class CoreState {
                 });
         contingent.transfer(snapshot, instruments);
         cancelTimers.transfer(snapshot);
+        keyRisk.transfer(snapshot);
+        backlog.transfer(snapshot);
     }
 }

@@ -2,10 +2,11 @@ package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.exchange.state.ExchangeTransfer;
 
 /** The terms and the state of one transfer. Reusable object. */
 final class CoreTransfer {
-    /** Number of the transfer's first output. */
+    /** Number of the transfer's first output, plus the offset of the timeline. */
     long id;
 
     TransferType type = TransferType.DEPOSIT;
@@ -13,6 +14,10 @@ final class CoreTransfer {
     long amount;
     /** Id of the transfer that this one corrects, or 0. */
     long correctedId;
+    /** Number of the destination of a withdrawal, or 0. */
+    long destinationId;
+    /** Whether the amount is part of the sum of the day of the request. */
+    boolean counted;
 
     TransferState state = TransferState.REQUESTED;
     /** Time of the first output in microseconds. */
@@ -26,10 +31,12 @@ final class CoreTransfer {
         assetId = newAssetId;
         amount = newAmount;
         correctedId = newCorrectedId;
+        destinationId = 0;
+        counted = false;
     }
 
-    /** Returns whether the transfer is not paid or refused yet. */
+    /** Returns whether the transfer has no final state yet. */
     boolean isOpen() {
-        return state == TransferState.REQUESTED || state == TransferState.APPROVED;
+        return ExchangeTransfer.isOpen(state);
     }
 }

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
@@ -22,27 +23,47 @@ final class CoreTransfers {
     private static final int CORRECTED_ID = AMOUNT + 3;
     private static final int REQUEST_TIME = AMOUNT + 4;
     private static final int CHANGE_TIME = AMOUNT + 5;
-    private static final int MORE_WORDS = 6;
+    private static final int DESTINATION_ID = AMOUNT + 6;
+    private static final int COUNTED = AMOUNT + 7;
+    private static final int MORE_WORDS = 8;
 
     private static final int ASSET_SHIFT = 2 * Byte.SIZE;
     private static final int BYTE = 0xFF;
 
     private final ClientIds references;
     private final int maxOpen;
+    private int openWithdrawals;
+    private boolean frozen;
 
     /**
      * Creates an empty table.
      *
-     * @param kept minimum number of latest transfers, and maximum number of open ones
+     * @param kept minimum number of latest transfers, and number of open ones in each direction that all accounts share
      */
-    CoreTransfers(OutputNumbering numbering, int kept) {
-        references = new ClientIds(numbering, MORE_WORDS, kept);
+    CoreTransfers(OutputNumbering numbering, Ledger ledger, int kept) {
+        Retention retention =
+                new Retention(numbering, ledger, Ledger.TRANSFER_REFERENCES, Retention.MINUTE, Retention.LATEST);
+        references = ClientIds.ofReferences(numbering, retention, MORE_WORDS, kept);
         maxOpen = kept;
     }
 
-    /** Returns whether the maximum number of open transfers is not reached. */
-    boolean hasRoom() {
-        return references.open() < maxOpen;
+    /** Returns whether the room that all accounts share is not used up. Each direction has its own. */
+    boolean hasRoom(TransferType type) {
+        return (type == TransferType.WITHDRAWAL ? openWithdrawals : references.open() - openWithdrawals) < maxOpen;
+    }
+
+    /** Returns whether the withdrawals of the whole market are frozen. */
+    boolean isFrozen() {
+        return frozen;
+    }
+
+    void setFrozen(boolean freeze) {
+        frozen = freeze;
+    }
+
+    /** Returns whether a new reference of the account at this address can be remembered. */
+    boolean canRemember(int account) {
+        return references.admits(account, Retention.REFERENCES_PER_MINUTE);
     }
 
     /** Returns why a transfer with this reference is rejected, or NULL_VAL if it is new. */
@@ -56,7 +77,8 @@ final class CoreTransfers {
         }
         boolean same = references.word(entry, AMOUNT) == transfer.amount
                 && references.word(entry, TERMS) >>> Byte.SIZE == terms(transfer) >>> Byte.SIZE
-                && references.word(entry, CORRECTED_ID) == transfer.correctedId;
+                && references.word(entry, CORRECTED_ID) == transfer.correctedId
+                && references.word(entry, DESTINATION_ID) == transfer.destinationId;
         return same ? RejectReason.TRANSFER_REPEATED : RejectReason.DUPLICATE_REFERENCE;
     }
 
@@ -69,6 +91,11 @@ final class CoreTransfers {
         references.setWord(entry, CORRECTED_ID, transfer.correctedId);
         references.setWord(entry, REQUEST_TIME, transfer.requestTime);
         references.setWord(entry, CHANGE_TIME, transfer.changeTime);
+        references.setWord(entry, DESTINATION_ID, transfer.destinationId);
+        references.setWord(entry, COUNTED, transfer.counted ? 1 : 0);
+        if (transfer.isOpen() && transfer.type == TransferType.WITHDRAWAL) {
+            openWithdrawals++;
+        }
     }
 
     /** Reads the transfer with this reference and id. Returns false if there is none. */
@@ -88,6 +115,7 @@ final class CoreTransfers {
         references.setWord(entry, CHANGE_TIME, transfer.changeTime);
         if (!transfer.isOpen()) {
             references.close(entry);
+            openWithdrawals -= transfer.type == TransferType.WITHDRAWAL ? 1 : 0;
         }
     }
 
@@ -105,6 +133,7 @@ final class CoreTransfers {
                             transfer.assetId,
                             transfer.amount,
                             transfer.correctedId,
+                            transfer.destinationId,
                             transfer.state,
                             transfer.requestTime,
                             transfer.changeTime);
@@ -115,18 +144,29 @@ final class CoreTransfers {
 
     void transfer(Snapshot snapshot) {
         references.transfer(snapshot);
+        openWithdrawals = snapshot.integer("open withdrawals", openWithdrawals, 0, Integer.MAX_VALUE);
+        frozen = snapshot.flag("withdrawals frozen", frozen);
     }
 
-    private void read(int entry, CoreTransfer into) {
+    /** Returns the number of entries. */
+    int end() {
+        return references.end();
+    }
+
+    /** Reads an entry, and returns the number of its account. */
+    int read(int entry, CoreTransfer into) {
         long terms = references.word(entry, TERMS);
         into.id = references.word(entry, ID);
         into.type = TransferType.get((short) ((terms >>> Byte.SIZE) & BYTE));
         into.assetId = (int) (terms >>> ASSET_SHIFT);
         into.amount = references.word(entry, AMOUNT);
         into.correctedId = references.word(entry, CORRECTED_ID);
+        into.destinationId = references.word(entry, DESTINATION_ID);
+        into.counted = references.word(entry, COUNTED) != 0;
         into.state = TransferState.get((short) (terms & BYTE));
         into.requestTime = references.word(entry, REQUEST_TIME);
         into.changeTime = references.word(entry, CHANGE_TIME);
+        return references.account(entry);
     }
 
     private static long terms(CoreTransfer transfer) {

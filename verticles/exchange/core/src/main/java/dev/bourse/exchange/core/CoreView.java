@@ -3,12 +3,15 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.Timelines;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A read-only view of the state of a core between two commands, for tools and tests. Use it on the core's thread, and
@@ -24,6 +27,24 @@ public final class CoreView {
     /** Returns the state from which readers of outputs can start. The state is read when it is visited. */
     public ExchangeState exchangeState() {
         return new CoreExchangeState(state, this);
+    }
+
+    /** Returns the id of the exchange and its timelines. */
+    public Timelines timelines() {
+        return state.identity.timelines();
+    }
+
+    /**
+     * Checks money, shares and books, and returns the first invariant that does not hold, as a text for people. Reads
+     * the whole state.
+     */
+    public Optional<String> violation() {
+        return Optional.ofNullable(state.invariants.violation());
+    }
+
+    /** Returns the version of the rules and formats that is in force. */
+    public int version() {
+        return state.version.number();
     }
 
     /** Returns the number of instruments. */
@@ -101,14 +122,37 @@ public final class CoreView {
         return state.accounts.isKilled(state.accounts.find(accountId));
     }
 
+    /** Returns the time of the last command in microseconds. */
+    public long time() {
+        return state.numbering.timestamp;
+    }
+
     /** Returns the time of the next change that needs no command in microseconds, or {@link Long#MAX_VALUE}. */
     public long nextMoment() {
         return state.nextMoment();
     }
 
+    /** Returns whether work is left that earlier commands had no budget for. Each command does a slice of it. */
+    public boolean hasBacklog() {
+        return state.backlog.first() != Long.MAX_VALUE;
+    }
+
+    /**
+     * Returns a counter of work. Each output is a step, and so is each order, price level, account or instrument that a
+     * loop goes on to. It is no part of the state, so only differences have a meaning.
+     */
+    public long steps() {
+        return state.numbering.outputNumber + state.store.steps();
+    }
+
     /** Returns a counter that changes when the result of {@link #markets} may have changed. */
     public long planChanges() {
         return state.markets.changes();
+    }
+
+    /** Returns whether the money is play money, or NULL_VAL until the market is declared. */
+    public Flag simulated() {
+        return state.simulated;
     }
 
     /** Returns until when each market is scheduled. */

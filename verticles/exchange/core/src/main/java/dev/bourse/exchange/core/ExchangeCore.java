@@ -1,5 +1,6 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.protocol.BeginTimelineDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.snapshot.StateHash;
@@ -13,19 +14,17 @@ import org.agrona.DirectBuffer;
  *
  * <p>Every command gets a number, also if it is rejected. A rejected command changes nothing else and gives one
  * {@code Rejected} with the reason. This also applies to bytes that are not a command: {@link #apply} throws no
- * exception because of its input.
+ * exception because of its input, unless that is the journal of a newer release.
  *
  * <p>Before a command is executed, everything that is due takes place in the order of time. Orders expire, auctions
- * end, and markets open, close and end their days.
+ * end, and markets open, close and end their days. Then follows one slice of the work that earlier commands had no
+ * budget for.
  *
  * <p>Not thread-safe. The core reads no clock, does no I/O, and allocates nothing once its tables have grown to the
  * size of their content.
  */
 public final class ExchangeCore {
-    /** Version of the business logic and of its state. Only nodes with the same version apply a log identically. */
-    public static final int VERSION = CoreState.VERSION;
-
-    private final CoreState state;
+    final CoreState state;
     private final CommandReader reader;
     private final CommandOutputs outputs;
     private final CoreView view;
@@ -62,12 +61,15 @@ public final class ExchangeCore {
      * @param timestampMicros time of the log in microseconds. If it is before the time of the previous command, that
      *     time is used
      * @param output receives the outputs of the command before this method returns
+     * @throws dev.bourse.market.snapshot.VersionException if the journal goes on in a version that this build does not
+     *     know. The core is then unusable
      */
     public void apply(DirectBuffer buffer, int offset, int length, long timestampMicros, OutputConsumer output) {
         OutputNumbering numbering = state.numbering;
         numbering.beginCommand(timestampMicros, output);
-        if (state.nextMoment() <= numbering.timestamp) {
+        if (state.nextMoment() <= numbering.timestamp && !beginsTimeline(buffer, offset, length)) {
             reader.passTime();
+            state.backlog.runSlice();
         }
         subject.set(0, 0, 0);
         subject.clientId.clear();
@@ -81,6 +83,13 @@ public final class ExchangeCore {
         if (reason != RejectReason.NULL_VAL) {
             outputs.rejected(templateId, reason, subject);
         }
+        assert state.invariants.holdAfterCommand();
+    }
+
+    /** What became due while the exchange was down belongs to the new timeline, so it waits for the next command. */
+    private boolean beginsTimeline(DirectBuffer buffer, int offset, int length) {
+        return length >= MessageHeaderDecoder.ENCODED_LENGTH
+                && header.wrap(buffer, offset).templateId() == BeginTimelineDecoder.TEMPLATE_ID;
     }
 
     /**

@@ -37,6 +37,10 @@ final class Expiries {
 
     /** Returns the earliest expiry time, or {@link Long#MAX_VALUE}. */
     long first() {
+        // An ended order must not count. Saving removes it, so a replay that saves nothing would apply one tick more.
+        while (size > 0 && orders.find(orderIds[0]) < 0) {
+            pop();
+        }
         return size == 0 ? Long.MAX_VALUE : times[0];
     }
 

@@ -7,6 +7,7 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.OpenFirmAccountDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.SetFirmDecoder;
+import dev.bourse.exchange.risk.Shares;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.market.snapshot.Snapshot;
 
@@ -27,7 +28,7 @@ final class Firms {
         accounts = state.accounts;
         outputs = new FirmOutputs(state.numbering);
         accountOutputs = new AccountOutputs(state.numbering);
-        names = new ClientIds(state.numbering, 0, 1);
+        names = ClientIds.ofNames(state.numbering);
     }
 
     RejectReason set(SetFirmDecoder command, CommandSubject subject) {
@@ -41,13 +42,13 @@ final class Firms {
             return RejectReason.INVALID_LIMIT;
         }
         int entry = names.find(name);
-        int firmId = entry == ClientIds.NONE ? nextNumber() : names.order(entry);
+        int firmId = entry == ClientIds.NONE ? state.identity.nextOfFirms() : names.order(entry);
         if (entry == ClientIds.NONE) {
             if (isFull(firmId)) {
                 return RejectReason.CAPACITY;
             }
             names.add(name, firmId);
-            accounts.openFirm(firmId);
+            accounts.openFirm(firmId, state.capacities.accounts());
         }
         accounts.setMaxAccounts(accounts.find(firmId), command.maxAccounts());
         outputs.set(name, firmId, command.maxAccounts());
@@ -59,12 +60,12 @@ final class Firms {
         ClientId name = subject.clientId;
         name.read(command.buffer(), command.offset() + OpenFirmAccountDecoder.nameEncodingOffset());
         int firm = accounts.find(command.firmId());
-        int accountId = nextNumber();
+        int accountId = state.identity.nextOfFirms();
         RejectReason reason =
                 command.blockRaw() > Flag.YES.value() ? RejectReason.MALFORMED : checkNew(firm, name, accountId);
         if (reason == RejectReason.NULL_VAL) {
             names.add(name, accountId);
-            accounts.open(accountId);
+            accounts.open(accountId, state.capacities.accounts());
             accountOutputs.opened(accountId);
             int account = accounts.find(accountId);
             accounts.join(account, firm, command.block() == Flag.YES);
@@ -104,11 +105,12 @@ final class Firms {
         if (!accounts.hasRoom(firm)) {
             return RejectReason.FIRM_MAX_ACCOUNTS;
         }
-        return isFull(accountId) ? RejectReason.CAPACITY : RejectReason.NULL_VAL;
-    }
-
-    private int nextNumber() {
-        return Math.max(Accounts.FIRST_OF_FIRMS, accounts.ledger().accountEnd());
+        if (isFull(accountId)) {
+            return RejectReason.CAPACITY;
+        }
+        boolean admitted = Shares.admits(
+                accounts.accountsOf(firm), accounts.ledger().accounts(), state.capacities.accounts(), Shares.GRANTED);
+        return admitted ? RejectReason.NULL_VAL : RejectReason.SHARE_USED;
     }
 
     private boolean isFull(int number) {

@@ -99,6 +99,7 @@ final class IncomingOrder {
         if (known == Exposures.NONE) {
             known = state.exposure(account, instrument);
         }
+        state.exposures.addOrders(known, 1);
         if (!order.isExit()) {
             state.accountLimits.countOrder(account, state.numbering.timestamp);
         }

@@ -41,6 +41,15 @@ final class Instruments {
         return List.of(added);
     }
 
+    /** Returns the lowest number from {@code first} on that no instrument has. */
+    int freeId(int first) {
+        int id = first;
+        while (find(id) != null) {
+            id++;
+        }
+        return id;
+    }
+
     /** Returns why an instrument with this number cannot be added, or NULL_VAL if it can. */
     RejectReason checkNew(int instrumentId) {
         if (instrumentId < 1 || instrumentId > MAX_ID) {

@@ -5,21 +5,26 @@ import dev.bourse.exchange.matching.BookImage;
 import dev.bourse.exchange.matching.MatchingPolicy;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.Phase;
+import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.AddAssetDecoder;
 import dev.bourse.exchange.protocol.AddInstrumentDecoder;
 import dev.bourse.exchange.protocol.ChangePhaseDecoder;
+import dev.bourse.exchange.protocol.DeclareMarketDecoder;
 import dev.bourse.exchange.protocol.DelistInstrumentDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.HashBookDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.SetBoundsDecoder;
 import dev.bourse.exchange.protocol.SetCapacitiesDecoder;
 import dev.bourse.exchange.protocol.SetFeesDecoder;
 import dev.bourse.exchange.protocol.SetInstrumentLimitsDecoder;
 import dev.bourse.exchange.protocol.SetMarketHaltDecoder;
 import dev.bourse.exchange.protocol.SetMatchingPolicyDecoder;
 import dev.bourse.exchange.protocol.SetPriceBandsDecoder;
+import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.risk.InstrumentLimits;
+import dev.bourse.market.csv.Csv;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,17 +48,27 @@ final class MarketCommands {
         outputs = new MarketOutputs(state.numbering);
     }
 
+    RejectReason declare(DeclareMarketDecoder command) {
+        if (command.simulatedRaw() > Flag.YES.value()) {
+            return RejectReason.MALFORMED;
+        }
+        if (state.simulated == Flag.NULL_VAL) {
+            state.simulated = command.simulated();
+        }
+        return state.simulated == command.simulated() ? RejectReason.NULL_VAL : RejectReason.OTHER_KIND_OF_MARKET;
+    }
+
     RejectReason addAsset(AddAssetDecoder command, CommandSubject subject) {
         subject.set(0, 0, 0);
-        int assetId = command.assetId();
+        int assetId = command.assetId() == CommandWriter.NEXT_ID ? state.identity.nextAsset() : command.assetId();
         int symbolAt = command.offset() + AddAssetDecoder.symbolEncodingOffset();
         if (!isSymbol(command.buffer(), symbolAt)) {
             return RejectReason.INVALID_SYMBOL;
         }
-        RejectReason reason = state.assets.checkNew(assetId, command.decimals());
+        long first = symbolPart(command.buffer(), symbolAt);
+        long last = symbolPart(command.buffer(), symbolAt + Long.BYTES);
+        RejectReason reason = state.assets.checkNew(assetId, command.decimals(), first, last);
         if (reason == RejectReason.NULL_VAL) {
-            long first = symbolPart(command.buffer(), symbolAt);
-            long last = symbolPart(command.buffer(), symbolAt + Long.BYTES);
             state.assets.add(assetId, command.decimals(), first, last);
             outputs.assetAdded(assetId, command.decimals(), first, last);
         }
@@ -62,13 +77,16 @@ final class MarketCommands {
 
     RejectReason addInstrument(AddInstrumentDecoder command, CommandSubject subject) {
         subject.set(0, command.instrumentId(), 0);
-        RejectReason reason = checkInstrument(command);
+        int id = command.instrumentId() == CommandWriter.NEXT_ID
+                ? state.identity.nextInstrument()
+                : command.instrumentId();
+        RejectReason reason = checkInstrument(id, command);
         if (reason != RejectReason.NULL_VAL) {
             return reason;
         }
         int symbolAt = command.offset() + AddInstrumentDecoder.symbolEncodingOffset();
         CoreInstrument instrument = state.list(new CoreInstrument.Listing(
-                command.instrumentId(),
+                id,
                 command.marketId(),
                 command.baseAssetId(),
                 command.quoteAssetId(),
@@ -117,12 +135,36 @@ final class MarketCommands {
         int orders = command.orders();
         int perSide = command.ordersPerSide();
         int perAccount = command.ordersPerAccount();
-        if (!Capacities.areValid(orders, perSide, perAccount, command.accounts(), command.holdings())) {
+        if (!Capacities.areValid(orders, perSide, perAccount, command.accounts(), command.holdings())
+                || (command.idsPerSecond() | command.idSeconds()) < 0
+                || command.idSeconds() > Capacities.MAX_ID_SECONDS) {
             return RejectReason.INVALID_LIMIT;
         }
+        state.capacities.setIds(command.idsPerSecond(), command.idSeconds());
+        state.orderIdRetention.setPeriods(state.capacities.idSeconds());
         state.capacities.set(orders, perSide, perAccount, command.accounts(), command.holdings());
         state.store.setMaxOrders(state.capacities.orders());
         outputs.capacitiesSet(state.capacities);
+        return RejectReason.NULL_VAL;
+    }
+
+    RejectReason setBounds(SetBoundsDecoder command, CommandSubject subject) {
+        CoreInstrument instrument = find(command.instrumentId(), subject);
+        if (instrument == null) {
+            return notFoundReason(subject);
+        }
+        Bounds before = instrument.bounds();
+        Bounds after = new Bounds(
+                OptionalLimits.after(command.minOrderValue(), before.minOrderValue()),
+                OptionalLimits.after(command.maxIcebergParts(), before.maxIcebergParts()),
+                OptionalLimits.after(command.maxTrailingStops(), before.maxTrailingStops()),
+                OptionalLimits.after(command.maxTrades(), before.maxTrades()),
+                OptionalLimits.after(command.maxRoundOrders(), before.maxRoundOrders()));
+        if (!after.isValid()) {
+            return RejectReason.INVALID_BOUND;
+        }
+        instrument.setBounds(after);
+        outputs.boundsSet(instrument.id, after, before);
         return RejectReason.NULL_VAL;
     }
 
@@ -235,8 +277,8 @@ final class MarketCommands {
                 : RejectReason.INSTRUMENT_DELISTED;
     }
 
-    private RejectReason checkInstrument(AddInstrumentDecoder command) {
-        RejectReason reason = state.instruments.checkNew(command.instrumentId());
+    private RejectReason checkInstrument(int id, AddInstrumentDecoder command) {
+        RejectReason reason = state.instruments.checkNew(id);
         if (reason != RejectReason.NULL_VAL) {
             return reason;
         }
@@ -272,7 +314,7 @@ final class MarketCommands {
         return buffer.getLong(at, AddAssetDecoder.BYTE_ORDER);
     }
 
-    /** Returns whether a symbol has one or more printable characters, followed by zeros. */
+    /** Returns whether a symbol has one or more printable characters, followed by zeros, and is no formula. */
     private static boolean isSymbol(DirectBuffer buffer, int at) {
         int length = 0;
         while (length < AddAssetDecoder.symbolLength() && buffer.getByte(at + length) != 0) {
@@ -286,6 +328,6 @@ final class MarketCommands {
                 return false;
             }
         }
-        return length > 0;
+        return length > 0 && !Csv.startsFormula(buffer.getByte(at));
     }
 }

@@ -5,6 +5,7 @@ import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.protocol.AssetAddedEncoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedEncoder;
 import dev.bourse.exchange.protocol.BookHashedEncoder;
+import dev.bourse.exchange.protocol.BoundsSetEncoder;
 import dev.bourse.exchange.protocol.CalendarSetEncoder;
 import dev.bourse.exchange.protocol.CapacitiesSetEncoder;
 import dev.bourse.exchange.protocol.DayEndedEncoder;
@@ -24,6 +25,7 @@ import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PhaseChangedEncoder;
 import dev.bourse.exchange.protocol.PriceBandsSetEncoder;
 import dev.bourse.exchange.protocol.TransitionScheduledEncoder;
+import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.risk.InstrumentLimits;
 
@@ -33,6 +35,7 @@ final class MarketOutputs {
     private final AssetAddedEncoder assetAdded = new AssetAddedEncoder();
     private final InstrumentAddedEncoder instrumentAdded = new InstrumentAddedEncoder();
     private final InstrumentLimitsSetEncoder limitsSet = new InstrumentLimitsSetEncoder();
+    private final BoundsSetEncoder boundsSet = new BoundsSetEncoder();
     private final FeesSetEncoder feesSet = new FeesSetEncoder();
     private final MatchingPolicySetEncoder matchingPolicySet = new MatchingPolicySetEncoder();
     private final PriceBandsSetEncoder bandsSet = new PriceBandsSetEncoder();
@@ -110,6 +113,28 @@ final class MarketOutputs {
                 .maxDayVolume(limits.maxDayVolume());
         numbering.buffer.putInt(limitsSet.offset() + InstrumentLimitsSetEncoder.paddingEncodingOffset(), 0);
         numbering.send(InstrumentLimitsSetEncoder.BLOCK_LENGTH);
+    }
+
+    void boundsSet(int instrumentId, Bounds after, Bounds before) {
+        boundsSet
+                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .minOrderValue(after.minOrderValue())
+                .maxIcebergParts(after.maxIcebergParts())
+                .maxTrailingStops(after.maxTrailingStops())
+                .maxTrades(after.maxTrades())
+                .maxRoundOrders(after.maxRoundOrders())
+                .oldMinOrderValue(before.minOrderValue())
+                .oldMaxIcebergParts(before.maxIcebergParts())
+                .oldMaxTrailingStops(before.maxTrailingStops())
+                .oldMaxTrades(before.maxTrades())
+                .oldMaxRoundOrders(before.maxRoundOrders())
+                .instrumentId(instrumentId);
+        numbering.buffer.putInt(boundsSet.offset() + BoundsSetEncoder.paddingEncodingOffset(), 0);
+        numbering.send(BoundsSetEncoder.BLOCK_LENGTH);
     }
 
     void matchingPolicySet(int instrumentId, MatchingPolicy policy, MatchingPolicy oldPolicy) {
@@ -246,7 +271,9 @@ final class MarketOutputs {
                 .ordersPerSide(capacities.ordersPerSide())
                 .ordersPerAccount(capacities.ordersPerAccount())
                 .accounts(capacities.accounts())
-                .holdings(capacities.holdings());
+                .holdings(capacities.holdings())
+                .idsPerSecond(capacities.idsPerSecond())
+                .idSeconds(capacities.idSeconds());
         numbering.buffer.putInt(capacitiesSet.offset() + CapacitiesSetEncoder.paddingEncodingOffset(), 0);
         numbering.send(CapacitiesSetEncoder.BLOCK_LENGTH);
     }

@@ -80,14 +80,21 @@ final class Markets {
             massCancels.expire(time);
             state.cancelTimers.expire(time);
             state.phases.runTimers(time);
-            for (Market market : markets) {
-                if (market.schedule.size() > 0 && market.schedule.time(0) == time) {
-                    runTransition(market);
-                }
+            if (first == time) {
+                runTransitions(time);
             }
-            findFirst();
         }
         massCancels.expire(now);
+    }
+
+    private void runTransitions(long time) {
+        for (Market market : markets) {
+            state.store.step();
+            if (market.schedule.size() > 0 && market.schedule.time(0) == time) {
+                runTransition(market);
+            }
+        }
+        findFirst();
     }
 
     /** Ends the trading day of all markets. */

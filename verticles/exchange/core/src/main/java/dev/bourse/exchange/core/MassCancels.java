@@ -38,7 +38,7 @@ final class MassCancels {
             reason = RejectReason.UNKNOWN_INSTRUMENT;
         }
         if (reason == RejectReason.NULL_VAL) {
-            long cancelled = cancel(account, instrumentId, CancelTimers.WHOLE_ACCOUNT, CancelReason.ACCOUNT);
+            long cancelled = cancel(account, instrumentId, CancelReason.ACCOUNT);
             outputs.allCancelled(accountId, subject.instrumentId, cancelled, CancelReason.ACCOUNT);
         }
         return reason;
@@ -69,7 +69,7 @@ final class MassCancels {
             state.accounts.setKilled(account, engaged);
             outputs.killSwitchSet(accountId, engaged);
             if (engaged) {
-                long cancelled = cancel(account, ANY_INSTRUMENT, CancelTimers.WHOLE_ACCOUNT, CancelReason.KILL_SWITCH);
+                long cancelled = cancel(account, ANY_INSTRUMENT, CancelReason.KILL_SWITCH);
                 outputs.allCancelled(accountId, 0, cancelled, CancelReason.KILL_SWITCH);
             }
         }
@@ -78,10 +78,11 @@ final class MassCancels {
 
     /** Cancels the orders of a cancel timer that has expired. */
     void ofConnection(int accountId, long connectionId) {
-        CancelReason reason =
-                connectionId == CancelTimers.WHOLE_ACCOUNT ? CancelReason.DEAD_MANS_SWITCH : CancelReason.DISCONNECTED;
-        outputs.allCancelled(
-                accountId, 0, cancel(state.accounts.find(accountId), ANY_INSTRUMENT, connectionId, reason), reason);
+        int account = state.accounts.find(accountId);
+        boolean whole = connectionId == CancelTimers.WHOLE_ACCOUNT;
+        CancelReason reason = whole ? CancelReason.DEAD_MANS_SWITCH : CancelReason.DISCONNECTED;
+        long cancelled = whole ? cancel(account, ANY_INSTRUMENT, reason) : disconnect(account, connectionId);
+        outputs.allCancelled(accountId, 0, cancelled, reason);
     }
 
     /** Cancels the orders that expire at or before a time, earliest first. */
@@ -101,6 +102,7 @@ final class MassCancels {
     long endDay(int marketId) {
         long ended = 0;
         for (int order = 0; order < orders.end(); order++) {
+            state.store.step();
             if (orders.isOpen(order)
                     && orders.hasFlag(order, OrderRecords.DAY)
                     && state.instruments.get(orders.instrumentId(order)).marketId == marketId) {
@@ -119,27 +121,38 @@ final class MassCancels {
         return ended;
     }
 
-    private long cancel(int account, int instrumentId, long connectionId, CancelReason reason) {
+    /** The search ends with the last order that it cancels, so a repeated command costs nothing. */
+    private long cancel(int account, int instrumentId, CancelReason reason) {
         long cancelled = 0;
         if (state.accounts.isFirm(account)) {
             for (int next = state.accounts.nextOfFirm(account);
-                    next != Ledger.NONE && state.accounts.openOrders(account) > 0;
+                    next != Ledger.NONE && hasOrders(account, instrumentId);
                     next = state.accounts.nextOfFirm(next)) {
-                cancelled += cancel(next, instrumentId, connectionId, reason);
+                state.store.step();
+                cancelled += cancel(next, instrumentId, reason);
             }
             return cancelled;
         }
-        int order = state.accounts.newestOrder(account);
+        int order = hasOrders(account, instrumentId) ? state.accounts.newestOrder(account) : -1;
         while (order >= 0) {
             int older = orders.older(order);
-            if ((instrumentId == ANY_INSTRUMENT || orders.instrumentId(order) == instrumentId)
-                    && belongsTo(order, connectionId)) {
+            if (instrumentId == ANY_INSTRUMENT || orders.instrumentId(order) == instrumentId) {
                 cancel(order, reason);
                 cancelled++;
+                older = hasOrders(account, instrumentId) ? older : -1;
             }
             order = older;
         }
         return cancelled;
+    }
+
+    private boolean hasOrders(int account, int instrumentId) {
+        if (instrumentId == ANY_INSTRUMENT) {
+            return state.accounts.openOrders(account) > 0;
+        }
+        int exposure =
+                state.exposures.find(state.accounts.accountId(account), state.instruments.get(instrumentId).holding);
+        return state.exposures.openBuy(exposure) != 0 || state.exposures.openSell(exposure) != 0;
     }
 
     private void cancel(int order, CancelReason reason) {
@@ -148,9 +161,21 @@ final class MassCancels {
         instrument.book.cancel(orders.orderId(order), orders.accountId(order));
     }
 
-    private boolean belongsTo(int order, long connectionId) {
-        return connectionId == CancelTimers.WHOLE_ACCOUNT
-                || (orders.hasOptions(order)
-                        && state.contingent.get(order).options.connectionId() == connectionId);
+    private long disconnect(int account, long connectionId) {
+        long cancelled = 0;
+        ContingentOrder next = state.contingent.newestOf(account, connectionId);
+        while (next != null) {
+            state.store.step();
+            int order = orders.find(next.id);
+            int owner = orders.account(order);
+            boolean belongs = next.options.connectionId() == connectionId
+                    && (owner == account || state.accounts.firm(owner) == account);
+            next = next.older;
+            if (belongs) {
+                cancel(order, CancelReason.DISCONNECTED);
+                cancelled++;
+            }
+        }
+        return cancelled;
     }
 }

@@ -8,9 +8,11 @@ import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.matching.SweepEstimate;
 import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.risk.AccountLimits;
 import dev.bourse.exchange.risk.Exposures;
 import dev.bourse.exchange.risk.FieldChecks;
 import dev.bourse.exchange.risk.PriceChecks;
+import dev.bourse.exchange.risk.Shares;
 
 /**
  * Admits a new order to its book. It looks up the client order id, the account, the phase and the capacities, applies
@@ -23,6 +25,7 @@ import dev.bourse.exchange.risk.PriceChecks;
 final class OrderAdmission {
     private final CoreState state;
     private final OptionAdmission options;
+    private final BoundChecks bounds;
     private final SweepEstimate estimate = new SweepEstimate();
     /** Not part of the state and never read. It prevents the compiler from removing the reads ahead. */
     @SuppressWarnings("UnusedVariable")
@@ -35,6 +38,7 @@ final class OrderAdmission {
     OrderAdmission(CoreState state) {
         this.state = state;
         options = new OptionAdmission(state);
+        bounds = new BoundChecks(state);
     }
 
     /** Returns the amount to hold for the order that passed the checks. */
@@ -56,7 +60,7 @@ final class OrderAdmission {
     long allowed(RejectReason reason, OrderIntent order, CoreInstrument instrument) {
         return reason == RejectReason.PRICE_COLLAR
                 ? PriceChecks.worst(instrument.book, order.buy, order.stopPrice)
-                : state.firmRisk.limit(reason, account, instrument);
+                : bounds.allowed(reason, instrument, state.firmRisk.limit(reason, account, instrument));
     }
 
     /** Returns the reason for a rejection, or NULL_VAL. */
@@ -78,8 +82,13 @@ final class OrderAdmission {
         if (reason == RejectReason.NULL_VAL) {
             reason = checkPhase(instrument, order);
         }
-        if (reason == RejectReason.NULL_VAL && isFull(order, instrument)) {
-            reason = RejectReason.CAPACITY;
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkRoom(order, instrument);
+        }
+        if (reason == RejectReason.NULL_VAL
+                && !clientOrderId.isNone()
+                && !state.clientOrderIds.admits(account, state.capacities.idsPerSecond())) {
+            reason = RejectReason.CLIENT_ID_RATE;
         }
         return reason == RejectReason.NULL_VAL ? checkRisk(order, instrument, request) : reason;
     }
@@ -115,27 +124,45 @@ final class OrderAdmission {
     }
 
     /**
-     * Returns whether the exchange or a side of the book is full. Orders that leave no open order need no room. An open
-     * order with options counts twice, which keeps room for its options and for the exit order of a bracket.
+     * Returns why the exchange or a side of the book has no room for the account, or NULL_VAL. Orders that leave no
+     * open order need no room. An open order with options counts twice, which keeps room for its options and for the
+     * exit order of a bracket.
      */
-    private boolean isFull(OrderIntent order, CoreInstrument instrument) {
+    private RejectReason checkRoom(OrderIntent order, CoreInstrument instrument) {
         int exits = order.hasOptions && order.options.isBracket() ? 1 : 0;
         if (!order.timeInForce.rests() && !order.isStop() && exits == 0) {
-            return false;
+            return RejectReason.NULL_VAL;
         }
+        int holder = state.accounts.holder(account);
+        int held = state.accounts.openOrders(holder);
         int open = state.orders.count() + state.contingent.count() + exits;
-        if (open < Math.min(state.capacities.orders(), state.capacities.ordersPerSide())) {
-            return false;
+        int smallest = Math.min(state.capacities.orders(), state.capacities.ordersPerSide());
+        if (Shares.admits(held, open, smallest, Shares.OF_ACCOUNT)) {
+            return RejectReason.NULL_VAL;
         }
-        return open >= state.capacities.orders()
-                || (order.buy && isFull(instrument, Side.BUY))
-                || ((!order.buy || exits != 0) && isFull(instrument, Side.SELL));
+        RejectReason reason = Shares.check(held, open, state.capacities.orders(), divisor(holder));
+        if (reason == RejectReason.NULL_VAL && order.buy) {
+            reason = checkRoom(instrument, Side.BUY, holder);
+        }
+        return reason == RejectReason.NULL_VAL && (!order.buy || exits != 0)
+                ? checkRoom(instrument, Side.SELL, holder)
+                : reason;
     }
 
-    private boolean isFull(CoreInstrument instrument, Side side) {
+    /** The holder's orders on both sides count, but not more than the side has. */
+    private RejectReason checkRoom(CoreInstrument instrument, Side side, int holder) {
         int reserved = side == Side.SELL && instrument.hasTriggers() ? instrument.triggers().orders : 0;
-        return instrument.book.orderCount(side) + instrument.book.waitingCount(side) + reserved
-                >= state.capacities.ordersPerSide();
+        int used = instrument.book.orderCount(side) + instrument.book.waitingCount(side) + reserved;
+        int ofHolder = state.exposures.find(state.accounts.accountId(holder), instrument.holding);
+        int held = Math.min(used, state.exposures.openOrders(ofHolder));
+        return Shares.check(held, used, state.capacities.ordersPerSide(), divisor(holder));
+    }
+
+    private int divisor(int holder) {
+        if (state.accountLimits.openOrdersIn(AccountLimits.setOf(holder, /* ofFirm= */ false)) > 0) {
+            return Shares.GRANTED;
+        }
+        return holder == account ? Shares.OF_ACCOUNT : Shares.OF_FIRM;
     }
 
     private RejectReason checkRisk(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
@@ -156,6 +183,9 @@ final class OrderAdmission {
         }
         if (reason == RejectReason.NULL_VAL) {
             reason = checkFunds(order, instrument, value);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = bounds.checkNew(order, account, instrument, value);
         }
         int firm = state.accounts.firm(account);
         if (firm != Ledger.NONE && reason == RejectReason.NULL_VAL) {
@@ -183,8 +213,9 @@ final class OrderAdmission {
 
     private RejectReason checkFunds(OrderIntent order, CoreInstrument instrument, long value) {
         exposure = state.exposures.find(order.accountId, instrument.holding);
-        if (exposure == Exposures.NONE && !state.hasRoomForHoldings()) {
-            return RejectReason.CAPACITY;
+        RejectReason noRoom = exposure == Exposures.NONE ? state.checkHoldings(account) : RejectReason.NULL_VAL;
+        if (noRoom != RejectReason.NULL_VAL) {
+            return noRoom;
         }
         int base = exposure == Exposures.NONE
                 ? state.balances.find(account, instrument.baseAssetId)

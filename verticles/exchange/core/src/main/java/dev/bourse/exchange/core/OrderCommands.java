@@ -10,6 +10,7 @@ import dev.bourse.exchange.protocol.PlaceOrderDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
+import dev.bourse.exchange.protocol.ReplaceOrderWithKeyDecoder;
 
 /**
  * Executes commands that place, replace and cancel single orders. Each method returns the reason for a rejection, or
@@ -20,10 +21,12 @@ final class OrderCommands {
     private final OrderRecords orders;
     private final OrderAdmission admission;
     private final ReplaceAdmission change;
+    private final KeyAdmission key;
     private final DryRun dryRun;
     private final OrderIntent plain = new OrderIntent();
     private final OrderIntent withOptions = new OrderIntent();
     private final PlaceOrderDecoder plainFields = new PlaceOrderDecoder();
+    private final ReplaceOrderDecoder plainChange = new ReplaceOrderDecoder();
     private final OrderRequest request = new OrderRequest();
     private final OrderTerms terms = new OrderTerms();
 
@@ -36,22 +39,31 @@ final class OrderCommands {
         orders = state.orders;
         admission = new OrderAdmission(state);
         change = new ReplaceAdmission(state);
+        key = new KeyAdmission(state);
         dryRun = new DryRun(state.numbering);
         withOptions.hasOptions = true;
     }
 
     RejectReason place(PlaceOrderDecoder command, CommandSubject subject) {
-        return place(command, plain, /* dryRunFlag= */ 0, subject);
+        return place(command, plain, /* dryRunFlag= */ 0, /* hasKey= */ false, subject);
     }
 
     RejectReason place(PlaceOrderWithOptionsDecoder command, CommandSubject subject) {
         withOptions.options.read(command);
         plainFields.wrap(
                 command.buffer(), command.offset(), PlaceOrderDecoder.BLOCK_LENGTH, PlaceOrderDecoder.SCHEMA_VERSION);
-        return place(plainFields, withOptions, command.dryRunRaw(), subject);
+        if (!key.set(command.keyId(), command.keyMaxOrderValue(), command.keyMaxDayValue(), command.keyCollarBps())) {
+            return RejectReason.INVALID_LIMIT;
+        }
+        boolean hasKey = command.keyId() != 0;
+        OrderIntent intent = hasKey && withOptions.options.isEmpty() ? plain : withOptions;
+        RejectReason reason = place(plainFields, intent, command.dryRunRaw(), hasKey, subject);
+        state.keyRisk.withdraw();
+        return reason;
     }
 
-    private RejectReason place(PlaceOrderDecoder command, OrderIntent intent, int dryRunFlag, CommandSubject subject) {
+    private RejectReason place(
+            PlaceOrderDecoder command, OrderIntent intent, int dryRunFlag, boolean hasKey, CommandSubject subject) {
         boolean readable = intent.read(command);
         subject.set(intent.accountId, intent.instrumentId, 0);
         subject.clientId.read(command.buffer(), command.offset() + PlaceOrderDecoder.clientOrderIdEncodingOffset());
@@ -65,23 +77,53 @@ final class OrderCommands {
         fill(request, orders.nextOrderId(), intent, instrument);
         request.displayedOnly = dryRunFlag != 0;
         RejectReason reason = admission.check(intent, subject.clientId, instrument, request);
+        if (reason == RejectReason.NULL_VAL && hasKey) {
+            reason = key.checkNew(admission.account(), instrument, intent, request);
+            if (reason != RejectReason.NULL_VAL) {
+                subject.allowed = key.allowed();
+                return reason;
+            }
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = dryRunFlag == 0
+                    ? enter(intent, instrument, subject)
+                    : dryRun.run(instrument, request, admission.held());
+        }
         if (reason != RejectReason.NULL_VAL) {
             subject.allowed = admission.allowed(reason, intent, instrument);
-            return reason;
         }
-        if (dryRunFlag != 0) {
-            return dryRun.run(instrument, request, admission.held());
-        }
+        return reason;
+    }
+
+    private RejectReason enter(OrderIntent intent, CoreInstrument instrument, CommandSubject subject) {
         state.settlement.begin(instrument);
         state.settlement
                 .incoming()
                 .place(intent, subject.clientId, admission.held(), admission.account(), admission.exposure());
-        reason = ProtocolReasons.of(instrument.book.place(request));
+        RejectReason reason = ProtocolReasons.of(instrument.book.place(request));
         state.contingencies.follow(instrument);
         return reason;
     }
 
     RejectReason replace(ReplaceOrderDecoder command, CommandSubject subject) {
+        return replace(command, /* hasKey= */ false, subject);
+    }
+
+    RejectReason replace(ReplaceOrderWithKeyDecoder command, CommandSubject subject) {
+        if (!key.set(command.keyId(), command.keyMaxOrderValue(), command.keyMaxDayValue(), command.keyCollarBps())) {
+            return RejectReason.INVALID_LIMIT;
+        }
+        plainChange.wrap(
+                command.buffer(),
+                command.offset(),
+                ReplaceOrderDecoder.BLOCK_LENGTH,
+                ReplaceOrderDecoder.SCHEMA_VERSION);
+        RejectReason reason = replace(plainChange, command.keyId() != 0, subject);
+        state.keyRisk.withdraw();
+        return reason;
+    }
+
+    private RejectReason replace(ReplaceOrderDecoder command, boolean hasKey, CommandSubject subject) {
         subject.clientId.read(command.buffer(), command.offset() + ReplaceOrderDecoder.clientOrderIdEncodingOffset());
         int order = find(command.accountId(), command.orderId(), subject);
         RejectReason reason = access(order, subject.accountId);
@@ -96,6 +138,11 @@ final class OrderCommands {
         reason = change.check(command, instrument, order, terms);
         if (reason != RejectReason.NULL_VAL) {
             subject.allowed = change.allowed(reason, instrument, order);
+            return reason;
+        }
+        reason = hasKey ? key.checkChange(instrument, order, terms, change) : reason;
+        if (reason != RejectReason.NULL_VAL) {
+            subject.allowed = key.allowed();
             return reason;
         }
         int account = orders.account(order);

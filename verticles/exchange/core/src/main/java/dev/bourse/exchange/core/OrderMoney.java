@@ -30,6 +30,17 @@ final class OrderMoney {
         return buy ? Money.withFee(instrument.value(price, lots), feeBps, feeRest) : instrument.baseUnits(lots);
     }
 
+    /** Returns the amount that an open order must hold for lots at a limit. */
+    long needed(CoreInstrument instrument, int order, long price, long lots) {
+        return required(
+                instrument,
+                orders.isBuy(order),
+                highestPrice(order, price),
+                lots,
+                highestBps(order),
+                orders.feeRest(order));
+    }
+
     /** Holds an amount for a new order, and counts its lots as open. */
     void open(int order, long held, long lots) {
         int exposure = orders.exposure(order);
@@ -43,8 +54,7 @@ final class OrderMoney {
     void change(CoreInstrument instrument, int order, long price, long lotsBefore, long lots) {
         int exposure = orders.exposure(order);
         boolean buy = orders.isBuy(order);
-        long held =
-                required(instrument, buy, highestPrice(order, price), lots, highestBps(order), orders.feeRest(order));
+        long held = needed(instrument, order, price, lots);
         balances.hold(heldBalance(exposure, buy), held - orders.held(order));
         orders.setHeld(order, held);
         orders.setPrice(order, price);
@@ -57,17 +67,8 @@ final class OrderMoney {
         int quote = exposures.quoteBalance(exposure);
         long held = orders.held(order);
         long price = orders.price(order);
-        long heldAfter = remaining == 0
-                ? 0
-                : price == 0
-                        ? held - cost
-                        : required(
-                                instrument,
-                                true,
-                                highestPrice(order, price),
-                                remaining,
-                                highestBps(order),
-                                orders.feeRest(order));
+        long heldAfter = remaining == 0 ? 0 : price == 0 ? held - cost : needed(instrument, order, price, remaining);
+        assert heldAfter >= 0 && cost <= held : "a buy pays from what it holds";
         balances.payHeld(quote, cost);
         balances.release(quote, held - heldAfter - cost);
         orders.setHeld(order, heldAfter);
@@ -78,6 +79,7 @@ final class OrderMoney {
     /** Delivers sold lots from the held amount, and adds the proceeds to the account. The fee is already deducted. */
     void sell(int order, long lots, long baseUnits, long proceeds) {
         int exposure = orders.exposure(order);
+        assert baseUnits <= orders.held(order) && proceeds >= 0 : "a sell delivers what it holds, and costs nothing";
         balances.payHeld(exposures.baseBalance(exposure), baseUnits);
         orders.setHeld(order, orders.held(order) - baseUnits);
         balances.receive(exposures.quoteBalance(exposure), proceeds);

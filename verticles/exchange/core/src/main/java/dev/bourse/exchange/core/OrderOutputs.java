@@ -35,14 +35,14 @@ final class OrderOutputs {
 
     private final OutputNumbering numbering;
     private final OrderRecords orders;
-    private final ClientIds clientOrderIds;
+
     private final byte[] bytes;
     private final OrderTriggeredEncoder triggered = new OrderTriggeredEncoder();
 
-    OrderOutputs(OutputNumbering numbering, OrderRecords orders, ClientIds clientOrderIds) {
+    OrderOutputs(OutputNumbering numbering, OrderRecords orders) {
         this.numbering = numbering;
         this.orders = orders;
-        this.clientOrderIds = clientOrderIds;
+
         bytes = numbering.bytes;
     }
 
@@ -173,7 +173,7 @@ final class OrderOutputs {
     private void putClientOrderId(byte[] to, int at, int order) {
         int id = orders.clientOrderId(order);
         for (int word = 0; word < ClientId.WORDS; word++) {
-            putLong(to, at + word * Long.BYTES, id == ClientIds.NONE ? 0 : clientOrderIds.word(id, word));
+            putLong(to, at + word * Long.BYTES, id == ClientIds.NONE ? 0 : orders.clientOrderIdWord(order, word));
         }
         if (id == ClientIds.NONE) {
             putInt(to, OrderCancelledEncoder.accountIdEncodingOffset(), orders.accountId(order));

@@ -61,12 +61,15 @@ final class OrderRecords {
 
     private int count;
     private long accepted;
+    /** The client order ids of the open orders that have one, by the numbers of the orders. */
+    private long[] ids;
 
     OrderRecords(Accounts accounts, ClientIds clientOrderIds, OrderStore store, int expected) {
         this.accounts = accounts;
         this.clientOrderIds = clientOrderIds;
         this.store = store;
         free = new int[Math.max(64, expected)];
+        ids = new long[free.length * ClientId.WORDS];
     }
 
     int count() {
@@ -81,6 +84,11 @@ final class OrderRecords {
     /** Returns the id of the next order. */
     long nextOrderId() {
         return ((accepted + 1) << NUMBER_BITS) | (freeCount > 0 ? free[freeCount - 1] : end);
+    }
+
+    /** Leaves out the ids of this many orders. */
+    void skipIds(long skipped) {
+        accepted += skipped;
     }
 
     /** Returns whether an order with this id was accepted before. Later orders have higher ids. */
@@ -142,6 +150,9 @@ final class OrderRecords {
         accounts.addOrder(account, number);
         int id = clientOrderId.isNone() ? ClientIds.NONE : clientOrderIds.add(clientOrderId, number);
         set(number, EXPOSURE_AND_ID, pack(exposure, id));
+        if (id != ClientIds.NONE) {
+            clientOrderId.copyTo(idsUpTo(number), number * ClientId.WORDS);
+        }
         return number;
     }
 
@@ -185,6 +196,16 @@ final class OrderRecords {
         return low(number, EXPOSURE_AND_ID);
     }
 
+    /** Returns a long of the client order id of an order that has one. */
+    long clientOrderIdWord(int number, int word) {
+        return ids[number * ClientId.WORDS + word];
+    }
+
+    /** Returns the characters of the client order id, empty if there is none. Allocates. */
+    String clientOrderIdText(int number) {
+        return clientOrderId(number) == ClientIds.NONE ? "" : ClientId.text(ids, number * ClientId.WORDS);
+    }
+
     /** Returns the remainder of the rounded fees that the order has paid, in ten thousandths of a quote unit. */
     long feeRest(int number) {
         return get(number, FEE_REST);
@@ -209,6 +230,7 @@ final class OrderRecords {
 
     /** Returns the account's next older open order, or -1. */
     int older(int number) {
+        store.step();
         return low(number, ACCOUNT_ID_AND_OLDER);
     }
 
@@ -269,6 +291,10 @@ final class OrderRecords {
                 for (int field = FEE_REST; field <= HELD; field++) {
                     set(number, field, snapshot.number("order record", get(number, field)));
                 }
+                if (clientOrderId(number) != ClientIds.NONE) {
+                    int at = number * ClientId.WORDS;
+                    snapshot.numbers("client order id", idsUpTo(number), at, at + ClientId.WORDS);
+                }
                 count++;
             }
         }
@@ -277,6 +303,13 @@ final class OrderRecords {
             free = new int[Math.max(64, Integer.highestOneBit(Math.max(1, end)) * 2)];
         }
         snapshot.integers("free order record", free, 0, freeCount);
+    }
+
+    private long[] idsUpTo(int number) {
+        if (number * ClientId.WORDS >= ids.length) {
+            ids = Arrays.copyOf(ids, Integer.highestOneBit(number) * 2 * ClientId.WORDS);
+        }
+        return ids;
     }
 
     private long get(int number, int field) {

@@ -26,6 +26,11 @@ final class OutputNumbering {
 
     long correlationId;
     private OutputConsumer consumer = NO_CONSUMER;
+    private final VersionInForce version;
+
+    OutputNumbering(VersionInForce version) {
+        this.version = version;
+    }
 
     /** Starts the next command. Counts it and advances the time to its timestamp, but never back. */
     @SuppressWarnings("ReferenceEquality") // Identity is the right comparison here.
@@ -46,7 +51,7 @@ final class OutputNumbering {
 
     /** Sends the message at the start of the buffer. The length does not include the header. */
     void send(int encodedLength) {
-        consumer.onOutput(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
+        consumer.onOutput(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + version.narrow(buffer, encodedLength));
     }
 
     void transfer(Snapshot snapshot) {

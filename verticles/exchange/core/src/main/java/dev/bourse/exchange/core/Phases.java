@@ -112,7 +112,7 @@ final class Phases {
         state.settlement.begin(instrument);
         int orders = instrument.book.cancelAll();
         instrument.phaseAfterHalt = null;
-        instrument.timer = NEVER;
+        setTimer(instrument, NEVER);
         if (instrument.book.phase() != Phase.CLOSED) {
             move(instrument, Phase.CLOSED);
         }
@@ -123,21 +123,38 @@ final class Phases {
     /** Called after every phase change. Starts the timer of a volatility auction. */
     void changed(CoreInstrument instrument, Phase to) {
         if (to == Phase.VOLATILITY_AUCTION) {
-            instrument.timer = state.numbering.timestamp + AUCTION_MICROS;
-            first = Math.min(first, instrument.timer);
+            setTimer(instrument, state.numbering.timestamp + AUCTION_MICROS);
         }
     }
 
     /** Ends the auctions that are due, and allows the price band to start another auction after a while. */
     void runTimers(long now) {
-        first = NEVER;
+        if (first > now) {
+            return;
+        }
         for (int i = 0; i < state.instruments.count(); i++) {
+            state.store.step();
             CoreInstrument instrument = state.instruments.at(i);
             if (instrument.timer <= now) {
                 runTimers(instrument, now);
             }
-            first = Math.min(first, instrument.timer);
         }
+        first = earliest();
+    }
+
+    /** The first timer must be exact. A loaded core computes it afresh, and would apply one tick less otherwise. */
+    private void setTimer(CoreInstrument instrument, long time) {
+        boolean wasFirst = instrument.timer == first && first != NEVER;
+        instrument.timer = time;
+        first = wasFirst ? earliest() : Math.min(first, time);
+    }
+
+    private long earliest() {
+        long earliest = NEVER;
+        for (int i = 0; i < state.instruments.count(); i++) {
+            earliest = Math.min(earliest, state.instruments.at(i).timer);
+        }
+        return earliest;
     }
 
     private void runTimers(CoreInstrument instrument, long now) {

@@ -1,6 +1,7 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.matching.OrderBook;
+import org.agrona.collections.Int2IntCounterMap;
 
 /**
  * The one-cancels-other orders and trailing stops of an instrument, by the price that each waits for. Not thread-safe.
@@ -15,6 +16,9 @@ final class PriceTriggers {
 
     /** Trailing stops that wait like {@link #falling}. */
     final DueQueue<ContingentOrder> trailingBuys = new DueQueue<>();
+
+    /** Number of trailing stops by account. */
+    final Int2IntCounterMap trailingStops = new Int2IntCounterMap(0);
 
     /** Number of the instrument's open orders with options. */
     int orders;

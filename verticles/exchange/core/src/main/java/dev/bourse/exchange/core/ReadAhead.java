@@ -7,6 +7,7 @@ import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
 import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
+import dev.bourse.exchange.protocol.ReplaceOrderWithKeyDecoder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -81,7 +82,7 @@ final class ReadAhead {
                 cancel.wrap(buffer, at, blockLength, version);
                 order(cancel.orderId(), buffer, at + CancelOrderDecoder.clientOrderIdEncodingOffset());
             }
-            case ReplaceOrderDecoder.TEMPLATE_ID -> {
+            case ReplaceOrderDecoder.TEMPLATE_ID, ReplaceOrderWithKeyDecoder.TEMPLATE_ID -> {
                 replace.wrap(buffer, at, blockLength, version);
                 order(replace.orderId(), buffer, at + ReplaceOrderDecoder.clientOrderIdEncodingOffset());
             }
@@ -118,6 +119,7 @@ final class ReadAhead {
         for (int i = 0; i < placeCount; i++) {
             sum += ledger.get(holdings[i]) + state.clientOrderIds.readAhead(hashes[i]);
         }
+        sum += state.clientOrderIds.readOldestAhead(placeCount);
         int from = orderCount;
         for (int round = 1; round < MAX_MAKERS && from < makers; round++) {
             int to = makers;

@@ -17,6 +17,7 @@ final class ReplaceAdmission {
     private static final long NONE = ReplaceOrderDecoder.priceNullValue();
 
     private final CoreState state;
+    private final BoundChecks bounds;
     private long price;
     private long quantity;
     private long stopPrice;
@@ -27,6 +28,7 @@ final class ReplaceAdmission {
 
     ReplaceAdmission(CoreState state) {
         this.state = state;
+        bounds = new BoundChecks(state);
     }
 
     /** Returns the limit after the change. */
@@ -48,7 +50,8 @@ final class ReplaceAdmission {
     long allowed(RejectReason reason, CoreInstrument instrument, int order) {
         return reason == RejectReason.PRICE_COLLAR
                 ? PriceChecks.worst(instrument.book, state.orders.isBuy(order), collarStop)
-                : state.firmRisk.limit(reason, state.orders.account(order), instrument);
+                : bounds.allowed(
+                        reason, instrument, state.firmRisk.limit(reason, state.orders.account(order), instrument));
     }
 
     /** Returns the reason for a rejection, or NULL_VAL. */
@@ -63,7 +66,15 @@ final class ReplaceAdmission {
         if (reason != RejectReason.NULL_VAL || lots <= 0) {
             return reason;
         }
-        return checkRisk(command, instrument, order, lots, lots - terms.remaining);
+        reason = checkRisk(command, instrument, order, lots, lots - terms.remaining);
+        return reason == RejectReason.NULL_VAL
+                ? bounds.checkChange(order, terms, instrument, valuedAt(), lots)
+                : reason;
+    }
+
+    /** As for a new order, the stop price gives the value if there is no limit. */
+    private long valuedAt() {
+        return highestPrice == 0 ? stopPrice : highestPrice;
     }
 
     private RejectReason checkWithOptions(
@@ -109,7 +120,7 @@ final class ReplaceAdmission {
         OrderRecords orders = state.orders;
         int account = orders.account(order);
         boolean buy = orders.isBuy(order);
-        long value = instrument.value(highestPrice, quantity);
+        long value = instrument.value(valuedAt(), quantity);
         int feeBps = Math.max(orders.makerBps(order), orders.takerBps(order));
         long required = OrderMoney.required(instrument, buy, highestPrice, lots, feeBps, orders.feeRest(order));
         if (value < 0 || required < 0 || instrument.baseUnits(lots) < 0) {

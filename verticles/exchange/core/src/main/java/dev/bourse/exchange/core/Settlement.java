@@ -37,7 +37,7 @@ final class Settlement implements MatchListener {
         this.state = state;
         this.money = money;
         orders = state.orders;
-        outputs = new OrderOutputs(state.numbering, orders, state.clientOrderIds);
+        outputs = new OrderOutputs(state.numbering, orders);
         marketOutputs = new MarketOutputs(state.numbering);
         optionOutputs = new OptionOutputs(state.numbering);
     }
@@ -59,6 +59,11 @@ final class Settlement implements MatchListener {
         cancelReason = reason;
     }
 
+    /** Leaves out the ids of this many matches. */
+    void skipIds(long skipped) {
+        matches += skipped;
+    }
+
     void transfer(Snapshot snapshot) {
         matches = snapshot.number("matches", matches);
     }
@@ -68,6 +73,7 @@ final class Settlement implements MatchListener {
         OrderIntent intent = incoming.intent();
         int number = incoming.record(state, instrument());
         money.open(number, incoming.held(), intent.quantity);
+        state.keyRisk.accepted(number);
         outputs.accepted(intent, incoming.clientOrderId(), order.orderId(), incoming.held());
         if (intent.hasOptions) {
             state.contingent.accepted(instrument(), number, intent.options);
@@ -132,6 +138,7 @@ final class Settlement implements MatchListener {
             state.contingent.replaced(instrument(), number, incoming.stopPriceAfter());
         }
         money.change(instrument(), number, order.price(), incoming.remainingBefore(), remaining);
+        state.keyRisk.replaced(number, remaining);
         outputs.replaced(number, order.price(), remaining, keptPriority, incoming);
     }
 
@@ -182,6 +189,9 @@ final class Settlement implements MatchListener {
         long restBefore = orders.feeRest(order);
         long fee = Money.fee(value, feeBps, restBefore);
         orders.setFeeRest(order, Money.rest(value, feeBps, restBefore, fee));
+        assert lots > 0 && fee >= 0 && fee <= value : "a trade has a quantity, and its fee is a part of its value";
+        assert orders.price(order) == 0 || (buy ? price <= orders.price(order) : price >= orders.price(order))
+                : "no order trades beyond its limit";
         long baseUnits = lots * instrument.lotBaseUnits;
         if (buy) {
             money.buy(instrument, order, lots, baseUnits, value + fee, remaining);
@@ -189,6 +199,7 @@ final class Settlement implements MatchListener {
             money.sell(order, lots, baseUnits, value - fee);
         }
         state.balances.receive(instrument.feeBalance, fee);
+        state.keyRisk.traded(order, lots, value);
         if (state.exposures.ofFirm(orders.exposure(order)) != Exposures.NONE) {
             state.firmRisk.traded(instrument, order, lots, value, fee);
         }
@@ -205,12 +216,15 @@ final class Settlement implements MatchListener {
     }
 
     private void end(int order) {
+        assert orders.held(order) == 0 : "an order that has ended holds nothing";
         if (orders.hasFlag(order, OrderRecords.EXPIRES)) {
             state.expiries.ended();
         }
         if (orders.hasOptions(order)) {
             state.contingent.ended(instrument(), order);
         }
+        state.keyRisk.ended(order);
+        state.exposures.addOrders(orders.exposure(order), -1);
         orders.remove(order);
     }
 

@@ -2,27 +2,42 @@ package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Balances;
+import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.protocol.AnnounceDepositDecoder;
 import dev.bourse.exchange.protocol.ChangeTransferDecoder;
 import dev.bourse.exchange.protocol.CorrectTransferDecoder;
 import dev.bourse.exchange.protocol.DepositDecoder;
+import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.SetApprovalLimitDecoder;
+import dev.bourse.exchange.protocol.SetWithdrawalFreezeDecoder;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
 import dev.bourse.exchange.protocol.WithdrawDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Executes commands that move money and shares in and out. A payment service outside of the core pays approved
- * transfers, and its answer is a later command, so that trading never waits. Each method returns the reason for a
+ * Executes commands that move money and shares in and out. A bank outside of the core claims and pays approved
+ * transfers, and its answers are later commands, so that trading never waits. Each method returns the reason for a
  * rejection, or NULL_VAL. Not thread-safe.
  */
 final class TransferCommands {
-    /** Maximum number of an account's transfers that are not paid or refused yet. */
+    /** Maximum number of an account's transfers that are open, in each direction. */
     static final int MAX_OPEN_TRANSFERS = 100;
 
+    /** Open transfers in each direction that an account can have whatever other accounts do. */
+    static final int RESERVED_TRANSFERS = 2;
+
     private static final ClientId NO_REASON = new ClientId();
+    private static final ClientId EXPIRED = new ClientId();
+
+    static {
+        byte[] text = "expired".getBytes(StandardCharsets.US_ASCII);
+        EXPIRED.read(new UnsafeBuffer(Arrays.copyOf(text, ClientId.WORDS * Long.BYTES)), 0);
+    }
 
     private final CoreState state;
     private final Accounts accounts;
@@ -32,6 +47,7 @@ final class TransferCommands {
     private final CoreTransfer transfer = new CoreTransfer();
     private final ClientId corrected = new ClientId();
     private final ClientId text = new ClientId();
+    private final ClientId expired = new ClientId();
 
     TransferCommands(CoreState state) {
         this.state = state;
@@ -60,6 +76,9 @@ final class TransferCommands {
         int account = accounts.find(subject.accountId);
         RejectReason reason = checkDeposit(subject, account);
         if (reason == RejectReason.NULL_VAL) {
+            reason = accounts.checkVerified(account);
+        }
+        if (reason == RejectReason.NULL_VAL) {
             reason = checkRoom(subject, account);
         }
         if (reason == RejectReason.NULL_VAL) {
@@ -72,10 +91,11 @@ final class TransferCommands {
         subject.set(command.accountId(), 0, 0);
         subject.clientId.read(command.buffer(), command.offset() + WithdrawDecoder.referenceEncodingOffset());
         transfer.setTerms(TransferType.WITHDRAWAL, command.assetId(), command.amount(), 0);
+        transfer.destinationId = command.destinationId();
         int account = accounts.find(subject.accountId);
         RejectReason reason = transfers.checkNew(subject.clientId, transfer);
         if (reason == RejectReason.NULL_VAL) {
-            reason = accounts.checkWithdrawal(account);
+            reason = checkWithdrawal(account);
         }
         if (reason == RejectReason.NULL_VAL) {
             reason = checkFunds(account);
@@ -94,7 +114,7 @@ final class TransferCommands {
         subject.set(command.accountId(), 0, 0);
         subject.clientId.read(command.buffer(), command.offset() + ChangeTransferDecoder.referenceEncodingOffset());
         text.read(command.buffer(), command.offset() + ChangeTransferDecoder.reasonEncodingOffset());
-        if (command.stateRaw() > TransferState.REFUSED.value() || !(text.isNone() || text.isText())) {
+        if (command.stateRaw() > TransferState.FAILED.value() || !(text.isNone() || text.isText())) {
             return RejectReason.MALFORMED;
         }
         if (!transfers.find(subject.clientId, command.transferId(), transfer)) {
@@ -104,15 +124,7 @@ final class TransferCommands {
         TransferState next = command.state();
         RejectReason reason = checkChange(account, next);
         if (reason == RejectReason.NULL_VAL) {
-            transfer.state = next;
-            transfer.changeTime = state.numbering.timestamp;
-            transfers.update(subject.clientId, transfer);
-            int balance = balances.find(account, transfer.assetId);
-            if (!transfer.isOpen()) {
-                accounts.addOpenTransfers(account, -1);
-                settle(account, balance);
-            }
-            outputs.changed(subject.clientId, transfer, balance, text);
+            move(subject.clientId, account, next, text);
         }
         return reason;
     }
@@ -162,6 +174,69 @@ final class TransferCommands {
         return RejectReason.NULL_VAL;
     }
 
+    RejectReason setFreeze(SetWithdrawalFreezeDecoder command, CommandSubject subject) {
+        int accountId = command.accountId();
+        boolean market = accountId == SetWithdrawalFreezeDecoder.accountIdNullValue();
+        subject.set(market ? 0 : accountId, 0, 0);
+        if (command.frozenRaw() > Flag.YES.value()) {
+            return RejectReason.MALFORMED;
+        }
+        boolean frozen = command.frozen() == Flag.YES;
+        if (market) {
+            outputs.freezeSet(accountId, frozen, transfers.isFrozen());
+            transfers.setFrozen(frozen);
+            return RejectReason.NULL_VAL;
+        }
+        int account = accounts.find(accountId);
+        RejectReason reason = accounts.checkOpen(account);
+        if (reason == RejectReason.NULL_VAL) {
+            outputs.freezeSet(accountId, frozen, accounts.isFrozen(account));
+            accounts.setFrozen(account, frozen);
+        }
+        return reason;
+    }
+
+    /** Cancels a slice of the announced deposits that have expired. */
+    void passTime() {
+        long now = state.numbering.timestamp;
+        if (!state.announcements.beginSlice(now)) {
+            return;
+        }
+        for (int i = 0; i < Announcements.SLICE; i++) {
+            long id = state.announcements.expired(now, expired);
+            if (id == 0 || !transfers.find(expired, id, transfer)) {
+                return;
+            }
+            move(expired, accounts.find((int) (expired.last >>> Integer.SIZE)), TransferState.CANCELLED, EXPIRED);
+        }
+    }
+
+    /** Gives the transfer that was found its next state. */
+    private void move(ClientId reference, int account, TransferState next, ClientId reason) {
+        transfer.state = next;
+        transfer.changeTime = state.numbering.timestamp;
+        transfers.update(reference, transfer);
+        int balance = balances.find(account, transfer.assetId);
+        if (next != TransferState.APPROVED) {
+            state.announcements.remove(transfer.id);
+        }
+        if (!transfer.isOpen()) {
+            accounts.addOpenTransfers(account, transfer.type, -1);
+            settle(account, balance);
+            if (transfer.counted && next != TransferState.PAID) {
+                count(account, -transfer.amount);
+            }
+        }
+        outputs.changed(reference, transfer, balance, reason);
+    }
+
+    private RejectReason checkWithdrawal(int account) {
+        RejectReason reason = accounts.checkWithdrawal(account);
+        boolean frozen =
+                transfers.isFrozen() || accounts.isFrozen(account) || accounts.isFrozen(accounts.firm(account));
+        return reason == RejectReason.NULL_VAL && frozen ? RejectReason.WITHDRAWALS_FROZEN : reason;
+    }
+
     private RejectReason checkDeposit(CommandSubject subject, int account) {
         RejectReason reason = transfers.checkNew(subject.clientId, transfer);
         if (reason == RejectReason.NULL_VAL) {
@@ -173,10 +248,8 @@ final class TransferCommands {
         if (reason == RejectReason.NULL_VAL && overflows()) {
             reason = RejectReason.AMOUNT_OVERFLOW;
         }
-        if (reason == RejectReason.NULL_VAL
-                && !state.hasRoomForHoldings()
-                && !balances.has(account, transfer.assetId)) {
-            reason = RejectReason.CAPACITY;
+        if (reason == RejectReason.NULL_VAL && !balances.has(account, transfer.assetId)) {
+            reason = state.checkHoldings(account);
         }
         return reason;
     }
@@ -198,31 +271,52 @@ final class TransferCommands {
     }
 
     private RejectReason checkRoom(CommandSubject subject, int account) {
-        if (accounts.openTransfers(account) >= MAX_OPEN_TRANSFERS) {
+        if (!transfers.canRemember(account)) {
+            return RejectReason.REFERENCE_RATE;
+        }
+        int open = accounts.openTransfers(account, transfer.type);
+        if (open >= MAX_OPEN_TRANSFERS) {
             subject.allowed = MAX_OPEN_TRANSFERS;
             return RejectReason.MAX_OPEN_TRANSFERS;
         }
-        return transfers.hasRoom() ? RejectReason.NULL_VAL : RejectReason.CAPACITY;
+        return open < RESERVED_TRANSFERS || transfers.hasRoom(transfer.type)
+                ? RejectReason.NULL_VAL
+                : RejectReason.CAPACITY;
     }
 
     private RejectReason checkChange(int account, TransferState next) {
         if (transfer.state == next) {
             return RejectReason.TRANSFER_REPEATED;
         }
+        TransferState now = transfer.state;
         boolean valid = switch (next) {
-            case APPROVED -> transfer.state == TransferState.REQUESTED;
-            case PAID -> transfer.state == TransferState.APPROVED;
-            case REFUSED -> transfer.isOpen();
+            case APPROVED -> now == TransferState.REQUESTED;
+            case SENT -> now == TransferState.APPROVED;
+            case PAID -> now == TransferState.SENT;
+            case FAILED -> now == TransferState.APPROVED || now == TransferState.SENT;
+            case REFUSED, CANCELLED -> now == TransferState.REQUESTED || now == TransferState.APPROVED;
             case REQUESTED, NULL_VAL -> false;
         };
         if (!valid) {
-            return RejectReason.INVALID_TRANSFER_STATE;
+            boolean stops = next == TransferState.REFUSED || next == TransferState.CANCELLED;
+            return stops && now == TransferState.SENT
+                    ? RejectReason.TRANSFER_SENT
+                    : RejectReason.INVALID_TRANSFER_STATE;
         }
-        if (next == TransferState.APPROVED && transfer.type == TransferType.WITHDRAWAL) {
-            return accounts.checkWithdrawal(account);
+        return checkProgress(account, next);
+    }
+
+    /** A withdrawal that was sent is always booked, because the money has left, whatever was frozen since. */
+    private RejectReason checkProgress(int account, TransferState next) {
+        if (transfer.type == TransferType.DEPOSIT) {
+            boolean adds = next == TransferState.SENT || next == TransferState.PAID;
+            return adds && overflows() ? RejectReason.AMOUNT_OVERFLOW : RejectReason.NULL_VAL;
         }
-        boolean adds = next == TransferState.PAID && transfer.type == TransferType.DEPOSIT;
-        return adds && overflows() ? RejectReason.AMOUNT_OVERFLOW : RejectReason.NULL_VAL;
+        if (next == TransferState.SENT && state.phases.isHalted()) {
+            return RejectReason.WITHDRAWALS_HALTED;
+        }
+        boolean leaves = next == TransferState.APPROVED || next == TransferState.SENT;
+        return leaves ? checkWithdrawal(account) : RejectReason.NULL_VAL;
     }
 
     private boolean overflows() {
@@ -230,19 +324,33 @@ final class TransferCommands {
                 && state.assets.total(transfer.assetId) > Money.MAX - transfer.amount;
     }
 
-    /** Adds a transfer that waits for approval, unless the asset's limit approves it at once. */
+    /** Adds a transfer that waits for approval, unless the day's sum stays within the asset's limit. */
     private void request(CommandSubject subject, int account) {
         int balance = balances.balance(account, transfer.assetId);
         begin(TransferState.REQUESTED);
+        long today = state.daySums.sum(owner(account), transfer.assetId, transfer.type, transfer.requestTime);
+        transfer.counted = subject.accountId != Accounts.EXCHANGE
+                && transfer.amount <= state.assets.approvalLimit(transfer.assetId) - today;
         transfers.add(subject.clientId, transfer);
-        accounts.addOpenTransfers(account, 1);
-        outputs.changed(subject.clientId, transfer, balance, NO_REASON);
-        boolean approves = transfer.amount <= state.assets.approvalLimit(transfer.assetId);
-        if (approves && subject.accountId != Accounts.EXCHANGE) {
-            transfer.state = TransferState.APPROVED;
-            transfers.update(subject.clientId, transfer);
-            outputs.changed(subject.clientId, transfer, balance, NO_REASON);
+        accounts.addOpenTransfers(account, transfer.type, 1);
+        if (transfer.type == TransferType.DEPOSIT) {
+            state.announcements.add(subject.clientId, transfer.id, transfer.requestTime);
         }
+        outputs.changed(subject.clientId, transfer, balance, NO_REASON);
+        if (transfer.counted) {
+            count(account, transfer.amount);
+            move(subject.clientId, account, TransferState.APPROVED, NO_REASON);
+        }
+    }
+
+    private void count(int account, long amount) {
+        state.daySums.add(owner(account), transfer.assetId, transfer.type, transfer.requestTime, amount);
+    }
+
+    /** A firm has one sum for all its accounts, because it can open more of them. */
+    private int owner(int account) {
+        int firm = accounts.firm(account);
+        return accounts.accountId(firm == Ledger.NONE ? account : firm);
     }
 
     /** Adds a transfer that is already paid. The amount of a withdrawal must be held. */
@@ -255,13 +363,13 @@ final class TransferCommands {
     }
 
     private void begin(TransferState first) {
-        transfer.id = state.numbering.outputNumber + 1;
+        transfer.id = state.identity.nextId();
         transfer.state = first;
         transfer.requestTime = state.numbering.timestamp;
         transfer.changeTime = state.numbering.timestamp;
     }
 
-    /** Moves the money of a transfer that was paid or refused. */
+    /** Moves the money of a transfer that has a final state. */
     private void settle(int account, int balance) {
         long amount = transfer.amount;
         boolean paid = transfer.state == TransferState.PAID;

@@ -2,7 +2,9 @@ package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.protocol.ApprovalLimitSetEncoder;
+import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.TransferChangedEncoder;
+import dev.bourse.exchange.protocol.WithdrawalFreezeSetEncoder;
 
 /** Writes the outputs about transfers as numbered SBE messages. */
 final class TransferOutputs {
@@ -10,6 +12,7 @@ final class TransferOutputs {
     private final Balances balances;
     private final TransferChangedEncoder changed = new TransferChangedEncoder();
     private final ApprovalLimitSetEncoder approvalLimitSet = new ApprovalLimitSetEncoder();
+    private final WithdrawalFreezeSetEncoder freezeSet = new WithdrawalFreezeSetEncoder();
 
     TransferOutputs(OutputNumbering numbering, Balances balances) {
         this.numbering = numbering;
@@ -32,6 +35,7 @@ final class TransferOutputs {
                 .held(balances.held(balance))
                 .requestTime(transfer.requestTime)
                 .correctedId(transfer.correctedId)
+                .destinationId(transfer.destinationId)
                 .assetId(transfer.assetId)
                 .transferType(transfer.type)
                 .state(transfer.state);
@@ -49,5 +53,18 @@ final class TransferOutputs {
                 .oldAmount(oldAmount)
                 .assetId(assetId);
         numbering.send(ApprovalLimitSetEncoder.BLOCK_LENGTH);
+    }
+
+    void freezeSet(int accountId, boolean frozen, boolean wasFrozen) {
+        freezeSet
+                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .accountId(accountId)
+                .frozen(frozen ? Flag.YES : Flag.NO)
+                .wasFrozen(wasFrozen ? Flag.YES : Flag.NO);
+        numbering.send(WithdrawalFreezeSetEncoder.BLOCK_LENGTH);
     }
 }

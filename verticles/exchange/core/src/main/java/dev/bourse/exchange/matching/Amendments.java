@@ -142,11 +142,12 @@ final class Amendments {
     }
 
     private RejectReason replaceWaiting(int order, int flags, long price, long left, long stopPrice) {
-        if (stopPrice == OrderBook.NO_PRICE) {
+        boolean paused = (flags & OrderFlags.PAUSED) != 0;
+        if (stopPrice == OrderBook.NO_PRICE && !paused) {
             return RejectReason.INVALID_STOP_PRICE;
         }
         long[] records = store.records;
-        boolean keepsPriority = stopPrice == store.detail(order, STOP_PRICE);
+        boolean keepsPriority = paused || stopPrice == store.detail(order, STOP_PRICE);
         RejectReason reason = keepsPriority || state.phase == Phase.CONTINUOUS || state.phase.collects()
                 ? limitPrice(flags, price)
                 : RejectReason.PHASE;

@@ -13,6 +13,9 @@ import java.util.Arrays;
  *
  * <p>The reference is the price of the last trade, or the reference price if that was set later. If neither exists, it
  * is the middle of the crossed range.
+ *
+ * <p>An auction has no {@link Budget}, since it must leave the book uncrossed. Its work still depends only on the
+ * number of orders: after its first part, an iceberg order displays all parts at once that are certain to trade.
  */
 final class Auction {
     private final BookState state;
@@ -24,6 +27,15 @@ final class Auction {
 
     private long reference;
     private boolean found;
+
+    /** For each side: the level that is being matched. */
+    private final int[] matched = new int[2];
+
+    /** For each side: what is left of the quantity that this level displayed at first. */
+    private final long[] firstParts = new long[2];
+
+    /** For each side: how many parts an iceberg order of this level displays after its first one. */
+    private final long[] certainParts = new long[2];
 
     Auction(BookState state, Sweep sweep) {
         this.state = state;
@@ -81,6 +93,7 @@ final class Auction {
         }
         PriceLevels buys = state.sides[Side.BUY.code()];
         PriceLevels sells = state.sides[Side.SELL.code()];
+        Arrays.fill(matched, 0);
         long left = clearing.volume;
         while (left > 0) {
             left -= match(buys, sells, clearing.price, left);
@@ -93,9 +106,54 @@ final class Auction {
     private MatchingRound round(Side side, long volume) {
         MatchingRound round = state.store.rounds[side.code()];
         if (round.isOver()) {
-            round.start(state.policy, state.sides[side.code()], volume);
+            PriceLevels levels = state.sides[side.code()];
+            int level = levels.best();
+            if (level != matched[side.code()]) {
+                matched[side.code()] = level;
+                firstParts[side.code()] = levels.displayed(level);
+                certainParts[side.code()] = certainParts(levels, level, volume - levels.displayed(level));
+            }
+            round.start(
+                    state.policy, levels, state.policy == MatchingPolicy.PRICE_TIME ? 1 : levels.count(level), volume);
         }
         return round;
+    }
+
+    /** Returns the most parts that all iceberg orders of a level can trade within a volume, at least 1. */
+    private long certainParts(PriceLevels levels, int level, long volume) {
+        if (volume >= levels.total(level) - levels.displayed(level)) {
+            return OrderRequest.MAX_QUANTITY;
+        }
+        long fitting = 1;
+        long tooMany = 2;
+        while (fit(levels, level, tooMany, volume)) {
+            fitting = tooMany;
+            tooMany *= 2;
+        }
+        while (tooMany - fitting > 1) {
+            long middle = (fitting + tooMany) / 2;
+            if (fit(levels, level, middle, volume)) {
+                fitting = middle;
+            } else {
+                tooMany = middle;
+            }
+        }
+        return fitting;
+    }
+
+    private boolean fit(PriceLevels levels, int level, long parts, long volume) {
+        long left = volume;
+        for (int order = levels.head(level); order != 0 && left >= 0; order = levels.behind(order)) {
+            left -= nextLots(order, parts);
+        }
+        return left >= 0;
+    }
+
+    /** Returns the lots in the next hidden parts of an order. */
+    private long nextLots(int order, long parts) {
+        long hidden = state.store.hidden(order);
+        long peak = state.store.peak(order);
+        return hidden == 0 || parts > hidden / peak ? hidden : parts * peak;
     }
 
     private long match(PriceLevels buys, PriceLevels sells, long price, long volume) {
@@ -122,6 +180,9 @@ final class Auction {
         OrderStore store = state.store;
         int level = store.level(order);
         long hidden = store.hidden(order);
+        int side = store.flags(order) & OrderFlags.SIDE;
+        long parts = firstParts[side] > 0 ? certainParts[side] : 1;
+        firstParts[side] -= fill;
         store.records[order + OPEN] -= fill;
         store.records[order + FILLED] += fill;
         levels.change(level, -fill, 0);
@@ -132,7 +193,7 @@ final class Auction {
             levels.unlink(order, level, 0, 0);
             state.release(order, store.flags(order));
         } else {
-            sweep.replenish(levels, level, order, hidden);
+            sweep.replenish(levels, level, order, nextLots(order, parts));
         }
     }
 

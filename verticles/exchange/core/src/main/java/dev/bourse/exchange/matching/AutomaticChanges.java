@@ -2,19 +2,22 @@ package dev.bourse.exchange.matching;
 
 /**
  * Changes that the owner of a book makes for contingent orders. They follow from orders that were accepted before, so
- * the book never rejects them, even if it is closed. The caller must pass valid requests and open orders.
+ * the book never rejects them, even if it is closed. The caller must pass valid requests and open orders. They continue
+ * the {@link Budget} of the call that caused them.
  */
 public final class AutomaticChanges {
     private final BookState state;
     private final OrderStore store;
     private final OrderEntry entry;
     private final Stops stops;
+    private final Amendments amendments;
 
-    AutomaticChanges(BookState state, OrderEntry entry, Stops stops) {
+    AutomaticChanges(BookState state, OrderEntry entry, Stops stops, Amendments amendments) {
         this.state = state;
         this.store = state.store;
         this.entry = entry;
         this.stops = stops;
+        this.amendments = amendments;
     }
 
     /** Places a stop order, or a limit order that can rest. */
@@ -31,9 +34,19 @@ public final class AutomaticChanges {
         takeOut(order, store.records[order + OrderStore.PRICE], quantity);
         if ((flags & OrderFlags.WAITING) == 0) {
             entry.enter(order, flags, quantity);
+        } else if ((flags & OrderFlags.PAUSED) != 0) {
+            entry.pause(order, flags, quantity);
         } else {
             entry.enterStop(order, flags, quantity);
         }
+        stops.trigger();
+    }
+
+    /** Gives a waiting stop order another stop price and limit. The phase must be continuous. */
+    public void moveStop(long orderId, long stopPrice, long price) {
+        int order = store.find(orderId);
+        long quantity = store.records[order + OrderStore.FILLED] + store.remaining(order);
+        amendments.replace(orderId, store.records[order + OrderStore.ACCOUNT], price, quantity, stopPrice);
         stops.trigger();
     }
 

@@ -66,7 +66,9 @@ final class BookSnapshots {
         image.hidden = store.hidden(order);
         image.filled = records[order + FILLED];
         image.displayQuantity = store.peak(order);
-        image.stopPrice = waits ? store.detail(order, STOP_PRICE) : 0;
+        image.paused = (flags & OrderFlags.PAUSED) != 0;
+        boolean hasStop = image.paused ? image.type == OrderType.STOP : waits;
+        image.stopPrice = hasStop ? store.detail(order, STOP_PRICE) : 0;
         image.expiry = (flags & OrderFlags.EXPIRES) != 0 ? store.detail(order, EXPIRY) : 0;
         image.postOnly = (flags & OrderFlags.POST_ONLY) != 0;
         image.selfTradePrevention = SelfTradePrevention.of(OrderFlags.selfTradeCode(flags));
@@ -76,7 +78,10 @@ final class BookSnapshots {
         long[] records = store.records;
         int flags = store.flags(order);
         terms.set(records[order + PRICE], records[order + FILLED], store.remaining(order));
-        if ((flags & OrderFlags.WAITING) != 0) {
+        terms.displayQuantity = store.peak(order);
+        if ((flags & OrderFlags.PAUSED) != 0) {
+            terms.setWaiting((flags & OrderFlags.NO_LIMIT) != 0 ? OrderType.STOP : OrderType.LIMIT, 0);
+        } else if ((flags & OrderFlags.WAITING) != 0) {
             terms.setWaiting(waitingType(flags), store.detail(order, STOP_PRICE));
         }
     }
@@ -107,7 +112,8 @@ final class BookSnapshots {
         }
         int side = image.side.code();
         if ((flags & OrderFlags.WAITING) != 0) {
-            state.stops[side].append(order, BookState.stopKey(side, image.stopPrice), image.displayed, image.hidden);
+            long key = image.paused ? BookState.PAUSED_KEY : BookState.stopKey(side, image.stopPrice);
+            state.stops[side].append(order, key, image.displayed, image.hidden);
         } else {
             state.sides[side].append(order, BookState.key(side, image.price), image.displayed, image.hidden);
         }
@@ -118,6 +124,7 @@ final class BookSnapshots {
         flags |= image.displayQuantity != 0 ? OrderFlags.ICEBERG : 0;
         flags |= image.timeInForce == TimeInForce.GTD ? OrderFlags.EXPIRES : 0;
         flags |= image.postOnly ? OrderFlags.POST_ONLY : 0;
+        flags |= image.paused ? OrderFlags.PAUSED : 0;
         return switch (image.type) {
             case LIMIT, MARKET -> flags;
             case STOP -> flags | OrderFlags.WAITING | OrderFlags.NO_LIMIT;

@@ -2,6 +2,9 @@ package dev.bourse.exchange.matching;
 
 /** The state that the parts of one book share: price levels, waiting stop orders, phase and prices. */
 final class BookState {
+    /** The key of paused orders among the waiting ones. Every trade reaches it, so they come first. */
+    static final long PAUSED_KEY = Long.MIN_VALUE;
+
     final int bookFlags;
     final OrderStore store;
     final MatchListener listener;
@@ -17,12 +20,17 @@ final class BookState {
     final PriceLevels[] stops;
 
     Phase phase = Phase.CONTINUOUS;
+    /** Whether the present call has begun a phase that collects orders. Always false between two calls. */
+    boolean beganToCollect;
+
     MatchingPolicy policy = MatchingPolicy.PRICE_TIME;
     /** Time of the log in microseconds. */
     long now = Long.MIN_VALUE;
 
     long lastPrice = OrderBook.NO_PRICE;
     final PriceGuard guard = new PriceGuard(this);
+
+    final Budget budget = new Budget();
 
     /**
      * Lowest and highest price traded since stop orders were last triggered. Without a trade, the lowest is above the
@@ -81,6 +89,11 @@ final class BookState {
         return behind == 0 ? -1 : store.number(behind);
     }
 
+    /** Returns how many of the oldest orders at a price an incoming order meets at once. */
+    int roundOrders() {
+        return policy == MatchingPolicy.PRICE_TIME ? 1 : budget.maxRoundOrders;
+    }
+
     boolean isInThisBook(int flags) {
         return OrderFlags.book(flags) == OrderFlags.book(bookFlags);
     }
@@ -115,6 +128,7 @@ final class BookState {
     void changePhase(Phase to) {
         Phase from = phase;
         phase = to;
+        beganToCollect = to.collects();
         listener.phaseChanged(from, to);
     }
 

@@ -21,7 +21,9 @@ public enum CancelReason {
     /** All orders of the instrument were cancelled. */
     INSTRUMENT,
     /** An order without a limit found no further order to trade with inside the price collar. */
-    PRICE_COLLAR;
+    PRICE_COLLAR,
+    /** The {@link Budget} was spent, and the order may not wait. */
+    MAX_TRADES;
 
     private static final CancelReason[] BY_CODE = values();
 

@@ -35,10 +35,9 @@ final class MatchingRound {
         this.store = store;
     }
 
-    /** Starts a round for at most this quantity at the best level of a side, which must have orders. */
-    void start(MatchingPolicy policy, PriceLevels side, long quantity) {
-        int level = side.best();
-        long displayed = read(side, level, policy == MatchingPolicy.PRICE_TIME ? 1 : side.count(level));
+    /** Starts a round for at most this quantity among the oldest orders of a side's best level, at least one. */
+    void start(MatchingPolicy policy, PriceLevels side, int oldest, long quantity) {
+        long displayed = read(side, side.best(), oldest);
         left = Math.min(quantity, displayed);
         bySize = policy == MatchingPolicy.PRICE_SIZE_TIME;
         if (bySize) {

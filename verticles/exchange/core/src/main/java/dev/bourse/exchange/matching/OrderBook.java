@@ -1,5 +1,7 @@
 package dev.bourse.exchange.matching;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The order book of one instrument, and the entry point of the matching engine. It executes commands, reports events to
  * a {@link MatchListener} and answers queries. Not thread-safe.
@@ -11,7 +13,8 @@ package dev.bourse.exchange.matching;
  * listener, and returns the reason. No client input causes an exception.
  *
  * <p>Placing, cancelling, reducing, moving and each single execution take O(1). With another policy than price-time, an
- * order also reads all orders of the levels at which it trades. A new book is in {@link Phase#CONTINUOUS}.
+ * order also reads the other orders of its round. A {@link Budget} limits the work of a call. A new book is in
+ * {@link Phase#CONTINUOUS}.
  */
 public final class OrderBook {
     /** Means that there is no price, for example on an empty side or before the first trade. */
@@ -54,15 +57,17 @@ public final class OrderBook {
         auction = new Auction(state, sweep);
         snapshots = new BookSnapshots(state);
         preview = new BookPreview(state, estimator, checks);
-        automatic = new AutomaticChanges(state, entry, stops);
+        automatic = new AutomaticChanges(state, entry, stops, amendments);
     }
 
     /** Places a new order. Returns {@link RejectReason#NONE} if the order is accepted. */
     public RejectReason place(OrderRequest request) {
+        state.budget.renew();
         RejectReason reason = checks.checkNew(request);
         if (reason == RejectReason.NONE) {
             entry.place(request);
             stops.trigger();
+            assert !isCrossed() : "an order that can trade does not rest";
         } else {
             state.listener.rejected(request.orderId, request.accountId, reason);
         }
@@ -86,6 +91,7 @@ public final class OrderBook {
      * taker.
      */
     public RejectReason move(long orderId, long accountId, long price) {
+        state.budget.renew();
         RejectReason reason = amendments.move(orderId, accountId, price);
         if (reason == RejectReason.NONE) {
             stops.trigger();
@@ -103,6 +109,7 @@ public final class OrderBook {
      * @param stopPrice new stop price of a waiting stop order, ignored for other orders
      */
     public RejectReason replace(long orderId, long accountId, long price, long quantity, long stopPrice) {
+        state.budget.renew();
         RejectReason reason = amendments.replace(orderId, accountId, price, quantity, stopPrice);
         if (reason == RejectReason.NONE) {
             stops.trigger();
@@ -135,9 +142,11 @@ public final class OrderBook {
      *
      * <p>A change to {@link Phase#CONTINUOUS}, or to {@link Phase#CLOSED} from a phase that collects orders, first
      * matches the crossed part of the book at one price. Then the listener receives the change. After that,
-     * {@code CONTINUOUS} triggers the stop orders that were reached, and {@code CLOSED} cancels DAY orders.
+     * {@code CONTINUOUS} triggers the stop orders that were reached, and {@code CLOSED} cancels DAY orders. In a phase
+     * that collects orders, the paused orders that can rest enter the book.
      */
     public void changePhase(Phase to) {
+        state.budget.renew();
         Phase from = state.phase;
         if (from == to) {
             return;
@@ -149,10 +158,27 @@ public final class OrderBook {
         if (to == Phase.CLOSED) {
             massCancel.ofDay();
         }
-        if (to == Phase.CONTINUOUS && state.lastPrice != NO_PRICE) {
-            state.reach(state.lastPrice);
+        if (to == Phase.CONTINUOUS) {
+            stops.triggerAtLastPrice();
+        } else {
             stops.trigger();
         }
+    }
+
+    /**
+     * Goes on, with a new budget, where a call has spent its {@link #budget}: paused orders trade, and the stop orders
+     * that the last price reaches trigger. Does nothing outside the continuous phase.
+     */
+    public void resume() {
+        state.budget.renew();
+        if (state.phase == Phase.CONTINUOUS) {
+            stops.triggerAtLastPrice();
+        }
+    }
+
+    /** Returns the limit for the work of a call. It is not part of a {@link BookImage}. */
+    public Budget budget() {
+        return state.budget;
     }
 
     /** Returns the trading phase. */
@@ -212,7 +238,7 @@ public final class OrderBook {
         return levels(side).orderCount();
     }
 
-    /** Returns the number of waiting stop orders of a side. */
+    /** Returns the number of waiting stop orders and paused orders of a side. */
     public int waitingCount(Side side) {
         return state.stops[side.code()].orderCount();
     }
@@ -243,7 +269,7 @@ public final class OrderBook {
         snapshots.visit(levels(side), scratch, visitor);
     }
 
-    /** Visits the waiting stop orders of a side, in the order in which they would trigger. */
+    /** Visits the paused orders and waiting stop orders of a side, in the order in which they would trigger. */
     public void visitWaiting(Side side, OrderVisitor visitor) {
         snapshots.visit(state.stops[side.code()], scratch, visitor);
     }
@@ -277,6 +303,28 @@ public final class OrderBook {
      */
     public void restoreOrder(OrderImage image) {
         snapshots.restore(image);
+    }
+
+    /**
+     * Returns the first invariant that does not hold, as a text for people, or null. Each level is the sum of its
+     * orders, and bids are below asks in the continuous phase. Reads all orders.
+     */
+    public @Nullable String violation() {
+        String violation = isCrossed()
+                ? "the best bid " + bestPrice(Side.BUY) + " is not below the best ask " + bestPrice(Side.SELL)
+                : null;
+        for (int side = 0; side < state.sides.length && violation == null; side++) {
+            violation = state.sides[side].violation();
+            violation = violation == null ? state.stops[side].violation() : violation;
+        }
+        return violation;
+    }
+
+    private boolean isCrossed() {
+        return state.phase == Phase.CONTINUOUS
+                && levels(Side.BUY).best() != 0
+                && levels(Side.SELL).best() != 0
+                && bestPrice(Side.BUY) >= bestPrice(Side.SELL);
     }
 
     private PriceLevels levels(Side side) {

@@ -39,43 +39,66 @@ final class OrderEntry {
         if ((flags & OrderFlags.WAITING) != 0) {
             enterStop(order, flags, request.quantity);
         } else if (request.type == OrderType.MARKET || request.timeInForce == TimeInForce.FOK_BUDGET) {
-            enterGuarded(order, flags, request.quantity);
+            enterGuarded(order, flags, request.quantity, state.guard.limit(flags & OrderFlags.SIDE), false);
         } else {
-            enter(order, flags, request.quantity, limit(flags, request.price));
+            enter(order, flags, request.quantity, limit(flags, request.price), OrderFlags.rests(flags));
         }
     }
 
     /** Enters an order with a limit. The order has a record but is in no price level. */
     void enter(int order, int flags, long quantity) {
-        enter(order, flags, quantity, limit(flags, store.records[order + PRICE]));
+        enter(order, flags, quantity, limit(flags, store.records[order + PRICE]), true);
     }
 
     /** Enters a triggered stop order. The order has a record but is in no price level. */
     void enterTriggered(int order, int waitingFlags, long quantity) {
-        int flags = waitingFlags & ~(OrderFlags.WAITING | OrderFlags.NO_LIMIT);
-        boolean market = (waitingFlags & OrderFlags.NO_LIMIT) != 0;
         listener.triggered(state.view(order, store.records[order + PRICE], quantity), store.detail(order, STOP_PRICE));
+        endWaiting(order, waitingFlags, quantity, state.guard.limit(waitingFlags & OrderFlags.SIDE));
+    }
+
+    /** Enters a paused order again. Without a limit, it has the same collar as before. It is in no price level. */
+    void resume(int order, int pausedFlags, long quantity) {
+        long collar = (pausedFlags & OrderFlags.NO_LIMIT) == 0 ? 0 : store.detail(order, STOP_PRICE);
+        endWaiting(order, pausedFlags, quantity, collar);
+    }
+
+    /** Adds an order to the end of the paused ones. */
+    void pause(int order, int flags, long quantity) {
+        store.setUserAndFlags(order, store.user(order), flags | OrderFlags.WAITING | OrderFlags.PAUSED);
+        if ((flags & OrderFlags.ICEBERG) != 0) {
+            store.setDetail(order, HIDDEN, 0);
+        }
+        store.records[order + OPEN] = quantity;
+        state.stops[flags & OrderFlags.SIDE].append(order, BookState.PAUSED_KEY, quantity, 0);
+    }
+
+    private void endWaiting(int order, int waitingFlags, long quantity, long collar) {
+        int flags = waitingFlags & ~OrderFlags.OUTSIDE;
+        boolean market = (waitingFlags & OrderFlags.NO_LIMIT) != 0;
         if (market) {
             flags = OrderFlags.withTimeInForce(flags, TimeInForce.IOC);
         }
         store.setUserAndFlags(order, store.user(order), flags);
         if (market) {
-            enterGuarded(order, flags, quantity);
+            enterGuarded(order, flags, quantity, collar, true);
         } else {
             enter(order, flags, quantity);
         }
     }
 
-    /** Trades an order without a limit up to the price collar, and cancels the rest. */
-    private void enterGuarded(int order, int flags, long quantity) {
-        long left = sweep.run(order, flags, quantity, state.guard.limit(flags & OrderFlags.SIDE));
+    /** Trades an order without a limit up to the key of the price collar, and cancels the rest. */
+    private void enterGuarded(int order, int flags, long quantity, long collar, boolean mayPause) {
+        long left = sweep.run(order, flags, quantity, collar);
         if (left == 0) {
             state.release(order, flags);
-            return;
+        } else if (mayPause && sweep.end() == Sweep.End.BUDGET) {
+            store.setDetail(order, STOP_PRICE, collar);
+            pause(order, flags | OrderFlags.NO_LIMIT, left);
+        } else {
+            boolean more = state.sides[(flags & OrderFlags.SIDE) ^ OrderFlags.SIDE].best() != 0;
+            boolean stopped = sweep.end() == Sweep.End.DONE && more;
+            state.cancel(order, flags, left, stopped ? CancelReason.PRICE_COLLAR : reason(sweep.end()));
         }
-        boolean more = state.sides[(flags & OrderFlags.SIDE) ^ OrderFlags.SIDE].best() != 0;
-        boolean stopped = sweep.end() == Sweep.End.DONE && more;
-        state.cancel(order, flags, left, stopped ? CancelReason.PRICE_COLLAR : reason(sweep.end()));
     }
 
     /**
@@ -119,21 +142,23 @@ final class OrderEntry {
         return BookState.limit(BookState.key(flags & OrderFlags.SIDE, price));
     }
 
-    private void enter(int order, int flags, long quantity, long limit) {
+    private void enter(int order, int flags, long quantity, long limit, boolean mayPause) {
         PriceLevels other = state.sides[(flags & OrderFlags.SIDE) ^ OrderFlags.SIDE];
         boolean rests = OrderFlags.rests(flags);
         if (rests && (other.bestKey() > limit || state.phase != Phase.CONTINUOUS)) {
             rest(order, flags, quantity);
         } else {
-            take(order, flags, quantity, limit, rests);
+            take(order, flags, quantity, limit, mayPause);
         }
     }
 
-    private void take(int order, int flags, long quantity, long limit, boolean rests) {
+    private void take(int order, int flags, long quantity, long limit, boolean mayPause) {
         long left = sweep.run(order, flags, quantity, limit);
         if (left == 0) {
             state.release(order, flags);
-        } else if (rests && mayRest()) {
+        } else if (mayPause && sweep.end() == Sweep.End.BUDGET) {
+            pause(order, flags, left);
+        } else if (OrderFlags.rests(flags) && mayRest()) {
             rest(order, flags, left);
         } else {
             state.cancel(order, flags, left, reason(sweep.end()));
@@ -146,7 +171,7 @@ final class OrderEntry {
     private boolean mayRest() {
         return switch (sweep.end()) {
             case DONE -> true;
-            case SELF_TRADE -> false;
+            case SELF_TRADE, BUDGET -> false;
             case PRICE_BAND -> state.phase != Phase.CONTINUOUS;
         };
     }
@@ -156,6 +181,7 @@ final class OrderEntry {
             case DONE -> CancelReason.UNFILLED;
             case SELF_TRADE -> CancelReason.SELF_TRADE;
             case PRICE_BAND -> CancelReason.PRICE_BAND;
+            case BUDGET -> CancelReason.MAX_TRADES;
         };
     }
 

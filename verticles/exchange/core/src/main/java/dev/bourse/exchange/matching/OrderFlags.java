@@ -15,6 +15,12 @@ final class OrderFlags {
     /** The order has an expiry time and is in the expiry queue. */
     static final int EXPIRES = 1 << 5;
 
+    /** The order has met the end of a {@link Budget}. It is also {@link #WAITING}, but for no stop price. */
+    static final int PAUSED = 1 << 11;
+
+    /** The flags that an order loses when it stops waiting. */
+    static final int OUTSIDE = WAITING | NO_LIMIT | PAUSED;
+
     /** Orders with one of these flags cannot use the fast path of a move. */
     static final int SLOW_MOVE = ICEBERG | WAITING | POST_ONLY;
 

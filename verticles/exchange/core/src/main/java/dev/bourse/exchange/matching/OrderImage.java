@@ -9,6 +9,7 @@ import dev.bourse.market.snapshot.Snapshot;
 public final class OrderImage {
     private static final int POST_ONLY = 1 << 24;
     private static final int ICEBERG = 1 << 25;
+    private static final int PAUSED = 1 << 26;
 
     /** The order's id. */
     public long orderId;
@@ -36,6 +37,12 @@ public final class OrderImage {
     public long stopPrice;
     /** Expiry time of a GTD order in microseconds, otherwise 0. */
     public long expiry;
+    /**
+     * Whether the order waits for a new {@link Budget}. Its type is then STOP if it has no limit and STOP_LIMIT
+     * otherwise, and its stop price is no price.
+     */
+    public boolean paused;
+
     /** Whether the order is post-only. */
     public boolean postOnly;
     /** What happens if the order is moved and would trade with an order of the same account. */
@@ -54,6 +61,7 @@ public final class OrderImage {
         timeInForce = TimeInForce.of((kinds >>> 8) & 0xFF);
         selfTradePrevention = SelfTradePrevention.of((kinds >>> 16) & 0xFF);
         postOnly = (kinds & POST_ONLY) != 0;
+        paused = (kinds & PAUSED) != 0;
         price = snapshot.number("price", price);
         displayed = snapshot.number("displayed", displayed);
         filled = snapshot.number("filled", filled);
@@ -68,6 +76,7 @@ public final class OrderImage {
                 | (timeInForce.code() << 8)
                 | (selfTradePrevention.code() << 16)
                 | (postOnly ? POST_ONLY : 0)
+                | (paused ? PAUSED : 0)
                 | (displayQuantity != 0 ? ICEBERG : 0);
     }
 }

@@ -52,7 +52,10 @@ public final class OrderStore {
     // Offsets in details.
     static final int HIDDEN = 0;
     static final int PEAK = 1;
+
+    /** For a paused order without a limit, this is the worst key that its collar allows. */
     static final int STOP_PRICE = 2;
+
     static final int EXPIRY = 3;
     static final int HEAP_POSITION = 4;
 
@@ -76,6 +79,7 @@ public final class OrderStore {
     private int highWater;
     private int size;
     private int maxOrders = Integer.MAX_VALUE;
+    private long steps;
 
     /** Creates a store that only has to grow if there are more open orders than expected. */
     public OrderStore(int expectedOrders) {
@@ -103,6 +107,16 @@ public final class OrderStore {
     /** Returns the number of open orders. */
     public int size() {
         return size;
+    }
+
+    /** Returns how often a loop has gone on to another order or price level. It measures work, and is no state. */
+    public long steps() {
+        return steps;
+    }
+
+    /** Counts a step. */
+    public void step() {
+        steps++;
     }
 
     /** Returns the address of an open order, or 0. */
@@ -194,6 +208,11 @@ public final class OrderStore {
     /** Returns the displayed open quantity of an order, by its number in a numbered store. */
     public long open(int number) {
         return records[numbered(number) + OPEN];
+    }
+
+    /** Returns the open quantity of an order, displayed and hidden, by its number in a numbered store. */
+    public long openInAll(int number) {
+        return remaining(numbered(number));
     }
 
     /**

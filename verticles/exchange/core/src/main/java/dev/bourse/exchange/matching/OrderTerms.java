@@ -17,6 +17,9 @@ public final class OrderTerms {
     /** Stop price of a waiting stop order, otherwise 0. */
     public long stopPrice;
 
+    /** Maximum displayed quantity of an iceberg order, otherwise 0. */
+    public long displayQuantity;
+
     /** STOP or STOP_LIMIT for a waiting stop order, otherwise LIMIT. */
     public OrderType type = OrderType.LIMIT;
 

@@ -108,16 +108,15 @@ final class Preconditions {
         if (request.postOnly && crosses(request.side.code(), request.price)) {
             return RejectReason.WOULD_TRADE;
         }
-        if (request.timeInForce == TimeInForce.FOK && !estimator.canFill(request, limit, request.quantity)) {
-            return RejectReason.CANNOT_FILL;
+        if (request.timeInForce == TimeInForce.FOK) {
+            return estimator.checkFill(request, limit, request.quantity, RejectReason.CANNOT_FILL);
         }
-        if (request.timeInForce == TimeInForce.FOK_BUDGET && !estimator.fitsBudget(request)) {
-            return RejectReason.CANNOT_FILL;
+        if (request.timeInForce == TimeInForce.FOK_BUDGET) {
+            return estimator.checkFunds(request);
         }
-        boolean tooLittle = request.timeInForce != TimeInForce.FOK_BUDGET
-                && request.minimumQuantity != 0
-                && !estimator.canFill(request, limit, request.minimumQuantity);
-        return tooLittle ? RejectReason.BELOW_MINIMUM_QUANTITY : RejectReason.NONE;
+        return request.minimumQuantity == 0
+                ? RejectReason.NONE
+                : estimator.checkFill(request, limit, request.minimumQuantity, RejectReason.BELOW_MINIMUM_QUANTITY);
     }
 
     private boolean crosses(int side, long price) {

@@ -10,6 +10,8 @@ import static dev.bourse.exchange.matching.LevelPool.PLACE_AND_COUNT;
 import static dev.bourse.exchange.matching.OrderStore.BEHIND;
 import static dev.bourse.exchange.matching.OrderStore.LEVEL_AND_AHEAD;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The price levels of one side of a book, best first. Each level is a queue of orders.
  *
@@ -79,6 +81,7 @@ final class PriceLevels {
 
     /** Returns the next order of the same level, or 0. */
     int behind(int order) {
+        store.step();
         return (int) store.records[order + BEHIND];
     }
 
@@ -101,6 +104,44 @@ final class PriceLevels {
 
     /** Returns the next worse level with orders, or 0. */
     int after(int level) {
+        store.step();
+        return next(level);
+    }
+
+    /** Returns the first invariant of the levels that does not hold, or null. It counts no steps. */
+    @Nullable
+    String violation() {
+        int first = tree.first();
+        if (bestLevel != (first == 0 ? 0 : address(first, pool.pages[2 * first + 1]))) {
+            return "the best level is not the first one";
+        }
+        long orders = 0;
+        for (int level = bestLevel; level != 0; level = next(level)) {
+            if (!addsUp(level)) {
+                return "the level of order " + store.records[head(level) + OrderStore.ID]
+                        + " is not the sum of its orders";
+            }
+            orders += count(level);
+        }
+        return orders == orderCount ? null : "the levels of a side have " + orders + " orders and not " + orderCount;
+    }
+
+    private boolean addsUp(int level) {
+        long displayed = 0;
+        long hidden = 0;
+        int order = head(level);
+        for (int left = count(level); left > 0; left--) {
+            if (order == 0 || store.level(order) != level || store.records[order + OrderStore.OPEN] <= 0) {
+                return false;
+            }
+            displayed += store.records[order + OrderStore.OPEN];
+            hidden += store.hidden(order);
+            order = (int) store.records[order + BEHIND];
+        }
+        return order == 0 && count(level) > 0 && displayed == displayed(level) && displayed + hidden == total(level);
+    }
+
+    private int next(int level) {
         int place = place(level);
         int page = place >>> 6;
         long above = pool.pages[2 * page + 1] & (-2L << place);
@@ -152,6 +193,7 @@ final class PriceLevels {
         long placeAndCount = --levels[level + PLACE_AND_COUNT];
         orderCount--;
         if ((int) placeAndCount == 0) {
+            assert levels[level + DISPLAYED] == 0 && levels[level + HIDDEN] == 0 : "a level without orders has no lots";
             empty(level, (int) (placeAndCount >>> 32));
         }
     }

@@ -37,7 +37,9 @@ public enum RejectReason {
     /** The stop order still waits for its stop price and cannot be moved. */
     NOT_TRIGGERED,
     /** The side of the book already has {@link OrderBook#MAX_ORDERS_PER_SIDE} orders. */
-    SIDE_FULL;
+    SIDE_FULL,
+    /** The quantity that must trade at once may need more trades than the {@link Budget} allows. */
+    MAX_TRADES;
 
     private static final RejectReason[] BY_CODE = values();
 

@@ -4,7 +4,7 @@ import static dev.bourse.exchange.matching.OrderStore.OPEN;
 
 /**
  * Triggers waiting stop orders: first buys from the lowest stop price up, then sells from the highest down. At the same
- * price, the oldest order triggers first.
+ * price, the oldest order triggers first. On each side, paused orders come before all others.
  */
 final class Stops {
     private final BookState state;
@@ -15,22 +15,70 @@ final class Stops {
         this.entry = entry;
     }
 
-    /** Triggers all stop orders whose stop price was reached by a trade since the last call. */
+    /**
+     * Triggers the stop orders whose stop price was reached by a trade since the last call, while the budget lasts. The
+     * others keep waiting. If an auction has begun, the paused orders that can rest enter the book, so that everybody
+     * sees what takes part in it.
+     */
     void trigger() {
-        if (state.tradedLow > state.tradedHigh || state.phase != Phase.CONTINUOUS) {
-            return;
+        if (state.tradedLow <= state.tradedHigh && state.phase == Phase.CONTINUOUS) {
+            triggerReached();
         }
+        if (state.beganToCollect) {
+            state.beganToCollect = false;
+            enterPaused();
+        }
+    }
+
+    /** Triggers what the last price reaches, and lets paused orders go on. The phase must be continuous. */
+    void triggerAtLastPrice() {
+        if (state.lastPrice == OrderBook.NO_PRICE) {
+            // Self-trade prevention can spend a budget without a trade.
+            enterPaused();
+        } else {
+            state.reach(state.lastPrice);
+        }
+        trigger();
+    }
+
+    private void triggerReached() {
         int order = next();
-        while (order != 0 && state.phase == Phase.CONTINUOUS) {
-            int flags = state.store.flags(order);
-            long quantity = state.store.records[order + OPEN];
-            state.unlink(order, flags);
-            entry.enterTriggered(order, flags, quantity);
+        while (order != 0 && state.phase == Phase.CONTINUOUS && !state.budget.isSpent()) {
+            enter(order);
             order = next();
         }
         if (state.phase == Phase.CONTINUOUS) {
             state.tradedLow = Long.MAX_VALUE;
             state.tradedHigh = Long.MIN_VALUE;
+        }
+    }
+
+    /** Enters paused orders: in an auction all that can rest, and otherwise as many as the budget allows. */
+    private void enterPaused() {
+        for (PriceLevels waiting : state.stops) {
+            int order = waiting.bestKey() == BookState.PAUSED_KEY ? waiting.head(waiting.best()) : 0;
+            while (order != 0 && (state.phase.collects() || !state.budget.isSpent())) {
+                int behind = waiting.behind(order);
+                int flags = state.store.flags(order);
+                if ((flags & OrderFlags.PAUSED) != 0 && (OrderFlags.rests(flags) || !state.phase.collects())) {
+                    enter(order);
+                }
+                order = behind;
+            }
+        }
+    }
+
+    private void enter(int order) {
+        int flags = state.store.flags(order);
+        long quantity = state.store.records[order + OPEN];
+        state.unlink(order, flags);
+        if ((flags & OrderFlags.PAUSED) == 0) {
+            state.budget.spend(1);
+            entry.enterTriggered(order, flags, quantity);
+        } else {
+            // It pays afterwards, so that the smallest budget lets it trade.
+            entry.resume(order, flags, quantity);
+            state.budget.spend(1);
         }
     }
 

@@ -16,18 +16,22 @@ final class Sweep {
         /** The next trade would be with an order of the same account, and the incoming order is to be cancelled. */
         SELF_TRADE,
         /** The next trade would be outside the price band. An auction may have started. */
-        PRICE_BAND
+        PRICE_BAND,
+        /** The order could trade further, but the {@link Budget} is spent. */
+        BUDGET
     }
 
     private final BookState state;
     private final OrderStore store;
     private final MatchListener listener;
+    private final Budget budget;
     private End end = End.DONE;
 
     Sweep(BookState state) {
         this.state = state;
         this.store = state.store;
         this.listener = state.listener;
+        this.budget = state.budget;
     }
 
     /** Why the last sweep ended. */
@@ -48,13 +52,15 @@ final class Sweep {
         while (left > 0 && other.bestKey() <= limit && other.best() != 0 && end == End.DONE) {
             int level = other.best();
             long price = store.records[other.head(level) + PRICE];
-            if (price < state.guard.low || price > state.guard.high) {
+            if (budget.isSpent()) {
+                end = End.BUDGET;
+            } else if (price < state.guard.low || price > state.guard.high) {
                 end = End.PRICE_BAND;
                 state.guard.interrupt(price);
             } else if (state.policy == MatchingPolicy.PRICE_TIME) {
                 left = byTime(other, level, price, taker, flags, left);
-            } else if (clearOwnOrders(other, level, taker, flags)) {
-                left = byRound(other, price, taker, left);
+            } else {
+                left = byRound(other, price, taker, flags, left);
             }
         }
         store.records[taker + FILLED] += quantity - left;
@@ -66,7 +72,8 @@ final class Sweep {
         boolean prevents = OrderFlags.selfTradeCode(flags) != 0;
         long left = quantity;
         int maker = other.head(level);
-        while (left > 0 && maker != 0) {
+        while (left > 0 && maker != 0 && !budget.isSpent()) {
+            budget.spend(1);
             if (prevents && records[maker + ACCOUNT] == records[taker + ACCOUNT]) {
                 if (preventSelfTrade(other, level, maker, flags)) {
                     break;
@@ -83,10 +90,16 @@ final class Sweep {
     }
 
     /** Trades one round at the best level, and returns the open quantity. */
-    private long byRound(PriceLevels other, long price, int taker, long quantity) {
+    private long byRound(PriceLevels other, long price, int taker, int flags, long quantity) {
         int level = other.best();
+        int met = Math.min(other.count(level), state.roundOrders());
+        budget.spend(met);
+        int sharing = OrderFlags.selfTradeCode(flags) == 0 ? met : clearOwnOrders(other, met, taker, flags);
+        if (sharing == 0 || end != End.DONE) {
+            return quantity;
+        }
         MatchingRound round = store.rounds[store.side(taker).opposite().code()];
-        round.start(state.policy, other, quantity);
+        round.start(state.policy, other, sharing, quantity);
         long left = quantity;
         while (!round.isOver()) {
             long fill = round.share();
@@ -98,19 +111,22 @@ final class Sweep {
     }
 
     /**
-     * Applies self-trade prevention to a whole level, since a round meets all of its orders at once. Returns whether
-     * the incoming order can trade there.
+     * Applies self-trade prevention to the orders of a round, since it meets all of them at once. Returns how many
+     * belong to other accounts.
      */
-    private boolean clearOwnOrders(PriceLevels other, int level, int taker, int flags) {
-        int maker = OrderFlags.selfTradeCode(flags) == 0 ? 0 : other.head(level);
-        while (maker != 0) {
+    private int clearOwnOrders(PriceLevels other, int met, int taker, int flags) {
+        int level = other.best();
+        int maker = other.head(level);
+        int foreign = met;
+        for (int i = 0; i < met; i++) {
             int behind = other.behind(maker);
             if (store.records[maker + ACCOUNT] == store.records[taker + ACCOUNT]) {
                 preventSelfTrade(other, level, maker, flags);
+                foreign--;
             }
             maker = behind;
         }
-        return end == End.DONE && other.best() == level;
+        return foreign;
     }
 
     private void trade(PriceLevels other, int level, int maker, int taker, long price, long fill, long left) {
@@ -130,14 +146,14 @@ final class Sweep {
         if (isFilled) {
             state.release(maker, store.flags(maker));
         } else if (displayed == 0) {
-            replenish(other, level, maker, hidden);
+            replenish(other, level, maker, Math.min(hidden, store.detail(maker, PEAK)));
         }
     }
 
-    /** Displays the next part of an iceberg order, at the end of its price level. */
-    void replenish(PriceLevels levels, int level, int order, long hidden) {
+    /** Displays more lots of an iceberg order, at the end of its price level. */
+    void replenish(PriceLevels levels, int level, int order, long shown) {
         long[] records = store.records;
-        long shown = Math.min(hidden, store.detail(order, PEAK));
+        long hidden = store.detail(order, HIDDEN);
         records[order + OPEN] = shown;
         store.setDetail(order, HIDDEN, hidden - shown);
         levels.change(level, shown, -shown);

@@ -7,6 +7,8 @@ public final class SweepEstimate {
     /** Total value of the trades in ticks times lots, limited to the range of a long. */
     public long value;
 
+    /** Price of the last trade in ticks, if there is any. */
+    public long worstPrice;
     /** Whether self-trade prevention or the price band would cancel the rest of the order. */
     public boolean cancelsRest;
     /** Prices of the first levels that would trade, in ticks. */
@@ -28,6 +30,7 @@ public final class SweepEstimate {
     }
 
     void addLevel(long price, long lots) {
+        worstPrice = lots == 0 ? worstPrice : price;
         if (levels < prices.length && lots != 0) {
             prices[levels] = price;
             quantities[levels++] = lots;

@@ -2,7 +2,10 @@ package dev.bourse.exchange.matching;
 
 import dev.bourse.market.arithmetic.WideSum;
 
-/** Calculates the quantity and value that an incoming order would trade at once, without trading. */
+/**
+ * Calculates the quantity and value that an incoming order would trade at once, without trading. Like the order, it
+ * reads no further than the {@link Budget} allows.
+ */
 final class SweepEstimator {
     static final long ANY_VALUE = -1;
 
@@ -12,25 +15,43 @@ final class SweepEstimator {
     /** Value of the last estimate. It is wide, so that budgets are exact at any price. */
     private final WideSum value = new WideSum();
 
+    /** The orders that the last estimate has met. The sweep pays at least this, and so cannot get further. */
+    private long met;
+
+    /** The hidden parts that the last estimate may need. The sweep pays at most this more. */
+    private long parts;
+
+    /** Whether the last estimate stopped at the end of the budget. */
+    private boolean spent;
+
+    /** Whether the last estimate stopped at an order of the same account. */
+    private boolean prevented;
+
     SweepEstimator(BookState state) {
         this.state = state;
     }
 
     /**
-     * Returns whether at least this quantity can trade at once. {@code limit} is the worst key of the opposite side.
+     * Returns NONE if at least this quantity is certain to trade at once.
+     *
+     * @param limit worst key of the opposite side
+     * @param tooLittle the result if the book does not have the quantity
      */
-    boolean canFill(OrderRequest request, long limit, long quantity) {
+    RejectReason checkFill(OrderRequest request, long limit, long quantity, RejectReason tooLittle) {
         estimate(request, limit, quantity, ANY_VALUE, estimate);
-        return estimate.quantity == quantity;
+        if (estimate.quantity < quantity) {
+            return spent ? RejectReason.MAX_TRADES : tooLittle;
+        }
+        return met + parts > state.budget.maxTrades ? RejectReason.MAX_TRADES : RejectReason.NONE;
     }
 
-    /** Returns whether a budget order can be filled completely and at once within its budget. */
-    boolean fitsBudget(OrderRequest request) {
+    /** Returns NONE if a {@link TimeInForce#FOK_BUDGET} order is certain to be filled at once for its money. */
+    RejectReason checkFunds(OrderRequest request) {
         long limit = state.guard.limit(request.side.code());
-        estimate(request, limit, request.quantity, ANY_VALUE, estimate);
+        RejectReason reason = checkFill(request, limit, request.quantity, RejectReason.CANNOT_FILL);
         boolean within =
                 request.side == Side.BUY ? value.compare(request.price) <= 0 : value.compare(request.price) >= 0;
-        return within && estimate.quantity == request.quantity;
+        return reason != RejectReason.NONE || within ? reason : RejectReason.CANNOT_FILL;
     }
 
     /**
@@ -40,11 +61,9 @@ final class SweepEstimator {
      */
     void estimate(OrderRequest request, long limit, long quantity, long maxValue, SweepEstimate out) {
         Side side = request.side;
-        out.levels = 0;
-        out.cancelsRest = false;
+        clear(out);
         PriceLevels other = state.sides[side.opposite().code()];
         long found = 0;
-        value.clear();
         int level = other.best();
         boolean open = true;
         long low = state.guard.low;
@@ -55,14 +74,12 @@ final class SweepEstimator {
                 out.cancelsRest = !state.guard.interrupts;
                 break;
             }
-            long tradable = tradableQuantity(other, level, request);
-            open = tradable < 0;
-            long fill = Math.min(quantity - found, open ? ~tradable : tradable);
-            out.cancelsRest = !open;
-            if (maxValue != ANY_VALUE && price > 0 && fill > (maxValue - value.longValue()) / price) {
-                fill = (maxValue - value.longValue()) / price;
-                open = false;
-            }
+            long wanted = quantity - found;
+            long affordable = maxValue != ANY_VALUE && price > 0 ? (maxValue - value.longValue()) / price : wanted;
+            long tradable = tradableQuantity(other, level, request, Math.min(wanted, affordable));
+            long fill = Math.min(Math.min(wanted, affordable), tradable);
+            out.cancelsRest = prevented;
+            open = !prevented && !spent && fill < affordable;
             if (found == 0 && fill != 0 && state.guard.reference == OrderBook.NO_PRICE) {
                 // The first trade of a book sets the centre of the price band.
                 low = state.guard.lowAround(price);
@@ -77,28 +94,69 @@ final class SweepEstimator {
         out.value = value.fitsLong() ? value.longValue() : value.compare(0) < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
     }
 
-    /**
-     * Returns the quantity of a level that can trade. If the sweep may continue to the next level, the result is the
-     * complement of the quantity, which is negative.
-     */
-    private long tradableQuantity(PriceLevels other, int level, OrderRequest request) {
-        SelfTradePrevention rule = request.selfTradePrevention;
-        if (rule == SelfTradePrevention.NONE) {
-            return ~(request.displayedOnly ? other.displayed(level) : other.total(level));
+    private void clear(SweepEstimate out) {
+        out.levels = 0;
+        out.cancelsRest = false;
+        value.clear();
+        met = 0;
+        parts = 0;
+        spent = false;
+        prevented = false;
+    }
+
+    /** Returns the quantity of a level that can trade. If that is more than wanted, it may return only a part. */
+    private long tradableQuantity(PriceLevels other, int level, OrderRequest request, long wanted) {
+        long displayed = other.displayed(level);
+        boolean plain = request.selfTradePrevention == SelfTradePrevention.NONE
+                && (request.displayedOnly || other.total(level) == displayed);
+        if (plain && other.count(level) <= state.budget.maxTrades - met - parts) {
+            met += other.count(level);
+            return displayed;
         }
-        OrderStore store = state.store;
+        displayed = readRounds(other, level, request, wanted);
+        // Hidden quantity only appears behind all orders of the level.
+        boolean reachesHidden = displayed < wanted && !prevented && !spent && !request.displayedOnly;
+        return reachesHidden ? displayed + readHidden(other, level, request, wanted - displayed) : displayed;
+    }
+
+    /** Reads a level in the same rounds as a sweep, and returns the displayed quantity that can trade. */
+    private long readRounds(PriceLevels other, int level, OrderRequest request, long wanted) {
         long displayed = 0;
-        long hidden = 0;
-        for (int order = other.head(level); order != 0; order = other.behind(order)) {
-            if (store.records[order + OrderStore.ACCOUNT] != request.accountId) {
-                displayed += store.records[order + OrderStore.OPEN];
-                hidden += store.hidden(order);
-            } else if (rule != SelfTradePrevention.CANCEL_RESTING) {
-                // Hidden quantity only appears behind the account's own order, so the sweep does not reach it.
-                // The other policies stop before the level.
-                return state.policy == MatchingPolicy.PRICE_TIME ? displayed : 0;
+        int order = other.head(level);
+        while (order != 0 && displayed < wanted && !prevented && !spent) {
+            spent = met >= state.budget.maxTrades;
+            long ofRound = 0;
+            for (int left = spent ? 0 : state.roundOrders(); left > 0 && order != 0; left--) {
+                if (isTradable(order, request)) {
+                    ofRound += state.store.records[order + OrderStore.OPEN];
+                } else if (request.selfTradePrevention != SelfTradePrevention.CANCEL_RESTING) {
+                    prevented = true;
+                }
+                met++;
+                order = other.behind(order);
             }
+            displayed += prevented ? 0 : ofRound;
         }
-        return ~(request.displayedOnly ? displayed : displayed + hidden);
+        return displayed;
+    }
+
+    /** Returns the hidden quantity of a level. Each iceberg order counts as if it had to supply all that is wanted. */
+    private long readHidden(PriceLevels other, int level, OrderRequest request, long wanted) {
+        long sum = 0;
+        int order = other.total(level) == other.displayed(level) ? 0 : other.head(level);
+        while (order != 0) {
+            long hidden = isTradable(order, request) ? state.store.hidden(order) : 0;
+            if (hidden != 0) {
+                sum += hidden;
+                parts += Math.ceilDiv(Math.min(hidden, wanted), state.store.peak(order));
+            }
+            order = other.behind(order);
+        }
+        return sum;
+    }
+
+    private boolean isTradable(int order, OrderRequest request) {
+        return request.selfTradePrevention == SelfTradePrevention.NONE
+                || state.store.records[order + OrderStore.ACCOUNT] != request.accountId;
     }
 }

@@ -6,6 +6,7 @@ import dev.bourse.exchange.protocol.AddInstrumentEncoder;
 import dev.bourse.exchange.protocol.AllocateEncoder;
 import dev.bourse.exchange.protocol.AllocationState;
 import dev.bourse.exchange.protocol.AnnounceDepositEncoder;
+import dev.bourse.exchange.protocol.BeginTimelineEncoder;
 import dev.bourse.exchange.protocol.CancelAllOfAccountEncoder;
 import dev.bourse.exchange.protocol.CancelAllOfInstrumentEncoder;
 import dev.bourse.exchange.protocol.CancelOrderEncoder;
@@ -15,6 +16,8 @@ import dev.bourse.exchange.protocol.ChangeTransferEncoder;
 import dev.bourse.exchange.protocol.CloseAccountEncoder;
 import dev.bourse.exchange.protocol.CorrectTransferEncoder;
 import dev.bourse.exchange.protocol.DayOverride;
+import dev.bourse.exchange.protocol.DeclareMarketEncoder;
+import dev.bourse.exchange.protocol.DeclareStoreEncoder;
 import dev.bourse.exchange.protocol.DelistInstrumentEncoder;
 import dev.bourse.exchange.protocol.DepositEncoder;
 import dev.bourse.exchange.protocol.EndDayEncoder;
@@ -25,6 +28,7 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MarkSnapshotEncoder;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
+import dev.bourse.exchange.protocol.OfferVersionEncoder;
 import dev.bourse.exchange.protocol.OpenAccountEncoder;
 import dev.bourse.exchange.protocol.OpenFirmAccountEncoder;
 import dev.bourse.exchange.protocol.OverrideDayEncoder;
@@ -35,6 +39,7 @@ import dev.bourse.exchange.protocol.ReplaceOrderEncoder;
 import dev.bourse.exchange.protocol.ScheduleTransitionEncoder;
 import dev.bourse.exchange.protocol.SetAccountLimitsEncoder;
 import dev.bourse.exchange.protocol.SetApprovalLimitEncoder;
+import dev.bourse.exchange.protocol.SetBoundsEncoder;
 import dev.bourse.exchange.protocol.SetCalendarEncoder;
 import dev.bourse.exchange.protocol.SetCancelTimerEncoder;
 import dev.bourse.exchange.protocol.SetCapacitiesEncoder;
@@ -45,11 +50,15 @@ import dev.bourse.exchange.protocol.SetKillSwitchEncoder;
 import dev.bourse.exchange.protocol.SetMarketHaltEncoder;
 import dev.bourse.exchange.protocol.SetMatchingPolicyEncoder;
 import dev.bourse.exchange.protocol.SetPriceBandsEncoder;
+import dev.bourse.exchange.protocol.SetWithdrawalFreezeEncoder;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.Store;
 import dev.bourse.exchange.protocol.TickEncoder;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
 import dev.bourse.exchange.protocol.WithdrawEncoder;
+import dev.bourse.exchange.risk.Bounds;
+import java.util.OptionalInt;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -57,6 +66,9 @@ import org.agrona.MutableDirectBuffer;
  * length of the message. The core checks the values, this class does not. Not thread-safe.
  */
 public final class CommandWriter {
+    /** In place of the number of a new asset or instrument, lets the core choose it. */
+    public static final int NEXT_ID = 0;
+
     /** Keeps the current limit or price. */
     public static final long KEEP = Long.MIN_VALUE;
     /** Keeps the current basis points or the current 32-bit limit. */
@@ -90,10 +102,14 @@ public final class CommandWriter {
     private final CancelAllOfAccountEncoder cancelAllOfAccount = new CancelAllOfAccountEncoder();
     private final SetKillSwitchEncoder setKillSwitch = new SetKillSwitchEncoder();
     private final MutableDirectBuffer buffer;
+    private final DeclareMarketEncoder declareMarket = new DeclareMarketEncoder();
+    private final BeginTimelineEncoder beginTimeline = new BeginTimelineEncoder();
+    private final DeclareStoreEncoder declareStore = new DeclareStoreEncoder();
     private final AddAssetEncoder addAsset = new AddAssetEncoder();
     private final AddInstrumentEncoder addInstrument = new AddInstrumentEncoder();
     private final SetInstrumentLimitsEncoder setInstrumentLimits = new SetInstrumentLimitsEncoder();
     private final SetCapacitiesEncoder setCapacities = new SetCapacitiesEncoder();
+    private final SetBoundsEncoder setBounds = new SetBoundsEncoder();
     private final SetFeesEncoder setFees = new SetFeesEncoder();
     private final SetMatchingPolicyEncoder setMatchingPolicy = new SetMatchingPolicyEncoder();
     private final SetPriceBandsEncoder setPriceBands = new SetPriceBandsEncoder();
@@ -112,6 +128,7 @@ public final class CommandWriter {
     private final ChangeTransferEncoder changeTransfer = new ChangeTransferEncoder();
     private final CorrectTransferEncoder correctTransfer = new CorrectTransferEncoder();
     private final SetApprovalLimitEncoder setApprovalLimit = new SetApprovalLimitEncoder();
+    private final SetWithdrawalFreezeEncoder setWithdrawalFreeze = new SetWithdrawalFreezeEncoder();
     private final SetFirmEncoder setFirm = new SetFirmEncoder();
     private final OpenFirmAccountEncoder openFirmAccount = new OpenFirmAccountEncoder();
     private final AllocateEncoder allocate = new AllocateEncoder();
@@ -177,13 +194,20 @@ public final class CommandWriter {
         return withdraw(correlationId, accountId, assetId, amount, Long.toString(reference));
     }
 
-    /** Requests a withdrawal. */
+    /** Requests a withdrawal without a destination. */
     public int withdraw(long correlationId, int accountId, int assetId, long amount, String reference) {
+        return withdraw(correlationId, accountId, assetId, amount, reference, 0);
+    }
+
+    /** Requests a withdrawal to the destination that the gateway stores under a number. */
+    public int withdraw(
+            long correlationId, int accountId, int assetId, long amount, String reference, long destinationId) {
         withdraw.wrapAndApplyHeader(buffer, 0, header)
                 .correlationId(correlationId)
                 .reference(reference)
                 .accountId(accountId)
                 .amount(amount)
+                .destinationId(destinationId)
                 .assetId(assetId);
         return HEADER + WithdrawEncoder.BLOCK_LENGTH;
     }
@@ -208,7 +232,12 @@ public final class CommandWriter {
                 .maxOrderValue(maxOrderValue)
                 .maxPosition(maxPosition)
                 .maxDayVolume(maxDayVolume);
-        buffer.putInt(setAccountLimits.offset() + SetAccountLimitsEncoder.paddingEncodingOffset(), 0);
+        return byFirm(0);
+    }
+
+    /** Makes the command of {@link #setAccountLimits} one of the account's firm, and returns its length. */
+    public int byFirm(int firmId) {
+        setAccountLimits.firmId(firmId);
         return HEADER + SetAccountLimitsEncoder.BLOCK_LENGTH;
     }
 
@@ -341,7 +370,43 @@ public final class CommandWriter {
         return HEADER + SetCancelTimerEncoder.BLOCK_LENGTH;
     }
 
-    /** Adds an asset. */
+    /** Says whether the money is play money. The first declaration holds for good. */
+    public int declareMarket(long correlationId, Flag simulated) {
+        declareMarket
+                .wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(correlationId)
+                .simulated(simulated);
+        return HEADER + DeclareMarketEncoder.BLOCK_LENGTH;
+    }
+
+    /** Begins a timeline with a higher number than the current one, and a random id above 0. */
+    public int beginTimeline(long correlationId, int timeline, long timelineId) {
+        beginTimeline
+                .wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(correlationId)
+                .timelineId(timelineId)
+                .number(timeline);
+        return HEADER + BeginTimelineEncoder.BLOCK_LENGTH;
+    }
+
+    /**
+     * Says which store belongs to the exchange and how far it has got, or replaces the known one.
+     *
+     * @param settled the progress that the exchange remembers
+     */
+    public int declareStore(long correlationId, Store store, long storeId, long progress, long settled, Flag replace) {
+        declareStore
+                .wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(correlationId)
+                .storeId(storeId)
+                .progress(progress)
+                .settled(settled)
+                .kind(store)
+                .replace(replace);
+        return HEADER + DeclareStoreEncoder.BLOCK_LENGTH;
+    }
+
+    /** Adds an asset. Its number can be {@link #NEXT_ID}. */
     public int addAsset(long correlationId, int assetId, int decimals, String symbol) {
         addAsset.wrapAndApplyHeader(buffer, 0, header)
                 .correlationId(correlationId)
@@ -351,7 +416,10 @@ public final class CommandWriter {
         return HEADER + AddAssetEncoder.BLOCK_LENGTH;
     }
 
-    /** Adds an instrument in phase CLOSED with the default collar and price band, and no limits. */
+    /**
+     * Adds an instrument in phase CLOSED with the default collar and price band, and no limits. Its number can be
+     * {@link #NEXT_ID}.
+     */
     public int addInstrument(
             long correlationId,
             int instrumentId,
@@ -405,6 +473,21 @@ public final class CommandWriter {
         return HEADER + SetInstrumentLimitsEncoder.BLOCK_LENGTH;
     }
 
+    /** Sets the bounds of an instrument. {@link #KEEP} and {@link #KEEP_INT} keep a bound. */
+    public int setBounds(long correlationId, int instrumentId, Bounds bounds) {
+        setBounds
+                .wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(correlationId)
+                .minOrderValue(bounds.minOrderValue())
+                .maxIcebergParts(bounds.maxIcebergParts())
+                .maxTrailingStops(bounds.maxTrailingStops())
+                .maxTrades(bounds.maxTrades())
+                .maxRoundOrders(bounds.maxRoundOrders())
+                .instrumentId(instrumentId);
+        buffer.putInt(setBounds.offset() + SetBoundsEncoder.paddingEncodingOffset(), 0);
+        return HEADER + SetBoundsEncoder.BLOCK_LENGTH;
+    }
+
     /** Sets the capacities of the exchange. 0 keeps a capacity. */
     public int setCapacities(
             long correlationId, int orders, int ordersPerSide, int ordersPerAccount, int accounts, int holdings) {
@@ -415,8 +498,16 @@ public final class CommandWriter {
                 .ordersPerSide(ordersPerSide)
                 .ordersPerAccount(ordersPerAccount)
                 .accounts(accounts)
-                .holdings(holdings);
+                .holdings(holdings)
+                .idsPerSecond(0)
+                .idSeconds(0);
         buffer.putInt(setCapacities.offset() + SetCapacitiesEncoder.paddingEncodingOffset(), 0);
+        return HEADER + SetCapacitiesEncoder.BLOCK_LENGTH;
+    }
+
+    /** Adds the capacities for client order ids to the command of {@link #setCapacities}, and returns its length. */
+    public int withIds(int idsPerSecond, int idSeconds) {
+        setCapacities.idsPerSecond(idsPerSecond).idSeconds(idSeconds);
         return HEADER + SetCapacitiesEncoder.BLOCK_LENGTH;
     }
 
@@ -564,6 +655,18 @@ public final class CommandWriter {
         return HEADER + MarkSnapshotEncoder.BLOCK_LENGTH;
     }
 
+    /** Says that a node, of so many, can apply a version of the rules and formats. */
+    public int offerVersion(long correlationId, int node, int nodes, int version) {
+        new OfferVersionEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(correlationId)
+                .node(node)
+                .nodes(nodes)
+                .offered(version);
+        header.version(version);
+        return HEADER + OfferVersionEncoder.BLOCK_LENGTH;
+    }
+
     /** Requests a deposit, which is added when it is paid. */
     public int announceDeposit(long correlationId, int accountId, int assetId, long amount, String reference) {
         announceDeposit
@@ -606,7 +709,7 @@ public final class CommandWriter {
         return HEADER + CorrectTransferEncoder.BLOCK_LENGTH;
     }
 
-    /** Sets the amount up to which transfers of an asset are approved without an operator. */
+    /** Sets the day's sum up to which transfers of an asset are approved without an operator. */
     public int setApprovalLimit(long correlationId, int assetId, long amount) {
         setApprovalLimit
                 .wrapAndApplyHeader(buffer, 0, header)
@@ -614,6 +717,16 @@ public final class CommandWriter {
                 .amount(amount)
                 .assetId(assetId);
         return HEADER + SetApprovalLimitEncoder.BLOCK_LENGTH;
+    }
+
+    /** Freezes or releases the withdrawals of an account or a firm. Without one, it means the whole market. */
+    public int setWithdrawalFreeze(long correlationId, OptionalInt accountId, boolean frozen) {
+        setWithdrawalFreeze
+                .wrapAndApplyHeader(buffer, 0, header)
+                .correlationId(correlationId)
+                .accountId(accountId.orElse(SetWithdrawalFreezeEncoder.accountIdNullValue()))
+                .frozen(frozen ? Flag.YES : Flag.NO);
+        return HEADER + SetWithdrawalFreezeEncoder.BLOCK_LENGTH;
     }
 
     /** Creates or changes a firm. Returns the length of the message. */

@@ -22,6 +22,15 @@ public final class MutableOptions implements OrderOptions {
         values[option.ordinal() - FIRST] = value;
     }
 
+    /** Returns whether no option is used. */
+    public boolean isEmpty() {
+        long any = 0;
+        for (long value : values) {
+            any |= value;
+        }
+        return any == 0;
+    }
+
     /** Copies other options. */
     public void set(MutableOptions other) {
         System.arraycopy(other.values, 0, values, 0, values.length);
@@ -43,11 +52,11 @@ public final class MutableOptions implements OrderOptions {
 
     /** Saves or loads the options. */
     public void transfer(Snapshot snapshot) {
-        if (snapshot.flag("plain order", Arrays.stream(values).allMatch(value -> value == 0))) {
+        if (snapshot.flag("plain order", isEmpty())) {
             Arrays.fill(values, 0);
         } else {
             for (OrderField option : OrderField.OPTIONS) {
-                set(option, snapshot.number(option.word(), get(option)));
+                set(option, snapshot.since(option.since()) ? snapshot.number(option.word(), get(option)) : 0);
             }
         }
     }

@@ -65,7 +65,9 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
 
     /** Returns the order in a command that {@link #command} or {@link #dryRun} has written. */
     public static NewOrder ofCommand(byte[] command) {
-        UnsafeBuffer buffer = new UnsafeBuffer(command);
+        // An earlier release may have stored the command, without the newer options.
+        UnsafeBuffer buffer =
+                new UnsafeBuffer(Arrays.copyOf(command, HEADER + PlaceOrderWithOptionsEncoder.BLOCK_LENGTH));
         PlaceOrderDecoder plain = new PlaceOrderDecoder()
                 .wrap(buffer, HEADER, PlaceOrderDecoder.BLOCK_LENGTH, PlaceOrderDecoder.SCHEMA_VERSION);
         Builder order = of(plain.instrumentId()).clientOrderId(plain.clientOrderId());

@@ -8,6 +8,7 @@ import dev.bourse.exchange.protocol.PlaceOrderWithOptionsEncoder;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.schema.CoreSchema;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -174,6 +175,7 @@ public enum OrderField {
 
     private final int commandOffset;
     private final int outputOffset;
+    private final int since;
 
     /** What the value of a field counts. */
     public enum Unit {
@@ -209,6 +211,12 @@ public enum OrderField {
         this.choices = choices;
         this.commandOffset = commandOffset;
         this.outputOffset = outputOffset;
+        since = CoreSchema.CORE.since(PlaceOrderWithOptionsEncoder.TEMPLATE_ID, commandOffset);
+    }
+
+    /** The first version of the exchange's commands that has the field. */
+    int since() {
+        return since;
     }
 
     /** The name in the JSON APIs and in the binary protocol, such as {@code minimumQuantity}. */

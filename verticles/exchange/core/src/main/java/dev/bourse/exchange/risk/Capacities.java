@@ -15,10 +15,16 @@ public final class Capacities {
     /** Maximum value of {@link #holdings}. */
     public static final int MAX_HOLDINGS = 1 << 26;
 
+    /** Maximum value of {@link #idSeconds}. */
+    public static final int MAX_ID_SECONDS = 60;
+
     // Memory of each item in the worst case, including its share of partly filled tables. FullExchangeIT verifies it.
     private static final long ORDER_BYTES = 700;
-    private static final long ACCOUNT_BYTES = 400;
+    private static final long ACCOUNT_BYTES = 700;
     private static final long HOLDING_BYTES = 150;
+    private static final long ID_BYTES = 48;
+    /** The latest client order ids and transfers of an account. */
+    private static final long LATEST_BYTES = 2_200;
     /** Memory that a node needs in addition to its tables. */
     private static final long NODE_BYTES = 128L << 20;
 
@@ -27,6 +33,8 @@ public final class Capacities {
     private int ordersPerAccount = 10_000;
     private int accounts = 100_000;
     private int holdings = 250_000;
+    private int idsPerSecond = 300_000;
+    private int idSeconds = 15;
     private Consumer<Capacities> listener = capacities -> {};
 
     /** Creates the default capacities, which need less than the default heap of 1 GB. */
@@ -52,6 +60,12 @@ public final class Capacities {
         listener.accept(this);
     }
 
+    /** Sets those of the two capacities for client order ids that are not 0. Call {@link #set} afterwards. */
+    public void setIds(int newIdsPerSecond, int newIdSeconds) {
+        idsPerSecond = newIdsPerSecond == 0 ? idsPerSecond : newIdsPerSecond;
+        idSeconds = newIdSeconds == 0 ? idSeconds : newIdSeconds;
+    }
+
     /** Sets the listener for changes and calls it at once. It is called before the tables grow. */
     public void watch(Consumer<Capacities> newListener) {
         listener = newListener;
@@ -73,7 +87,7 @@ public final class Capacities {
         return ordersPerAccount;
     }
 
-    /** Returns the maximum number of accounts that were ever opened. */
+    /** Returns the maximum number of accounts, including closed ones that ever had a balance. */
     public int accounts() {
         return accounts;
     }
@@ -84,6 +98,24 @@ public final class Capacities {
      */
     public int holdings() {
         return holdings;
+    }
+
+    /** Returns the maximum number of new client order ids in a second of the log's time. */
+    public int idsPerSecond() {
+        return idsPerSecond;
+    }
+
+    /** Returns the seconds for which each client order id is remembered. */
+    public int idSeconds() {
+        return idSeconds;
+    }
+
+    /**
+     * Returns the further heap in bytes for client order ids and references, if orders keep arriving at the maximum
+     * rate and all accounts have been active.
+     */
+    public long heapForIds() {
+        return (idSeconds + 1L) * idsPerSecond * ID_BYTES + accounts * LATEST_BYTES;
     }
 
     /** Returns the heap in bytes that a node needs if the exchange is full, for orders of any kind. */
@@ -99,6 +131,8 @@ public final class Capacities {
         ordersPerAccount = snapshot.integer("maximum of orders of an account", ordersPerAccount, 1, MAX_ORDERS);
         accounts = snapshot.integer("maximum of accounts", accounts, 1, Ledger.MAX_ACCOUNT_ID);
         holdings = snapshot.integer("maximum of holdings", holdings, 1, MAX_HOLDINGS);
+        idsPerSecond = snapshot.integer("maximum of ids in a second", idsPerSecond, 1, Integer.MAX_VALUE);
+        idSeconds = snapshot.integer("seconds of an id", idSeconds, 1, MAX_ID_SECONDS);
         if (snapshot.isLoading()) {
             listener.accept(this);
         }

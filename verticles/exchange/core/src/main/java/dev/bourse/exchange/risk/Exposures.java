@@ -19,6 +19,7 @@ public final class Exposures {
     private static final int OPEN_SELL = Ledger.EXPOSURE + 1;
     private static final int TRADED = Ledger.EXPOSURE + 2;
     private static final int BALANCES = Ledger.EXPOSURE + 3;
+    /** High half: the number of open orders. Low half: the exposure of the account's firm. */
     private static final int OF_FIRM = Ledger.EXPOSURE + 4;
 
     private final Ledger ledger;
@@ -45,7 +46,7 @@ public final class Exposures {
     public int add(int accountId, int holding, int baseBalance, int quoteBalance, int ofFirm) {
         int exposure = ledger.findOrAddHolding(key(accountId, holding));
         ledger.set(exposure + BALANCES, ((long) baseBalance << Integer.SIZE) | quoteBalance);
-        ledger.set(exposure + OF_FIRM, ofFirm);
+        ledger.set(exposure + OF_FIRM, ((long) openOrders(exposure) << Integer.SIZE) | ofFirm);
         return exposure;
     }
 
@@ -72,6 +73,20 @@ public final class Exposures {
     /** Reads the index bucket that {@link #find} needs to load it into the CPU cache. The result has no meaning. */
     public long readAhead(int accountId, int holding) {
         return ledger.readIndexAhead(key(accountId, holding));
+    }
+
+    /** Returns the number of open orders. */
+    public int openOrders(int exposure) {
+        return (int) (ledger.get(exposure + OF_FIRM) >>> Integer.SIZE);
+    }
+
+    /** Changes the number of open orders of an account and of its firm. */
+    public void addOrders(int exposure, long orders) {
+        ledger.add(exposure + OF_FIRM, orders << Integer.SIZE);
+        int sum = ofFirm(exposure);
+        if (sum != NONE) {
+            ledger.add(sum + OF_FIRM, orders << Integer.SIZE);
+        }
     }
 
     /** Returns the lots in open buy orders. */

@@ -44,11 +44,8 @@ public final class RiskRules {
     }
 
     private int maxOpenOrders(int account) {
-        int own = accountLimits.maxOpenOrders(account);
-        if (own != 0) {
-            return own;
-        }
-        return accounts.isFirm(account) ? Integer.MAX_VALUE : capacities.ordersPerAccount();
+        return accountLimits.maxOpenOrders(
+                account, accounts.isFirm(account) ? Integer.MAX_VALUE : capacities.ordersPerAccount());
     }
 
     /**
@@ -94,8 +91,7 @@ public final class RiskRules {
     }
 
     private static long stricter(long one, long other) {
-        long limit = one == 0 ? other : other == 0 ? one : Math.min(one, other);
-        return Math.max(0, limit);
+        return Math.max(0, AccountLimits.stricter(one, other));
     }
 
     private static boolean exceeds(long amount, long limit) {

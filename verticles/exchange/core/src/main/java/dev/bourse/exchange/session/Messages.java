@@ -73,6 +73,11 @@ public final class Messages {
         return buffer.getLong(offset + HEADER + 2 * Long.BYTES, ByteOrder.LITTLE_ENDIAN);
     }
 
+    /** Returns the number of the command that caused an output. */
+    public static long commandOfOutput(DirectBuffer buffer, int offset) {
+        return buffer.getLong(offset + HEADER + Long.BYTES, ByteOrder.LITTLE_ENDIAN);
+    }
+
     /** Returns the number of an output. */
     public static long numberOfOutput(DirectBuffer buffer, int offset) {
         return buffer.getLong(offset + HEADER, ByteOrder.LITTLE_ENDIAN);

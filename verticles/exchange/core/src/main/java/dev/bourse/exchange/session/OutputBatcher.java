@@ -28,6 +28,7 @@ final class OutputBatcher {
         if (outputs++ == 0) {
             first = Messages.numberOfOutput(output, offset);
         }
+        assert Messages.numberOfOutput(output, offset) == first + outputs - 1 : "outputs are numbered without gaps";
         buffer.putBytes(end, output, offset, length);
         end += length;
         if (end >= PREFIX + FULL) {

@@ -3,12 +3,15 @@ package dev.bourse.exchange.session;
 import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.envelope.ChecksumsDecoder;
 import dev.bourse.exchange.envelope.CommandBatchDecoder;
 import dev.bourse.exchange.envelope.MessageHeaderDecoder;
+import dev.bourse.exchange.envelope.MessageHeaderEncoder;
 import dev.bourse.exchange.envelope.Refusal;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.SnapshotMarkedDecoder;
 import dev.bourse.exchange.snapshot.StateHash;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -38,6 +41,7 @@ public final class SequencedExchange {
     private final AnswerCollector collector = new AnswerCollector();
     private final AnswerBatch answers;
     private final OutputBatcher outputs;
+    private final OutputChecksums checksums;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandBatchDecoder batch = new CommandBatchDecoder();
     private final UnsafeBuffer tick = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
@@ -65,6 +69,25 @@ public final class SequencedExchange {
 
         /** Called before a command is applied, but not for repeated and abandoned commands. */
         default void onCommand(DirectBuffer buffer, int offset, int length, long timestampMicros) {}
+
+        /**
+         * Receives a message with the checksums of outputs. The leader's message is to enter the log, with a negative
+         * session id.
+         */
+        default void onChecksums(DirectBuffer buffer, int length) {}
+
+        /** Called when the log has verified the outputs up to a number, with the leader's {@link #build}. */
+        default void onVerified(long number, long build) {}
+
+        /** Returns a number that identifies the code of this replica. */
+        default long build() {
+            return 0;
+        }
+
+        /** Returns whether an output may differ from its checksum in the log, because an operator has said so. */
+        default boolean excuses(long number) {
+            return false;
+        }
     }
 
     /** Creates an empty exchange. Its tables only have to grow if there are more open orders than expected. */
@@ -73,18 +96,24 @@ public final class SequencedExchange {
         this.listener = listener;
         answers = new AnswerBatch(listener);
         outputs = new OutputBatcher(listener::onOutputs);
+        checksums = new OutputChecksums(listener);
     }
 
     /**
-     * Applies a batch of a client.
+     * Applies a batch of a client, or compares the checksums that a leader has logged.
      *
-     * @param sessionId increases with each new session
+     * @param sessionId increases with each new session, and is negative for checksums
      * @param timestampMicros time of the log in microseconds
      * @return whether the batch was accepted. If not, the listener has received the rejection
+     * @throws DivergenceException if an output differs from the one that the leader had
      */
     public boolean apply(DirectBuffer buffer, int offset, int length, long sessionId, long timestampMicros) {
-        timestamp = timestampMicros;
         header.wrap(buffer, offset);
+        if (sessionId < 0 && header.templateId() == ChecksumsDecoder.TEMPLATE_ID) {
+            checksums.verify(buffer, offset, length, header, core.commandNumber());
+            return true;
+        }
+        timestamp = timestampMicros;
         int end = offset + length;
         if (length < PREFIX
                 || header.schemaId() != MessageHeaderDecoder.SCHEMA_ID
@@ -99,7 +128,11 @@ public final class SequencedExchange {
         long clientId = batch.clientId();
         long sequence = batch.firstSequence();
         int count = Messages.count(buffer, at, end);
-        Refusal refusal = clients.check(clientId, sessionId, sequence, batch.answeredBelow(), count, timestampMicros);
+        boolean meant = batch.timeline() == 0
+                || batch.timeline() == core.view().timelines().current().id();
+        Refusal refusal = !meant
+                ? Refusal.OTHER_TIMELINE
+                : clients.check(clientId, sessionId, sequence, batch.answeredBelow(), count, timestampMicros);
         if (refusal != Refusal.NULL_VAL) {
             ClientRecord known = clients.find(clientId);
             answers.refuse(clientId, known == null ? 0 : known.next(), refusal);
@@ -129,6 +162,30 @@ public final class SequencedExchange {
     }
 
     /**
+     * Applies the first event of a leader's term. If the leader asks for a higher timeline than the current one, it
+     * begins here, before any command or timer of the term.
+     *
+     * @param timeline 1, or what a restore has noted in the leader's folder
+     * @param random any number in the event that differs from one start of a leader to the next
+     */
+    public void beginTerm(int timeline, long random, long timestampMicros) {
+        beginTerm(timeline, DataVersion.NEWEST, random, timestampMicros);
+    }
+
+    /** @param version the newest version that the leader knows, with which a new journal begins */
+    public void beginTerm(int timeline, int version, long random, long timestampMicros) {
+        if (timeline > core.view().timelines().current().number()) {
+            // Multiplying by an odd number spreads the few bits that differ over the whole id.
+            long id = (Long.rotateLeft(random, Integer.SIZE) ^ timestampMicros) * 0x9E3779B97F4A7C15L;
+            UnsafeBuffer command = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
+            int length = new CommandWriter(command).beginTimeline(0, timeline, Math.max(1, id >>> 1));
+            new MessageHeaderEncoder().wrap(command, 0).version(version);
+            apply(command, 0, length, timestampMicros);
+        }
+        checksums.propose();
+    }
+
+    /**
      * Advances the time, once for each second of the log's time. Runs everything that is due, then sends a heartbeat to
      * the readers of outputs.
      */
@@ -137,6 +194,7 @@ public final class SequencedExchange {
         if (core.view().nextMoment() <= timestampMicros) {
             apply(tick, 0, tickLength, timestampMicros);
         }
+        checksums.flush();
         outputs.heartbeat(core.outputNumber() + 1, timestampMicros);
     }
 
@@ -162,6 +220,11 @@ public final class SequencedExchange {
         return core.outputNumber();
     }
 
+    /** Returns the number of the last output that the log has verified. */
+    public long verified() {
+        return checksums.verified();
+    }
+
     /** Returns a read-only view of the core. */
     public CoreView view() {
         return core.view();
@@ -184,6 +247,7 @@ public final class SequencedExchange {
         core.transfer(snapshot);
         clients.transfer(snapshot);
         streams.transfer(snapshot);
+        checksums.transfer(snapshot, core.outputNumber());
     }
 
     private void command(ClientRecord client, long sequence, DirectBuffer buffer, int offset, int length) {
@@ -193,6 +257,7 @@ public final class SequencedExchange {
             }
             return;
         }
+        assert sequence == client.next() : "the commands of a client are applied in their order, without gaps";
         long commandNumber = 0;
         int at = answers.end();
         long correlationId = Messages.correlationOfCommand(buffer, offset, length);
@@ -209,12 +274,13 @@ public final class SequencedExchange {
 
     private void onOutput(DirectBuffer buffer, int offset, int length) {
         collector.add(buffer, offset, length);
-        outputs.add(buffer, offset, length, timestamp);
+        onUnansweredOutput(buffer, offset, length);
         snapshotMarked |= Messages.templateId(buffer, offset) == SnapshotMarkedDecoder.TEMPLATE_ID;
     }
 
     private void onUnansweredOutput(DirectBuffer buffer, int offset, int length) {
         outputs.add(buffer, offset, length, timestamp);
+        checksums.add(buffer, offset, length, core.commandNumber());
     }
 
     /** Reads ahead for a group of commands and returns the end of the group. */

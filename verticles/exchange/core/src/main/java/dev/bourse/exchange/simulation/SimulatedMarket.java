@@ -83,13 +83,15 @@ final class SimulatedMarket {
         Capacities defaults = new Capacities();
         int holdings = 2 * (makers * instruments + (accounts - makers) * traded);
         int orders = 2 * openOrders;
-        return writer.setCapacities(
+        writer.setCapacities(
                 correlationId,
                 Math.max(defaults.orders(), orders),
                 Math.max(defaults.ordersPerSide(), Math.min(orders, OrderBook.MAX_ORDERS_PER_SIDE)),
                 0,
                 Math.max(defaults.accounts(), accounts),
                 Math.max(defaults.holdings(), holdings));
+        // Sessions are applied much faster than any market trades.
+        return writer.withIds(Integer.MAX_VALUE, 0);
     }
 
     private int instrumentCommand(long correlationId, int instrument, int part) {

@@ -7,7 +7,7 @@ import dev.bourse.exchange.protocol.Side;
 /**
  * Trades that a block account passes on.
  *
- * @param id number of the first output
+ * @param id number of the first output, plus the offset of the timeline
  * @param reference the reference that the block account chose
  * @param account the block account
  * @param receiver the receiving account, or the firm of a give-up that is not booked

@@ -12,7 +12,7 @@ import dev.bourse.exchange.protocol.Side;
  * @param terms the order with its present prices, its total quantity, and the options that still apply. Its type is
  *     STOP or STOP_LIMIT while it waits for its stop price, and LIMIT afterwards. The core does not keep the minimum
  *     quantity, the expiry time, the funds and the self-trade prevention here, so they have their defaults
- * @param displayed displayed open quantity
+ * @param displayed displayed open quantity. It is 0 for a paused order, whose type is MARKET if it has no limit
  * @param hidden hidden open quantity
  * @param held held amount in smallest units, of the quote asset for a buy and of the base asset for a sell
  */
@@ -40,8 +40,8 @@ public record ExchangeOrder(long id, int account, NewOrder terms, long displayed
         return displayed + hidden;
     }
 
-    /** Returns whether the order waits for its stop price outside the book. */
+    /** Returns whether the order waits outside the book, for its stop price or because it is paused. */
     public boolean waits() {
-        return terms.type() == OrderType.STOP || terms.type() == OrderType.STOP_LIMIT;
+        return displayed == 0 || terms.type() == OrderType.STOP || terms.type() == OrderType.STOP_LIMIT;
     }
 }

@@ -8,6 +8,11 @@ public interface ExchangeState {
     /** Returns the time of the log for this state in microseconds. */
     long time();
 
+    /** Returns the id of the exchange, and the timelines that lead to this state. */
+    default Timelines timelines() {
+        return Timelines.NONE;
+    }
+
     /**
      * Passes the complete state to a visitor: assets, markets, instruments, accounts, balances, transfers and orders,
      * in this order.

@@ -7,6 +7,9 @@ public interface ExchangeStateVisitor {
     /** Receives whether an operator has halted the whole market. */
     default void market(boolean halted) {}
 
+    /** Is called if the withdrawals of the whole market are frozen. */
+    default void marketFrozen() {}
+
     /** Receives an asset, in the order in which they were added. Its smallest unit is 10 to the minus decimals. */
     default void asset(int id, String symbol, int decimals) {}
 
@@ -30,6 +33,9 @@ public interface ExchangeStateVisitor {
 
     /** Receives the limits of the previous account. */
     default void limits(AccountRiskLimits limits) {}
+
+    /** Is called if the withdrawals of the previous account or firm are frozen. */
+    default void frozen(int account) {}
 
     /** Receives a firm, before the calls of {@link #firmAccount} for it. */
     default void firm(int id, String name, int maxAccounts) {}

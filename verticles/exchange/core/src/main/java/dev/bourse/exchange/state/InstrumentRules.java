@@ -1,5 +1,7 @@
 package dev.bourse.exchange.state;
 
+import dev.bourse.exchange.risk.Bounds;
+
 /**
  * The price limits and risk limits of an instrument. A risk limit of 0 means no limit, and -1 allows nothing.
  *
@@ -11,6 +13,7 @@ package dev.bourse.exchange.state;
  * @param maxOrderValue maximum value of an order in quote units
  * @param maxPosition maximum position of an account in lots
  * @param maxDayVolume maximum of traded and open lots of an account in a day
+ * @param bounds bounds for the work of commands
  * @param delisted whether the instrument is permanently delisted
  */
 public record InstrumentRules(
@@ -22,6 +25,7 @@ public record InstrumentRules(
         long maxOrderValue,
         long maxPosition,
         long maxDayVolume,
+        Bounds bounds,
         boolean delisted) {
 
     /** Collects the components by name. */
@@ -34,6 +38,7 @@ public record InstrumentRules(
         public long maxOrderValue;
         public long maxPosition;
         public long maxDayVolume;
+        public Bounds bounds = Bounds.DEFAULT;
         public boolean delisted;
 
         /** Returns the rules. */
@@ -47,6 +52,7 @@ public record InstrumentRules(
                     maxOrderValue,
                     maxPosition,
                     maxDayVolume,
+                    bounds,
                     delisted);
         }
     }

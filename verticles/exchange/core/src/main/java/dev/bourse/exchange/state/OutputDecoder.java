@@ -10,6 +10,7 @@ import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
 import dev.bourse.exchange.protocol.BookHashedDecoder;
+import dev.bourse.exchange.protocol.BoundsSetDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.CapacitiesSetDecoder;
@@ -40,8 +41,15 @@ import dev.bourse.exchange.protocol.PhaseChangedDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.protocol.SnapshotMarkedDecoder;
+import dev.bourse.exchange.protocol.TimelineBeganDecoder;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransitionScheduledDecoder;
+import dev.bourse.exchange.protocol.VersionOfferedDecoder;
+import dev.bourse.exchange.protocol.VersionSwitchedDecoder;
+import dev.bourse.exchange.protocol.WithdrawalFreezeSetDecoder;
+import dev.bourse.exchange.schema.CoreSchema;
+import dev.bourse.exchange.schema.Widening;
+import dev.bourse.market.snapshot.DataVersion;
 import org.agrona.DirectBuffer;
 
 /** Decodes the outputs of the core for a listener, without allocation. Not thread-safe. */
@@ -68,12 +76,14 @@ public final class OutputDecoder {
     private final AccountClosedDecoder accountClosed = new AccountClosedDecoder();
     private final TransferChangedDecoder transferChanged = new TransferChangedDecoder();
     private final ApprovalLimitSetDecoder approvalLimitSet = new ApprovalLimitSetDecoder();
+    private final WithdrawalFreezeSetDecoder freezeSet = new WithdrawalFreezeSetDecoder();
     private final AccountLimitsSetDecoder accountLimitsSet = new AccountLimitsSetDecoder();
     private final KillSwitchSetDecoder killSwitchSet = new KillSwitchSetDecoder();
     private final AllCancelledDecoder allCancelled = new AllCancelledDecoder();
     private final AssetAddedDecoder assetAdded = new AssetAddedDecoder();
     private final InstrumentAddedDecoder instrumentAdded = new InstrumentAddedDecoder();
     private final InstrumentLimitsSetDecoder instrumentLimitsSet = new InstrumentLimitsSetDecoder();
+    private final BoundsSetDecoder boundsSet = new BoundsSetDecoder();
     private final FeesSetDecoder feesSet = new FeesSetDecoder();
     private final MatchingPolicySetDecoder matchingPolicySet = new MatchingPolicySetDecoder();
     private final PriceBandsSetDecoder priceBandsSet = new PriceBandsSetDecoder();
@@ -90,10 +100,14 @@ public final class OutputDecoder {
     private final BookHashedDecoder bookHashed = new BookHashedDecoder();
     private final SnapshotMarkedDecoder snapshotMarked = new SnapshotMarkedDecoder();
     private final CapacitiesSetDecoder capacitiesSet = new CapacitiesSetDecoder();
+    private final TimelineBeganDecoder timelineBegan = new TimelineBeganDecoder();
     private final FirmSetDecoder firmSet = new FirmSetDecoder();
     private final FirmJoinedDecoder firmJoined = new FirmJoinedDecoder();
     private final AllocationChangedDecoder allocationChanged = new AllocationChangedDecoder();
     private final AllocatedDecoder allocated = new AllocatedDecoder();
+    private final VersionOfferedDecoder versionOffered = new VersionOfferedDecoder();
+    private final VersionSwitchedDecoder versionSwitched = new VersionSwitchedDecoder();
+    private final Widening widening = new Widening(CoreSchema.CORE, false);
 
     /** Creates a decoder for this listener. */
     public OutputDecoder(OutputListener listener) {
@@ -104,15 +118,24 @@ public final class OutputDecoder {
      * Decodes the next output and passes it to the listener.
      *
      * @throws IllegalStateException if an output before it is missing, or if it was decoded before
+     * @throws dev.bourse.market.snapshot.VersionException if the exchange has switched to a version that this build
+     *     does not know. To skip what it adds would give wrong balances
      */
     public void decode(DirectBuffer buffer, int offset) {
         long number = buffer.getLong(offset + NUMBER, MessageHeaderDecoder.BYTE_ORDER);
         if (number != listener.number() + 1) {
             throw new IllegalStateException("output " + number + " came after output " + listener.number());
         }
+        if (header.wrap(buffer, offset).version() > DataVersion.NEWEST) {
+            DataVersion.require("output " + number + " of the exchange", header.version());
+        }
         listener.onHeader(number, buffer.getLong(offset + TIME, MessageHeaderDecoder.BYTE_ORDER));
-        header.wrap(buffer, offset);
-        decodeOrder(buffer, offset);
+        if (widening.widen(buffer, offset)) {
+            header.wrap(widening.message(), 0);
+            decodeOrder(widening.message(), 0);
+        } else {
+            decodeOrder(buffer, offset);
+        }
     }
 
     private void decodeOrder(DirectBuffer buffer, int offset) {
@@ -157,6 +180,8 @@ public final class OutputDecoder {
                 listener.onAccountClosed(accountClosed.wrapAndApplyHeader(buffer, offset, header));
             case TransferChangedDecoder.TEMPLATE_ID ->
                 listener.onTransferChanged(transferChanged.wrapAndApplyHeader(buffer, offset, header));
+            case WithdrawalFreezeSetDecoder.TEMPLATE_ID ->
+                listener.onWithdrawalFreezeSet(freezeSet.wrapAndApplyHeader(buffer, offset, header));
             case ApprovalLimitSetDecoder.TEMPLATE_ID ->
                 listener.onApprovalLimitSet(approvalLimitSet.wrapAndApplyHeader(buffer, offset, header));
             case AccountLimitsSetDecoder.TEMPLATE_ID ->
@@ -177,6 +202,8 @@ public final class OutputDecoder {
                 listener.onInstrumentAdded(instrumentAdded.wrapAndApplyHeader(buffer, offset, header));
             case InstrumentLimitsSetDecoder.TEMPLATE_ID ->
                 listener.onInstrumentLimitsSet(instrumentLimitsSet.wrapAndApplyHeader(buffer, offset, header));
+            case BoundsSetDecoder.TEMPLATE_ID ->
+                listener.onBoundsSet(boundsSet.wrapAndApplyHeader(buffer, offset, header));
             case FeesSetDecoder.TEMPLATE_ID -> listener.onFeesSet(feesSet.wrapAndApplyHeader(buffer, offset, header));
             case MatchingPolicySetDecoder.TEMPLATE_ID ->
                 listener.onMatchingPolicySet(matchingPolicySet.wrapAndApplyHeader(buffer, offset, header));
@@ -214,6 +241,8 @@ public final class OutputDecoder {
                 listener.onSnapshotMarked(snapshotMarked.wrapAndApplyHeader(buffer, offset, header));
             case CapacitiesSetDecoder.TEMPLATE_ID ->
                 listener.onCapacitiesSet(capacitiesSet.wrapAndApplyHeader(buffer, offset, header));
+            case TimelineBeganDecoder.TEMPLATE_ID ->
+                listener.onTimelineBegan(timelineBegan.wrapAndApplyHeader(buffer, offset, header));
             default -> decodeFirm(buffer, offset);
         }
     }
@@ -227,9 +256,11 @@ public final class OutputDecoder {
                 listener.onAllocationChanged(allocationChanged.wrapAndApplyHeader(buffer, offset, header));
             case AllocatedDecoder.TEMPLATE_ID ->
                 listener.onAllocated(allocated.wrapAndApplyHeader(buffer, offset, header));
-            default -> {
-                // Ignore outputs that only a newer core knows.
-            }
+            case VersionOfferedDecoder.TEMPLATE_ID ->
+                listener.onVersionOffered(versionOffered.wrapAndApplyHeader(buffer, offset, header));
+            case VersionSwitchedDecoder.TEMPLATE_ID ->
+                listener.onVersionSwitched(versionSwitched.wrapAndApplyHeader(buffer, offset, header));
+            default -> throw new IllegalStateException("no output has the template id " + header.templateId());
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
 import dev.bourse.exchange.protocol.BookHashedDecoder;
+import dev.bourse.exchange.protocol.BoundsSetDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.CapacitiesSetDecoder;
@@ -39,8 +40,12 @@ import dev.bourse.exchange.protocol.PhaseChangedDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.protocol.SnapshotMarkedDecoder;
+import dev.bourse.exchange.protocol.TimelineBeganDecoder;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransitionScheduledDecoder;
+import dev.bourse.exchange.protocol.VersionOfferedDecoder;
+import dev.bourse.exchange.protocol.VersionSwitchedDecoder;
+import dev.bourse.exchange.protocol.WithdrawalFreezeSetDecoder;
 
 /**
  * Receives the outputs of the core in order, with one method for each kind. An event is only valid during the call,
@@ -108,6 +113,9 @@ public interface OutputListener {
     /** The amount up to which transfers of an asset are approved without an operator was set. */
     default void onApprovalLimitSet(ApprovalLimitSetDecoder event) {}
 
+    /** The withdrawals of an account, a firm or the whole market were frozen or released. */
+    default void onWithdrawalFreezeSet(WithdrawalFreezeSetDecoder event) {}
+
     /** The risk limits of an account were set. 0 means no limit, and -1 allows nothing. */
     default void onAccountLimitsSet(AccountLimitsSetDecoder event) {}
 
@@ -125,6 +133,9 @@ public interface OutputListener {
 
     /** The risk limits of an instrument were set. 0 means no limit, and -1 allows nothing. */
     default void onInstrumentLimitsSet(InstrumentLimitsSetDecoder event) {}
+
+    /** The bounds of an instrument were set. */
+    default void onBoundsSet(BoundsSetDecoder event) {}
 
     /** The fees of an instrument were set. */
     default void onFeesSet(FeesSetDecoder event) {}
@@ -174,11 +185,20 @@ public interface OutputListener {
     /** A command was rejected and changed nothing. */
     default void onRejected(RejectedDecoder event) {}
 
+    /** A timeline began: the journal is new, or it was restored. See {@link Timelines}. */
+    default void onTimelineBegan(TimelineBeganDecoder event) {}
+
     /** The core has hashed the best levels of a book. */
     default void onBookHashed(BookHashedDecoder event) {}
 
     /** Every replica takes a snapshot of the state after this output. */
     default void onSnapshotMarked(SnapshotMarkedDecoder event) {}
+
+    /** A node can apply a version. */
+    default void onVersionOffered(VersionOfferedDecoder event) {}
+
+    /** A newer version of the rules and formats is in force from this output on. */
+    default void onVersionSwitched(VersionSwitchedDecoder event) {}
 
     /** The capacities of the exchange were set. The event has all of them. */
     default void onCapacitiesSet(CapacitiesSetDecoder event) {}

@@ -14,7 +14,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
 class LedgerTest {
-    private static final int WORD = 2;
+    private static final int WORD = 3;
 
     @Property(tries = 30, shrinking = ShrinkingMode.OFF)
     @Label("accounts and holdings are found as in the JDK's maps while the ledger grows, and after it was restored")

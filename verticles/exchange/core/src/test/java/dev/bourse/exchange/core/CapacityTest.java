@@ -82,7 +82,7 @@ class CapacityTest {
         assertThat(reason(setCapacities(0, 0, -1, 0, 0))).isEqualTo("INVALID_LIMIT");
         assertThat(setCapacities(7, 0, 0, 0, 0))
                 .containsExactly("CapacitiesSet orders=7 ordersPerSide=125000 ordersPerAccount=10000"
-                        + " accounts=100000 holdings=250000 padding=[0,0,0,0]");
+                        + " accounts=100000 holdings=250000 idsPerSecond=300000 idSeconds=15 padding=[0,0,0,0]");
 
         ExchangeCore copy = new ExchangeCore(16);
         SnapshotBytes.restore(SnapshotBytes.of(exchange.core), copy);

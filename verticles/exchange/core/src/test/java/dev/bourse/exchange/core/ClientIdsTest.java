@@ -2,12 +2,16 @@ package dev.bourse.exchange.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Ledger;
+import dev.bourse.exchange.schema.CoreSchema;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
@@ -16,55 +20,62 @@ import net.jqwik.api.ShrinkingMode;
 import org.agrona.concurrent.UnsafeBuffer;
 
 class ClientIdsTest {
-    private static final int KEPT = 300;
+    private static final int SECONDS = 3;
+    private static final int ACCOUNTS = 20;
 
     private record Key(int account, String text) {}
 
-    /** The entry of an id, its open order or -1, and the number of ids that were added before it. */
-    private record Use(int entry, int order, int number) {}
+    /** The entry of an id, its open order or -1, its time, and the number of ids that its account added before it. */
+    private record Use(int entry, int order, long time, int number) {}
 
-    private final OutputNumbering numbering = new OutputNumbering();
+    private final OutputNumbering numbering = new OutputNumbering(new VersionInForce(CoreSchema.CORE));
 
-    @Property(tries = 60, shrinking = ShrinkingMode.OFF)
-    @Label("client order ids lead to their open orders, and the latest ones are still known after that")
-    void knowsOpenAndLatestIds(@ForAll long seed) {
-        // Given a table that has to grow, with up to 700 open orders
+    @Property(tries = 30, shrinking = ShrinkingMode.OFF)
+    @Label("open, young and latest ids are known whatever other accounts send, and the table stays bounded")
+    void knowsWhatItPromises(@ForAll long seed) {
+        // Given a table that keeps nothing beyond its promise, with up to 300 open orders
         SplittableRandom random = new SplittableRandom(seed);
-        ClientIds ids = new ClientIds(numbering, 0, KEPT);
+        Accounts accounts = new Accounts();
+        IntStream.rangeClosed(1, ACCOUNTS).forEach(id -> accounts.open(id, Integer.MAX_VALUE));
+        Retention retention = new Retention(numbering, accounts.ledger(), Ledger.ORDER_IDS, 1, Retention.LATEST);
+        retention.setPeriods(SECONDS);
+        ClientIds ids = ClientIds.ofReferences(numbering, retention, 0, 1);
         Map<Key, Use> used = new HashMap<>();
         List<Key> open = new ArrayList<>();
-        int most = 1 + random.nextInt(700);
-        int number = 0;
-
-        // When orders are placed and closed at random
-        for (int i = 0; i < 6_000; i++) {
+        int[] added = new int[ACCOUNTS + 1];
+        int most = 1 + random.nextInt(300);
+        int perSecond = 50 + random.nextInt(200);
+        // When orders are placed and closed at random, most of them by account 1
+        for (int i = 0; i < 12_000; i++) {
+            numbering.timestamp += random.nextInt(4_000);
             if (open.size() >= most || (!open.isEmpty() && random.nextInt(3) == 0)) {
                 Key closed = open.remove(random.nextInt(open.size()));
                 Use use = Objects.requireNonNull(used.get(closed));
                 ids.close(use.entry);
-                used.put(closed, new Use(use.entry, -1, use.number));
-            } else {
-                Key key = new Key(1 + random.nextInt(4), text(random));
-                Use use = used.get(key);
-                int entry = ids.find(id(key));
-
-                // Then an id stays known as long as required, and leads to its order
-                if (use != null && (use.order >= 0 || number - use.number <= KEPT)) {
-                    assertThat(entry).isEqualTo(use.entry);
-                    assertThat(ids.order(entry)).isEqualTo(use.order);
-                    assertThat(ids.text(entry)).isEqualTo(key.text);
-                } else if (use == null) {
-                    assertThat(entry).isEqualTo(ClientIds.NONE);
-                }
-                if (entry == ClientIds.NONE) {
-                    used.put(key, new Use(ids.add(found(ids, key), i), i, number++));
-                    open.add(key);
-                }
+                used.put(closed, new Use(use.entry, -1, use.time, use.number));
+                continue;
+            }
+            int account = random.nextInt(4) == 0 ? 1 + random.nextInt(ACCOUNTS) : 1;
+            Key key = new Key(account, text(random, account == 1 ? 2_500 : 8));
+            Use use = used.get(key);
+            int entry = ids.find(id(key));
+            // Then an id stays known as long as promised, and leads to its order
+            if (use == null) {
+                assertThat(entry).isEqualTo(ClientIds.NONE);
+            } else if (use.order >= 0
+                    || numbering.timestamp - use.time <= SECONDS * 1_000_000L
+                    || added[account] - use.number <= Retention.LATEST) {
+                assertThat(entry).isEqualTo(use.entry);
+                assertThat(ids.order(entry)).isEqualTo(use.order);
+                assertThat(ids.text(entry)).isEqualTo(key.text);
+            }
+            if (entry == ClientIds.NONE && ids.admits(accounts.find(account), perSecond)) {
+                used.put(key, new Use(ids.add(found(ids, key), i), i, numbering.timestamp, added[account]++));
+                open.add(key);
             }
         }
-        for (Key key : open) {
-            assertThat(ids.order(ids.find(id(key)))).isEqualTo(Objects.requireNonNull(used.get(key)).order);
-        }
+        assertThat(ids.end())
+                .isLessThanOrEqualTo((most + (SECONDS + 1) * perSecond + ACCOUNTS * Retention.LATEST) * 8 / 7 + 1);
     }
 
     @Example
@@ -95,8 +106,8 @@ class ClientIdsTest {
         return id;
     }
 
-    private static String text(SplittableRandom random) {
-        String text = String.valueOf(random.nextInt(2_500));
+    private static String text(SplittableRandom random, int choices) {
+        String text = String.valueOf(random.nextInt(choices));
         return switch (random.nextInt(3)) {
             case 0 -> text;
             case 1 -> "an id of a program " + text;

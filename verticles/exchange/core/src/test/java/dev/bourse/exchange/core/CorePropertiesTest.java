@@ -23,7 +23,7 @@ class CorePropertiesTest {
     @Property(tries = 60)
     @Label("after every command, the balances equal those of an independent ledger and are not negative")
     void balancesEqualAnIndependentLedger(@ForAll long seed) {
-        RandomCommands commands = new RandomCommands(seed);
+        RandomCommands commands = commands(seed);
         ExchangeCore core = new ExchangeCore(16);
         LedgerModel ledger = new LedgerModel();
         for (int i = 1; i <= RandomCommands.INSTRUMENTS; i++) {
@@ -48,7 +48,7 @@ class CorePropertiesTest {
     @Property(tries = 40)
     @Label("no command causes a trade outside the price band, except in an auction")
     void nothingTradesOutsideThePriceBand(@ForAll long seed) {
-        RandomCommands commands = new RandomCommands(seed);
+        RandomCommands commands = commands(seed);
         ExchangeCore core = new ExchangeCore(16);
         PriceBandChecker checker = new PriceBandChecker();
         for (int i = 0; i < COMMANDS; i++) {
@@ -61,7 +61,7 @@ class CorePropertiesTest {
     @Property(tries = 40)
     @Label("a restored core continues with the same outputs, the same state and the same next snapshot")
     void aRestoredCoreContinuesIdentically(@ForAll long seed, @ForAll @IntRange(min = 0, max = COMMANDS) int at) {
-        RandomCommands commands = new RandomCommands(seed);
+        RandomCommands commands = commands(seed);
         ExchangeCore original = new ExchangeCore(16);
         OutputLog originalOutputs = new OutputLog();
         for (int i = 0; i < at; i++) {
@@ -108,7 +108,7 @@ class CorePropertiesTest {
         Set<String> seen = new TreeSet<>();
         MessageText text = new MessageText();
         for (long seed = 0; seed < 60; seed++) {
-            RandomCommands commands = new RandomCommands(seed);
+            RandomCommands commands = commands(seed);
             ExchangeCore core = new ExchangeCore(16);
             for (int i = 0; i < COMMANDS; i++) {
                 core.apply(commands.buffer, 0, commands.next(), commands.now, (buffer, offset, length) -> {
@@ -126,6 +126,10 @@ class CorePropertiesTest {
                 .contains(reasonsOfCancels())
                 .contains("INSUFFICIENT_FUNDS", "INSUFFICIENT_SHARES", "CANNOT_FILL", "WOULD_TRADE", "MAX_POSITION")
                 .contains("PRICE_COLLAR", "MAX_OPEN_ORDERS", "MALFORMED", "UNKNOWN_TEMPLATE", "UNKNOWN_VERSION");
+    }
+
+    private static RandomCommands commands(long seed) {
+        return seed % 2 == 0 ? new RandomCommands(seed) : new RandomCommands(seed).withTightBounds();
     }
 
     private static String[] reasonsOfCancels() {

@@ -7,7 +7,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** The recorded commands of a simulated session, which can be applied to several cores. */
 final class CoreStream {
-    private static final long STEP_MICROS = 10;
+    /** So slow that the table of client order ids has its final size after 30,000 commands. */
+    private static final long STEP_MICROS = 1_000;
 
     final List<UnsafeBuffer> commands = new ArrayList<>();
 

@@ -17,6 +17,7 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.Side;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +89,19 @@ class FirmsTest {
                         reason(allocate("a", 1, ADA)),
                         reason(exchange.send(w -> w.withdraw(1, ADA, USD, 1, "a")))))
                 .containsOnly("FIRM_KILLED");
+    }
+
+    @Test
+    void transfersOfAFirm() {
+        exchange.send(w -> w.setApprovalLimit(1, USD, 100));
+        assertThat(exchange.send(w -> w.withdraw(1, ADA, USD, 100, "a")).getLast())
+                .endsWith("state=APPROVED");
+        assertThat(exchange.send(w -> w.withdraw(1, BLOCK, USD, 1, "a")).getLast())
+                .as("the firm has one sum")
+                .endsWith("state=REQUESTED");
+
+        exchange.send(w -> w.setWithdrawalFreeze(1, OptionalInt.of(NORTH), true));
+        assertThat(reason(exchange.send(w -> w.withdraw(1, ADA, USD, 1, "b")))).isEqualTo("WITHDRAWALS_FROZEN");
     }
 
     @Test

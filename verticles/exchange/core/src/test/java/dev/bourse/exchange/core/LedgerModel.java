@@ -92,14 +92,14 @@ final class LedgerModel implements OutputConsumer {
         boolean withdrawal = event.transferType() == TransferType.WITHDRAWAL;
         switch (event.state()) {
             case REQUESTED -> holdWithdrawal(event, withdrawal ? amount : BigInteger.ZERO);
-            case REFUSED -> holdWithdrawal(event, withdrawal ? amount.negate() : BigInteger.ZERO);
+            case REFUSED, CANCELLED, FAILED -> holdWithdrawal(event, withdrawal ? amount.negate() : BigInteger.ZERO);
             case PAID -> {
                 boolean wasHeld = withdrawal && event.correctedId() == 0;
                 BigInteger change = withdrawal ? amount.negate() : amount;
                 add(wasHeld ? held : available, event.accountId(), event.assetId(), change);
                 deposited.merge(event.assetId(), change, BigInteger::add);
             }
-            case APPROVED, NULL_VAL -> {}
+            case APPROVED, SENT, NULL_VAL -> {}
         }
     }
 

@@ -11,6 +11,7 @@ import dev.bourse.exchange.protocol.PlaceOrderEncoder;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.exchange.simulation.RandomOptions;
 import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -36,9 +37,16 @@ final class RandomCommands {
     private long planned;
     private int day;
     private int setUp;
+    private int unbounded;
 
     RandomCommands(long seed) {
         random = new SplittableRandom(seed);
+    }
+
+    /** Gives the instruments such tight bounds that orders are often refused or paused. */
+    RandomCommands withTightBounds() {
+        unbounded = INSTRUMENTS;
+        return this;
     }
 
     /** Writes the next command and returns its length. The first commands set up the exchange. */
@@ -46,6 +54,9 @@ final class RandomCommands {
         correlationId++;
         now += random.nextInt(100) == 0 ? random.nextInt(3_000_000) : random.nextInt(300);
         int length = setUp();
+        if (length == 0 && unbounded > 0) {
+            return writer.setBounds(correlationId, unbounded--, new Bounds(200, 20, 2, 10, 3));
+        }
         return length > 0 ? length : any();
     }
 

@@ -38,7 +38,7 @@ final class TestExchange {
     static final int ALICE = 1;
     static final int BOB = 2;
 
-    final ExchangeCore core = new ExchangeCore(16);
+    final ExchangeCore core;
     final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
     final CommandWriter writer = new CommandWriter(buffer);
     final List<String> outputs = new ArrayList<>();
@@ -51,6 +51,14 @@ final class TestExchange {
     private long correlationId;
     private long reference;
     private long clientOrderId;
+
+    TestExchange() {
+        this(new ExchangeCore(16));
+    }
+
+    TestExchange(ExchangeCore core) {
+        this.core = core;
+    }
 
     /**
      * Creates an exchange with two verified accounts, which have 1,000,000 USD units and 1,000 ACME each. The
@@ -108,6 +116,7 @@ final class TestExchange {
         send(w -> w.withdraw(++correlationId, account, asset, amount, text));
         TransferKey key = new TransferKey(account, core.outputNumber(), text);
         send(w -> w.changeTransfer(++correlationId, key, TransferState.APPROVED, ""));
+        send(w -> w.changeTransfer(++correlationId, key, TransferState.SENT, ""));
         send(w -> w.changeTransfer(++correlationId, key, TransferState.PAID, ""));
     }
 

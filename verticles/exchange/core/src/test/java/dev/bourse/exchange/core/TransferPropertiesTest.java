@@ -18,6 +18,7 @@ import dev.bourse.exchange.protocol.TransferType;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.ToIntFunction;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -41,7 +42,11 @@ class TransferPropertiesTest {
         WITHDRAW,
         WITHDRAW_FEES,
         APPROVE,
+        SEND,
         PAY,
+        CANCEL,
+        FAIL,
+        FREEZE,
         REFUSE,
         CORRECT_UP,
         CORRECT_DOWN,
@@ -123,7 +128,14 @@ class TransferPropertiesTest {
                             new Step(Action.WITHDRAW, 0, 1, step.amount() / 100, 0),
                             w -> w.withdraw(0, 0, 1, step.amount() / 100, ++references));
                 case APPROVE -> change(step, TransferState.APPROVED);
-                case PAY -> change(step, TransferState.PAID);
+                case SEND -> change(step, TransferState.SENT);
+                case CANCEL -> change(step, TransferState.CANCELLED);
+                case FAIL -> change(step, TransferState.FAILED);
+                case FREEZE -> send(w -> w.setWithdrawalFreeze(0, OptionalInt.of(account), step.pick() == 0));
+                case PAY -> {
+                    change(step, TransferState.SENT);
+                    change(step, TransferState.PAID);
+                }
                 case REFUSE -> change(step, TransferState.REFUSED);
                 case CORRECT_UP -> correct(step, TransferType.DEPOSIT);
                 case CORRECT_DOWN -> correct(step, TransferType.WITHDRAWAL);

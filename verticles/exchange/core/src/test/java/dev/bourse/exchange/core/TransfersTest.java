@@ -6,8 +6,11 @@ import static dev.bourse.exchange.core.TestExchange.BOB;
 import static dev.bourse.exchange.core.TestExchange.USD;
 import static dev.bourse.exchange.core.TestExchange.reason;
 import static dev.bourse.exchange.protocol.TransferState.APPROVED;
+import static dev.bourse.exchange.protocol.TransferState.CANCELLED;
+import static dev.bourse.exchange.protocol.TransferState.FAILED;
 import static dev.bourse.exchange.protocol.TransferState.PAID;
 import static dev.bourse.exchange.protocol.TransferState.REFUSED;
+import static dev.bourse.exchange.protocol.TransferState.SENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.message.TransferKey;
@@ -15,11 +18,15 @@ import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class TransfersTest {
+    private static final long DAY = 86_400_000_000L;
+
     private final TestExchange exchange = TestExchange.open();
 
     @Test
@@ -27,11 +34,13 @@ class TransfersTest {
     void aWithdrawalIsPaid() {
         TransferKey withdrawal = withdraw(ALICE, 300, "rent");
         String terms = "TransferChanged reference=rent accountId=1 transferId=" + withdrawal.id() + " amount=300";
-        String rest = " requestTime=1000000 correctedId=0 reason= assetId=1 transferType=WITHDRAWAL state=";
+        String rest =
+                " requestTime=1000000 correctedId=0 destinationId=0 reason= assetId=1 transferType=WITHDRAWAL state=";
         assertThat(exchange.outputs).containsExactly(terms + " available=999700 held=300" + rest + "REQUESTED");
 
         assertThat(change(withdrawal, APPROVED))
                 .containsExactly(terms + " available=999700 held=300" + rest + "APPROVED");
+        assertThat(change(withdrawal, SENT)).containsExactly(terms + " available=999700 held=300" + rest + "SENT");
         assertThat(change(withdrawal, PAID)).containsExactly(terms + " available=999700 held=0" + rest + "PAID");
     }
 
@@ -51,6 +60,7 @@ class TransfersTest {
     void aDepositIsPaid() {
         TransferKey deposit = announce(500, "salary");
         change(deposit, APPROVED);
+        change(deposit, SENT);
         assertThat(exchange.available(ALICE, USD)).isEqualTo(1_000_000);
         change(deposit, PAID);
         assertThat(exchange.available(ALICE, USD)).isEqualTo(1_000_500);
@@ -66,9 +76,11 @@ class TransfersTest {
         assertThat(reason(change(withdrawal, PAID))).isEqualTo("INVALID_TRANSFER_STATE");
         change(withdrawal, APPROVED);
         assertThat(reason(change(withdrawal, APPROVED))).isEqualTo("TRANSFER_REPEATED");
+        assertThat(reason(change(withdrawal, PAID))).isEqualTo("INVALID_TRANSFER_STATE");
+        change(withdrawal, SENT);
         change(withdrawal, PAID);
         assertThat(reason(change(withdrawal, PAID))).isEqualTo("TRANSFER_REPEATED");
-        for (TransferState other : List.of(REFUSED, APPROVED, TransferState.REQUESTED)) {
+        for (TransferState other : List.of(REFUSED, CANCELLED, FAILED, SENT, APPROVED, TransferState.REQUESTED)) {
             assertThat(reason(change(withdrawal, other))).isEqualTo("INVALID_TRANSFER_STATE");
         }
         assertThat(exchange.available(ALICE, USD) + exchange.held(ALICE, USD)).isEqualTo(999_700);
@@ -109,6 +121,7 @@ class TransfersTest {
         TransferKey fees = withdraw(0, 300, "fees of May");
         assertThat(exchange.outputs).singleElement().asString().endsWith("state=REQUESTED");
         change(fees, APPROVED);
+        change(fees, SENT);
         change(fees, PAID);
         assertThat(exchange.available(0, USD)).isZero();
     }
@@ -152,7 +165,7 @@ class TransfersTest {
     @Test
     @DisplayName("An account has at most 100 open transfers, and cannot be closed before they are paid or refused")
     void openTransfers() {
-        exchange.send(w -> w.openAccount(0, 3));
+        open(3, Kyc.VERIFIED);
         for (int i = 0; i < TransferCommands.MAX_OPEN_TRANSFERS; i++) {
             String reference = "d" + i;
             assertThat(exchange.send(w -> w.announceDeposit(0, 3, ACME, 1, reference)))
@@ -177,6 +190,182 @@ class TransfersTest {
                 .containsExactly("KycChanged accountId=3 kyc=VERIFIED");
         assertThat(reason(exchange.send(w -> w.answerCheck(0, 3, Kyc.REJECTED, second))))
                 .isEqualTo("CHECK_NOT_PENDING");
+    }
+
+    @Test
+    @DisplayName("a payment that was sent can neither be refused nor cancelled, but it can fail")
+    void sentPayments() {
+        TransferKey withdrawal = withdraw(ALICE, 300, "rent");
+        assertThat(reason(change(withdrawal, SENT))).isEqualTo("INVALID_TRANSFER_STATE");
+        change(withdrawal, APPROVED);
+        change(withdrawal, SENT);
+        assertThat(reason(change(withdrawal, REFUSED))).isEqualTo("TRANSFER_SENT");
+        assertThat(reason(change(withdrawal, CANCELLED))).isEqualTo("TRANSFER_SENT");
+        assertThat(exchange.held(ALICE, USD)).isEqualTo(300);
+        change(withdrawal, FAILED);
+        assertThat(exchange.available(ALICE, USD)).isEqualTo(1_000_000);
+
+        TransferKey cancelled = withdraw(ALICE, 300, "too late for the bank");
+        change(cancelled, APPROVED);
+        change(cancelled, CANCELLED);
+        assertThat(reason(change(cancelled, SENT))).isEqualTo("INVALID_TRANSFER_STATE");
+        assertThat(exchange.available(ALICE, USD)).isEqualTo(1_000_000);
+    }
+
+    @Test
+    @DisplayName("the limit counts the sum of a day in UTC, and only a cancellation of the same day makes room")
+    void daySum() {
+        exchange.send(w -> w.setApprovalLimit(0, USD, 300));
+        TransferKey first = withdraw(ALICE, 200, "first");
+        assertThat(List.of(isApproved(101), isApproved(100), isApproved(1))).containsExactly(false, true, false);
+        announce(300, "the other direction");
+        assertThat(exchange.outputs.getLast()).endsWith("state=APPROVED");
+        withdraw(BOB, 300, "another account");
+        assertThat(exchange.outputs.getLast()).endsWith("state=APPROVED");
+
+        TransferKey waiting = withdraw(ALICE, 250, "was never counted");
+        change(waiting, CANCELLED);
+        exchange.send(w -> w.endDay(0));
+        assertThat(isApproved(1)).isFalse();
+        change(first, CANCELLED);
+        exchange.now = DAY - 1;
+        TransferKey yesterday = withdraw(ALICE, 200, "second");
+        assertThat(exchange.outputs.getLast()).endsWith("state=APPROVED");
+
+        exchange.now = DAY;
+        assertThat(isApproved(300)).isTrue();
+        change(yesterday, CANCELLED);
+        assertThat(isApproved(1)).isFalse();
+    }
+
+    @Test
+    @DisplayName("frozen withdrawals are rejected and open ones wait, while trading and sent payments go on")
+    void freezes() {
+        for (OptionalInt whose : List.of(OptionalInt.of(ALICE), OptionalInt.empty())) {
+            TransferKey requested = withdraw(ALICE, 1, "requested " + whose);
+            TransferKey approved = withdraw(ALICE, 1, "approved " + whose);
+            TransferKey sent = withdraw(ALICE, 1, "sent " + whose);
+            change(approved, APPROVED);
+            change(sent, APPROVED);
+            change(sent, SENT);
+
+            exchange.send(w -> w.setWithdrawalFreeze(0, whose, true));
+            assertThat(List.of(
+                            reason(exchange.send(w -> w.withdraw(0, ALICE, USD, 1, "new"))),
+                            reason(change(requested, APPROVED)),
+                            reason(change(approved, SENT))))
+                    .containsOnly("WITHDRAWALS_FROZEN");
+            assertThat(change(sent, PAID).getLast()).endsWith("state=PAID");
+            assertThat(change(requested, CANCELLED).getLast()).endsWith("state=CANCELLED");
+            assertThat(exchange.buy(ALICE, 1, 100).getFirst()).startsWith("OrderAccepted");
+            withdraw(BOB, 1, "of another " + whose);
+            assertThat(exchange.outputs.getLast()).startsWith(whose.isPresent() ? "TransferChanged" : "Rejected");
+
+            exchange.send(w -> w.setWithdrawalFreeze(0, whose, false));
+            assertThat(change(approved, SENT).getLast()).endsWith("state=SENT");
+        }
+    }
+
+    @Test
+    @DisplayName("withdrawals wait while the whole market is halted, and then go on")
+    void halts() {
+        exchange.send(w -> w.setMarketHalt(0, Flag.YES));
+        TransferKey withdrawal = withdraw(ALICE, 300, "rent");
+        change(withdrawal, APPROVED);
+        assertThat(reason(change(withdrawal, SENT))).isEqualTo("WITHDRAWALS_HALTED");
+        exchange.send(w -> w.setMarketHalt(0, Flag.NO));
+        assertThat(change(withdrawal, SENT).getLast()).endsWith("state=SENT");
+    }
+
+    @Test
+    @DisplayName("the destination is part of the terms, so a repeated request cannot change it")
+    void destinations() {
+        assertThat(exchange.send(w -> w.withdraw(0, ALICE, USD, 1, "rent", 77)).getLast())
+                .contains("destinationId=77");
+        assertThat(reason(exchange.send(w -> w.withdraw(0, ALICE, USD, 1, "rent", 77))))
+                .isEqualTo("TRANSFER_REPEATED");
+        assertThat(reason(exchange.send(w -> w.withdraw(0, ALICE, USD, 1, "rent", 78))))
+                .isEqualTo("DUPLICATE_REFERENCE");
+    }
+
+    @Test
+    @DisplayName("only verified accounts can announce deposits")
+    void announcementsNeedVerification() {
+        int account = 3;
+        for (Kyc kyc : List.of(Kyc.NONE, Kyc.PENDING, Kyc.REJECTED, Kyc.SUSPENDED)) {
+            int each = account++;
+            open(each, kyc);
+            assertThat(reason(exchange.send(w -> w.announceDeposit(0, each, USD, 1, "a"))))
+                    .isEqualTo("ACCOUNT_NOT_VERIFIED");
+        }
+    }
+
+    @Test
+    @DisplayName("announcements take no room from withdrawals, and each account has room that others cannot take")
+    void shares() {
+        TestExchange small = new TestExchange(new ExchangeCore(16, 10));
+        small.send(w -> w.addAsset(0, USD, 2, "USD"));
+        for (int account : new int[] {ALICE, BOB}) {
+            small.send(w -> w.openAccount(0, account));
+            small.send(w -> w.changeKyc(0, account, Kyc.VERIFIED));
+            small.deposit(account, USD, 100);
+        }
+        for (int i = 0; i < 10; i++) {
+            String reference = "d" + i;
+            small.send(w -> w.announceDeposit(0, BOB, USD, 1, reference));
+        }
+        assertThat(reason(small.send(w -> w.announceDeposit(0, BOB, USD, 1, "more"))))
+                .isEqualTo("CAPACITY");
+        for (int i = 0; i < 10; i++) {
+            String reference = "w" + i;
+            assertThat(small.send(w -> w.withdraw(0, BOB, USD, 1, reference)).getLast())
+                    .endsWith("state=REQUESTED");
+        }
+        assertThat(reason(small.send(w -> w.withdraw(0, BOB, USD, 1, "more")))).isEqualTo("CAPACITY");
+        for (int i = 0; i < TransferCommands.RESERVED_TRANSFERS; i++) {
+            String reference = "r" + i;
+            assertThat(small.send(w -> w.withdraw(0, ALICE, USD, 1, "w" + reference))
+                            .getLast())
+                    .endsWith("state=REQUESTED");
+            assertThat(small.send(w -> w.announceDeposit(0, ALICE, USD, 1, reference))
+                            .getLast())
+                    .endsWith("state=REQUESTED");
+        }
+    }
+
+    @Test
+    @DisplayName("announcements that no bank has claimed expire in slices, also after a snapshot")
+    void announcementsExpire() {
+        for (int i = 0; i < Announcements.SLICE + 1; i++) {
+            announce(1, "d" + i);
+        }
+        TransferKey claimed = announce(1, "claimed");
+        change(claimed, APPROVED);
+        change(claimed, SENT);
+        withdraw(ALICE, 1, "stays");
+        SnapshotBytes.restore(SnapshotBytes.of(exchange.core), exchange.core);
+        assertThat(exchange.core.view().nextMoment()).isEqualTo(exchange.now + Announcements.LIFE_MICROS);
+
+        List<Integer> slices = new ArrayList<>();
+        while (exchange.core.view().nextMoment() != Long.MAX_VALUE) {
+            exchange.now = exchange.core.view().nextMoment();
+            List<String> outputs = exchange.send(w -> w.tick(0));
+            assertThat(outputs).allMatch(output -> output.contains("reason=expired") && output.endsWith("CANCELLED"));
+            assertThat(exchange.send(w -> w.tick(0))).isEmpty();
+            slices.add(outputs.size());
+        }
+        assertThat(slices).containsExactly(Announcements.SLICE, 1);
+        assertThat(change(claimed, PAID).getLast()).endsWith("state=PAID");
+    }
+
+    private void open(int account, Kyc kyc) {
+        exchange.send(w -> w.openAccount(0, account));
+        exchange.send(w -> w.changeKyc(0, account, kyc));
+    }
+
+    private boolean isApproved(long amount) {
+        withdraw(ALICE, amount, "at " + exchange.core.outputNumber());
+        return exchange.outputs.getLast().endsWith("state=APPROVED");
     }
 
     private TransferKey withdraw(int account, long amount, String reference) {

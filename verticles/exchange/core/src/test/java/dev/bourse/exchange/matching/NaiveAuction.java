@@ -2,7 +2,9 @@ package dev.bourse.exchange.matching;
 
 import java.math.BigInteger;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,31 @@ final class NaiveAuction {
                                 .negate())
                         .thenComparingLong(outcome -> outcome[0]))
                 .orElseThrow();
+    }
+
+    /** Returns for each order of a side how many hidden parts all orders at its price trade, at least 1. */
+    static Map<NaiveOrder, Long> certainParts(List<NaiveOrder> side, long volume) {
+        Map<NaiveOrder, Long> result = new HashMap<>();
+        long left = volume;
+        for (long price : side.stream().map(order -> order.price).distinct().toList()) {
+            List<NaiveOrder> level =
+                    side.stream().filter(order -> order.price == price).toList();
+            long parts = 1;
+            while (lots(level, parts) < lots(level, parts + 1) && lots(level, parts + 1) <= left) {
+                parts++;
+            }
+            for (NaiveOrder order : level) {
+                result.put(order, parts);
+                left -= order.left();
+            }
+        }
+        return result;
+    }
+
+    private static long lots(List<NaiveOrder> level, long parts) {
+        return level.stream()
+                .mapToLong(order -> order.displayed + order.hiddenLots(parts))
+                .sum();
     }
 
     private static long[] outcome(NaiveBook book, long price) {

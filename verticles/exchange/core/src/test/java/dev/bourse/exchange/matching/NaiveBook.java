@@ -3,8 +3,11 @@ package dev.bourse.exchange.matching;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -36,6 +39,9 @@ final class NaiveBook {
     long tradedQuantity;
     BigInteger tradedValue = BigInteger.ZERO;
     private @Nullable CancelReason stopped;
+
+    /** In an auction, how many parts an order displays after its first one. */
+    private final Map<NaiveOrder, Long> certainParts = new HashMap<>();
 
     NaiveBook(MatchListener listener) {
         this.listener = listener;
@@ -296,7 +302,7 @@ final class NaiveBook {
         }
         listOf(order).remove(order);
         if (order.hidden > 0) {
-            order.displayed = Math.min(order.hidden, order.peak);
+            order.displayed = order.hiddenLots(Objects.requireNonNullElse(certainParts.remove(order), 1L));
             order.hidden -= order.displayed;
             insert(order);
             listener.replenished(order.view(), order.displayed);
@@ -336,6 +342,8 @@ final class NaiveBook {
         SequencedMap<NaiveOrder, Long> buyers = new LinkedHashMap<>();
         SequencedMap<NaiveOrder, Long> sellers = new LinkedHashMap<>();
         long left = clearing[1];
+        certainParts.putAll(NaiveAuction.certainParts(buys, left));
+        certainParts.putAll(NaiveAuction.certainParts(sells, left));
         while (left > 0) {
             buyers = buyers.isEmpty() ? NaiveRound.shares(policy, buys, left) : buyers;
             sellers = sellers.isEmpty() ? NaiveRound.shares(policy, sells, left) : sellers;
@@ -354,6 +362,7 @@ final class NaiveBook {
             settle(buy);
             settle(sell);
         }
+        certainParts.clear();
         last = price;
         guard.traded(price);
         guard.moveReference(price);

@@ -98,6 +98,10 @@ final class NaiveOrder {
         return displayed + hidden;
     }
 
+    long hiddenLots(long parts) {
+        return Math.min(hidden, parts * peak);
+    }
+
     /** The worst price that the collar allowed an order without a limit on arrival. */
     @Nullable
     Long worst;

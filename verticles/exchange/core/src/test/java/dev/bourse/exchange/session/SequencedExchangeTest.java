@@ -53,6 +53,23 @@ class SequencedExchangeTest implements SequencedExchange.Listener {
     }
 
     @Test
+    @DisplayName("Commands for a timeline are refused after a restore has begun another one")
+    void refusesCommandsOfAnotherTimeline() {
+        exchange.beginTerm(1, 7, now);
+        UnsafeBuffer message = batch(CLIENT, 1, 1, asset(1));
+        new CommandBatchEncoder()
+                .wrap(message, MessageHeaderEncoder.ENCODED_LENGTH)
+                .timeline(exchange.view().timelines().current().id());
+        assertThat(exchange.apply(message, 0, message.capacity(), SESSION, now)).isTrue();
+
+        exchange.beginTerm(2, 8, now);
+        clear();
+
+        assertThat(exchange.apply(message, 0, message.capacity(), SESSION, now)).isFalse();
+        assertThat(received).singleElement().asString().contains("OTHER_TIMELINE");
+    }
+
+    @Test
     @DisplayName("Repeated commands get their first answers and change nothing, and new commands are applied")
     void answersRepeatedCommands() {
         send(CLIENT, SESSION, 1, 1, asset(1), asset(2));
@@ -267,7 +284,7 @@ class SequencedExchangeTest implements SequencedExchange.Listener {
 
     private static byte[] asset(int id) {
         UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-        byte[] command = new byte[new CommandWriter(buffer).addAsset(id, id, 0, "A")];
+        byte[] command = new byte[new CommandWriter(buffer).addAsset(id, id, 0, "A" + id)];
         buffer.getBytes(0, command);
         return command;
     }

@@ -1,73 +1,326 @@
 package dev.bourse.exchange.archive;
 
-import io.aeron.Aeron;
-import io.aeron.cluster.RecordingLog;
+import dev.bourse.exchange.archive.NodeFiles.Segment;
+import dev.bourse.platform.file.CheckedText;
+import dev.bourse.platform.file.FileFailures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The journal in an archive, and the snapshots from which it can be replayed.
+ * A journal, and the snapshots from which it can be replayed. Its files are in an archive, in the directory of a node,
+ * or in several of these. Immutable.
  *
- * @param journal files of the journal in order
- * @param snapshots snapshots in order
+ * <p>An archive has the file {@code index}, which names all others with their positions and checksums. It is stored
+ * after them, so it never names a file that is incomplete.
+ *
+ * @param name names the contents in messages
+ * @param journal parts of the journal in order. They can overlap, and have gaps between them
+ * @param snapshots snapshots in order, each at a position that the journal has
  */
-record ArchiveContents(List<NodeFiles.Segment> journal, List<Snapshot> snapshots) {
-    private static final int SERVICE = 0;
+public record ArchiveContents(
+        String name, JournalHead head, CatalogEntry.Geometry geometry, List<Segment> journal, List<Snapshot> snapshots) {
+    /** The name of an archive's index. */
+    public static final String INDEX = "index";
+
+    private static final String KIND = "bourse-archive";
+
+    /** Sorts the files, and leaves out those that are of no use. */
+    public ArchiveContents {
+        List<Segment> sorted = new ArrayList<>(journal);
+        sorted.sort(Comparator.comparingLong(Segment::first).thenComparingLong(part -> -part.end()));
+        List<Segment> needed = new ArrayList<>();
+        for (Segment part : sorted) {
+            if (part.end()
+                    > Math.max(
+                            part.first(),
+                            needed.isEmpty() ? 0 : needed.getLast().end())) {
+                needed.add(part);
+            }
+        }
+        journal = List.copyOf(needed);
+        List<List<Segment>> stretches = stretches(journal);
+        TreeMap<Long, Snapshot> usable = new TreeMap<>();
+        for (Snapshot snapshot : snapshots) {
+            if (stretches.stream().anyMatch(parts -> has(parts, snapshot.position(), snapshot.position()))) {
+                usable.putIfAbsent(snapshot.position(), snapshot);
+            }
+        }
+        snapshots = List.copyOf(usable.values());
+    }
 
     /**
      * A snapshot of the exchange.
      *
-     * @param files its files in order
+     * @param files the state of the exchange
+     * @param cluster the state of the consensus module, with sessions and timers
      * @param position position in the journal after the last command that it contains
      * @param time time of the log in microseconds
      */
-    record Snapshot(List<NodeFiles.Segment> files, long position, long time) {}
+    public record Snapshot(List<Segment> files, List<Segment> cluster, long position, long time, Term term) {}
 
-    /** Reads the list of files. */
-    static ArchiveContents read(Path folder) throws IOException {
-        if (!Files.exists(folder.resolve(NodeFiles.LOG))) {
-            throw new IOException(folder + " is not the archive of a journal, it has no " + NodeFiles.LOG);
+    /** The term of a leader, and the position at which it begins. */
+    public record Term(long id, long base) {}
+
+    /** Returns whether a path is an archive, one of its indexes, or the directory of a node that has run. */
+    public static boolean exists(Path path) {
+        return Files.isRegularFile(path) || Files.exists(path.resolve(INDEX)) || isNode(path);
+    }
+
+    /** Returns whether a path is the directory of a node that has run. */
+    public static boolean isNode(Path path) {
+        return Files.exists(path.resolve(NodeFiles.LOG));
+    }
+
+    /**
+     * Reads the list of files. Of a running node, it has what is committed. Blocks.
+     *
+     * @param path an archive, an index of an archive, or the directory of a node
+     */
+    public static ArchiveContents read(Path path) throws IOException {
+        if (!exists(path)) {
+            throw new IOException(path + " is not the archive of a journal, it has no file " + INDEX);
         }
-        // Aeron opens the list of snapshots for writing, and the archive may be read-only.
-        Path copy = Files.createTempDirectory("bourse-archive-");
-        Path list = copy.resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
-        try {
-            Files.copy(folder.resolve(NodeFiles.LOG), list);
-            return read(folder, copy);
-        } finally {
-            Files.deleteIfExists(list);
-            Files.delete(copy);
+        if (isNode(path)) {
+            return NodeFiles.contents(path);
+        }
+        return Files.isDirectory(path)
+                ? read(path.resolve(INDEX), path)
+                : read(path, Objects.requireNonNull(path.toAbsolutePath().getParent()));
+    }
+
+    static ArchiveContents read(Path index, Path folder) throws IOException {
+        CheckedText text = CheckedText.read(index, KIND);
+        List<Segment> journal = new ArrayList<>();
+        for (String line : text.all("journal")) {
+            String[] words = line.split(" ", -1);
+            journal.add(file(folder, words, 2).between(Long.parseLong(words[0]), Long.parseLong(words[1])));
+        }
+        List<Snapshot> snapshots = new ArrayList<>();
+        for (String line : text.all("snapshot")) {
+            String[] words = line.split(" ", -1);
+            snapshots.add(new Snapshot(
+                    List.of(file(folder, words, 4)),
+                    List.of(file(folder, words, 8)),
+                    Long.parseLong(words[0]),
+                    Long.parseLong(words[1]),
+                    new Term(Long.parseLong(words[2]), Long.parseLong(words[3]))));
+        }
+        CatalogEntry.Geometry geometry = new CatalogEntry.Geometry(
+                (int) text.number("term-length"), (int) text.number("mtu"), (int) text.number("initial-term"));
+        return new ArchiveContents(folder.toString(), JournalHead.of(text), geometry, journal, snapshots);
+    }
+
+    private static Segment file(Path folder, String[] words, int at) throws IOException {
+        if (!words[at].matches("(journal|snapshots)/\\w[\\w.-]*")) {
+            throw new IOException("the index of " + folder + " names the file '" + words[at] + "' outside of it");
+        }
+        long base = Long.parseLong(words[at + 1]);
+        long length = Long.parseLong(words[at + 2]);
+        Checksum checksum = new Checksum(length, HexFormat.fromHexDigits(words[at + 3]));
+        return new Segment(folder.resolve(words[at]), base, base, base + length, Optional.of(checksum));
+    }
+
+    /** Returns the index of an archive whose files are all stored. */
+    String index() {
+        List<String> lines = head.lines();
+        lines.add("term-length " + geometry.termLength());
+        lines.add("mtu " + geometry.mtu());
+        lines.add("initial-term " + geometry.initialTerm());
+        journal.forEach(part -> lines.add("journal " + part.first() + " " + part.end() + " " + text(part)));
+        for (Snapshot each : snapshots) {
+            lines.add("snapshot " + each.position() + " " + each.time() + " "
+                    + each.term().id() + " " + each.term().base() + " "
+                    + text(each.files().getFirst()) + " " + text(each.cluster().getFirst()));
+        }
+        return CheckedText.of(KIND, lines);
+    }
+
+    private static String text(Segment part) {
+        Checksum checksum = part.checksum().orElseThrow();
+        return part.name() + " " + part.base() + " " + checksum.length() + " "
+                + HexFormat.of().toHexDigits(checksum.crc());
+    }
+
+    /** Returns the files of the journal and of all snapshots. */
+    public List<Segment> files() {
+        List<Segment> all = new ArrayList<>(journal);
+        for (Snapshot snapshot : snapshots) {
+            all.addAll(snapshot.files());
+            all.addAll(snapshot.cluster());
+        }
+        return all;
+    }
+
+    /**
+     * Returns this journal, continued by a newer one. If a restore lies between them, the result leaves out the branch
+     * that it has abandoned. Of what both have, it takes these files.
+     *
+     * @throws IOException if the other one belongs to another exchange, or to a timeline that does not follow this one
+     */
+    public ArchiveContents followedBy(ArchiveContents newer) throws IOException {
+        JournalHead other = newer.head;
+        if (!head.isOfSameExchange(other)) {
+            throw new IOException(name + " belongs to " + head.timelines().describe() + ", and " + newer.name + " to "
+                    + other.timelines().describe() + ". Each exchange needs a folder of its own");
+        }
+        boolean same = head.isOnSameTimeline(other);
+        if (!same && other.timeline() <= head.timeline()) {
+            throw new IOException(name + " has gone on with timeline " + head.timeline() + " after a restore, and "
+                    + newer.name + " is on " + (other.timeline() == head.timeline() ? "another " : "")
+                    + "timeline " + other.timeline() + ". Only one of them may run");
+        }
+        ArchiveContents kept = same ? this : upTo(head.common(other));
+        List<List<Segment>> covered = stretches(kept.journal);
+        List<Segment> parts = new ArrayList<>(kept.journal);
+        newer.journal.stream()
+                .filter(part -> covered.stream().noneMatch(have -> has(have, part.first(), part.end())))
+                .forEach(parts::add);
+        List<Snapshot> both =
+                Stream.concat(kept.snapshots.stream(), newer.snapshots.stream()).toList();
+        JournalHead later = same && head.end() > other.end() ? head : other;
+        List<JournalHead.Fork> forks =
+                same && head.forks().size() > other.forks().size() ? head.forks() : other.forks();
+        return new ArchiveContents(
+                newer.name,
+                new JournalHead(later.timelines(), forks, later.end(), later.time()),
+                newer.geometry,
+                parts,
+                both);
+    }
+
+    /** Returns the journal that a restore makes: this one up to a point, from which it belongs to a new timeline. */
+    public ArchiveContents forked(JournalPoint point, int timeline) {
+        List<JournalHead.Fork> forks = new ArrayList<>(head.forks());
+        forks.removeIf(fork -> fork.position() >= point.position());
+        forks.add(new JournalHead.Fork(timeline, point.position()));
+        return upTo(point.position()).with(new JournalHead(point.timelines(), forks, point.position(), point.time()));
+    }
+
+    /** Returns the contents without the parts of the journal and the snapshots that have one of these files. */
+    public ArchiveContents without(Predicate<Path> files) {
+        Predicate<Segment> unwanted = part -> files.test(part.file());
+        return new ArchiveContents(
+                name,
+                head,
+                geometry,
+                journal.stream().filter(unwanted.negate()).toList(),
+                snapshots.stream()
+                        .filter(each -> Stream.concat(each.files().stream(), each.cluster().stream())
+                                .noneMatch(unwanted))
+                        .toList());
+    }
+
+    /**
+     * Reads all files, and returns what is intact. Of a damaged file of the journal, these are the messages before the
+     * damage, and those from a position on at which a message is known to begin. Blocks.
+     *
+     * @param others further journals, whose ends are such positions
+     * @param faults receives a sentence for each file that is missing or damaged
+     */
+    public ArchiveContents intact(List<ArchiveContents> others, Consumer<String> faults) {
+        Set<Path> damaged = new HashSet<>();
+        for (Segment part : files()) {
+            try {
+                part.check();
+            } catch (IOException failed) {
+                damaged.add(part.file());
+                faults.accept(FileFailures.message(failed));
+            }
+        }
+        TreeSet<Long> starts = new TreeSet<>();
+        snapshots.forEach(snapshot -> starts.add(snapshot.position()));
+        others.forEach(other -> starts.add(other.head.end()));
+        List<Segment> parts = new ArrayList<>();
+        for (Segment part : journal) {
+            if (damaged.contains(part.file())) {
+                parts.add(readable(part, part.first()));
+                starts.subSet(part.first(), part.end()).forEach(start -> parts.add(readable(part, start)));
+            } else {
+                parts.add(part);
+            }
+        }
+        List<Snapshot> whole = snapshots.stream()
+                .filter(each -> Stream.concat(each.files().stream(), each.cluster().stream())
+                        .noneMatch(part -> damaged.contains(part.file())))
+                .toList();
+        return new ArchiveContents(name, head, geometry, parts, whole);
+    }
+
+    private static Segment readable(Segment part, long from) {
+        long end = from;
+        try (RecordedMessages messages = new RecordedMessages(List.of(part), from)) {
+            while (messages.next()) {
+                end = messages.position();
+            }
+            return part.between(from, part.end());
+        } catch (IOException damaged) {
+            return part.between(from, end);
         }
     }
 
-    private static ArchiveContents read(Path folder, Path lists) throws IOException {
-        Map<Long, List<NodeFiles.Segment>> recordings = NodeFiles.recordings(folder);
-        try (RecordingLog log = new RecordingLog(lists.toFile(), false)) {
-            long journal = log.findLastTermRecordingId();
-            if (journal == Aeron.NULL_VALUE || !recordings.containsKey(journal)) {
-                throw new IOException(folder + " has no journal");
+    /** Returns the same files with another head. */
+    public ArchiveContents with(JournalHead other) {
+        return new ArchiveContents(name, other, geometry, journal, snapshots);
+    }
+
+    ArchiveContents upTo(long position) {
+        List<Segment> parts =
+                journal.stream().map(part -> part.between(0, position)).toList();
+        return new ArchiveContents(name, head, geometry, parts, snapshots);
+    }
+
+    /**
+     * Returns the stretches without a gap that can be replayed, in order. There are several if a node has deleted a
+     * part of its journal before it was copied.
+     */
+    public List<ArchiveContents> stretches() {
+        return stretches(journal).stream()
+                .map(parts -> new ArchiveContents(name, head, geometry, parts, snapshots))
+                .filter(stretch -> stretch.hasBeginning() || !stretch.snapshots.isEmpty())
+                .toList();
+    }
+
+    private static List<List<Segment>> stretches(List<Segment> journal) {
+        List<List<Segment>> found = new ArrayList<>();
+        for (Segment part : journal) {
+            if (found.isEmpty() || part.first() > found.getLast().getLast().end()) {
+                found.add(new ArrayList<>());
             }
-            // The node may have deleted the first snapshots before it had an archive.
-            List<Snapshot> snapshots = NodeFiles.snapshots(log).stream()
-                    .filter(entry -> entry.serviceId == SERVICE && recordings.containsKey(entry.recordingId))
-                    .map(entry -> new Snapshot(
-                            recordings.getOrDefault(entry.recordingId, List.of()), entry.logPosition, entry.timestamp))
-                    .toList();
-            return new ArchiveContents(recordings.getOrDefault(journal, List.of()), snapshots);
+            found.getLast().add(part);
         }
+        return found;
+    }
+
+    private static boolean has(List<Segment> stretch, long from, long to) {
+        return stretch.getFirst().first() <= from && to <= stretch.getLast().end();
+    }
+
+    /** Returns whether the journal has its first message. */
+    public boolean hasBeginning() {
+        return !journal.isEmpty() && journal.getFirst().first() == 0;
     }
 
     /**
      * Returns the snapshots from which a replay can start: all up to a time, and the first one if the journal has no
      * beginning.
      */
-    List<Snapshot> starts(long until) {
-        boolean complete = journal.getFirst().base() == 0;
+    public List<Snapshot> starts(long until) {
         return snapshots.stream()
-                .filter(snapshot -> snapshot.time() <= until || (!complete && snapshot.equals(snapshots.getFirst())))
+                .filter(each -> each.time() <= until || (!hasBeginning() && each.equals(snapshots.getFirst())))
                 .toList();
     }
 }

@@ -4,35 +4,52 @@ import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.core.OutputConsumer;
 import dev.bourse.exchange.output.ClusterLogReader;
 import dev.bourse.exchange.output.OutputReplay;
+import dev.bourse.exchange.session.DivergenceException;
 import dev.bourse.exchange.session.SequencedExchange;
 import dev.bourse.exchange.snapshot.SnapshotReader;
+import dev.bourse.market.snapshot.VersionException;
+import dev.bourse.platform.file.FileFailures;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.SnapshotMark;
 import io.aeron.cluster.codecs.SnapshotMarkerDecoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replays the commands of an archived journal from any time on. The core starts with the last snapshot before that
- * time, or with the first one of the archive. Not thread-safe.
+ * time, or with the first one of the archive.
+ *
+ * <p>A second core runs ahead until the checksums in the journal have verified an output, so a build with other rules
+ * passes on no wrong one. Only the last second of the archive has no checksums yet. Not thread-safe.
  */
 public final class ArchivedJournal implements OutputReplay.Commands {
     private final Path folder;
     private final ExchangeCore core;
     private final long until;
     private final long last;
-    /** Detects commands that the log contains more than once. */
+    /** Runs ahead, and detects commands that the log contains more than once. */
     private final SequencedExchange exchange = new SequencedExchange(1_000, new Log());
 
     private final ClusterLogReader log = new ClusterLogReader(exchange);
     private RecordedMessages messages;
-    private OutputConsumer output = (buffer, offset, length) -> {};
+    private final ArrayDeque<Message> ahead = new ArrayDeque<>();
+    private List<Command> commands = new ArrayList<>();
+    private @Nullable IOException failure;
     private volatile long logTime;
     private boolean ended;
+
+    private record Command(DirectBuffer bytes, long time) {}
+
+    /** The commands of a message in the log, and the time and the last output after them. */
+    private record Message(List<Command> commands, long time, long lastOutput) {}
 
     /**
      * Opens an archive and loads its snapshot into an empty core.
@@ -80,20 +97,47 @@ public final class ArchivedJournal implements OutputReplay.Commands {
         try {
             return next(consumer);
         } catch (IOException damaged) {
-            throw new IllegalStateException(damaged.getMessage(), damaged);
+            throw new IllegalStateException(FileFailures.message(damaged), damaged);
         }
     }
 
     /** Applies the commands of the next message in the log. Returns false at the end. */
     boolean next(OutputConsumer consumer) throws IOException {
-        if (ended || !messages.next()) {
+        Message message = ended ? null : nextVerified();
+        if (message == null) {
             return false;
         }
-        output = consumer;
-        log.onMessage(messages.message(), 0, messages.length());
-        logTime = Math.max(logTime, exchange.time());
+        for (Command command : message.commands()) {
+            ended |= command.time() >= until || core.commandNumber() >= last;
+            if (!ended) {
+                core.apply(command.bytes(), 0, command.bytes().capacity(), command.time(), consumer);
+            }
+        }
+        logTime = Math.max(logTime, message.time());
         ended |= logTime >= until;
         return !ended;
+    }
+
+    /** A failure ahead is thrown when the replay has reached it. */
+    private @Nullable Message nextVerified() throws IOException {
+        try {
+            while (failure == null
+                    && (ahead.isEmpty() || ahead.getFirst().lastOutput() > exchange.verified())
+                    && messages.next()) {
+                commands = new ArrayList<>();
+                log.onMessage(messages.message(), 0, messages.length());
+                ahead.add(new Message(commands, exchange.time(), exchange.outputNumber()));
+            }
+        } catch (DivergenceException | VersionException refused) {
+            ahead.removeIf(message -> message.lastOutput() > exchange.verified());
+            failure = new IOException("cannot replay " + folder + ": " + refused.getMessage(), refused);
+        } catch (IOException damaged) {
+            failure = damaged;
+        }
+        if (ahead.isEmpty() && failure != null) {
+            throw failure;
+        }
+        return ahead.poll();
     }
 
     /** Continues with the files that the archive has now, after all messages that were read. */
@@ -126,29 +170,32 @@ public final class ArchivedJournal implements OutputReplay.Commands {
         messages.close();
     }
 
-    private static void load(List<NodeFiles.Segment> snapshot, Consumer<SnapshotReader> loading) throws IOException {
-        try (RecordedMessages messages = new RecordedMessages(snapshot, 0)) {
-            MessageHeaderDecoder header = new MessageHeaderDecoder();
-            SnapshotMarkerDecoder marker = new SnapshotMarkerDecoder();
-            boolean begun = false;
-            while (!begun && messages.next()) {
-                header.wrap(messages.message(), 0);
-                begun = header.templateId() == SnapshotMarkerDecoder.TEMPLATE_ID
-                        && marker.wrapAndApplyHeader(messages.message(), 0, header)
-                                        .mark()
-                                == SnapshotMark.END;
-            }
+    static void load(List<NodeFiles.Segment> snapshot, Consumer<SnapshotReader> loading) throws IOException {
+        try (RecordedMessages messages = openState(snapshot)) {
             loading.accept(new SnapshotReader(new Blocks(messages)));
         }
+    }
+
+    /** Opens a snapshot behind the messages that the cluster writes before the state of the exchange. */
+    static RecordedMessages openState(List<NodeFiles.Segment> snapshot) throws IOException {
+        RecordedMessages messages = new RecordedMessages(snapshot, 0);
+        MessageHeaderDecoder header = new MessageHeaderDecoder();
+        SnapshotMarkerDecoder marker = new SnapshotMarkerDecoder();
+        boolean begun = false;
+        while (!begun && messages.next()) {
+            header.wrap(messages.message(), 0);
+            begun = header.templateId() == SnapshotMarkerDecoder.TEMPLATE_ID
+                    && marker.wrapAndApplyHeader(messages.message(), 0, header).mark() == SnapshotMark.END;
+        }
+        return messages;
     }
 
     private final class Log implements SequencedExchange.Listener {
         @Override
         public void onCommand(DirectBuffer buffer, int offset, int length, long timestampMicros) {
-            ended |= timestampMicros >= until || core.commandNumber() >= last;
-            if (!ended) {
-                core.apply(buffer, offset, length, timestampMicros, output);
-            }
+            byte[] copy = new byte[length];
+            buffer.getBytes(offset, copy);
+            commands.add(new Command(new UnsafeBuffer(copy), timestampMicros));
         }
 
         @Override

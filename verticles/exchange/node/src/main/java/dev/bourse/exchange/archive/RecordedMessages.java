@@ -1,6 +1,7 @@
 package dev.bourse.exchange.archive;
 
 import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.logbuffer.LogBufferDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -32,20 +33,41 @@ final class RecordedMessages implements AutoCloseable {
     private long end;
 
     private ByteBuffer bytes = ByteBuffer.allocate(0);
+    private NodeFiles.Segment segment;
+    /** What the fragments so far show of how they were sent. */
+    private int termLength;
+
+    private int mtu;
+    private int initialTerm;
 
     /** Opens a recording. A message must begin at the given position. */
     RecordedMessages(List<NodeFiles.Segment> segments, long from) throws IOException {
         this.segments = segments;
         position = from;
-        while (next + 1 < segments.size() && segments.get(next + 1).base() <= from) {
+        while (next + 1 < segments.size() && segments.get(next + 1).first() <= from) {
             next++;
         }
-        if (segments.isEmpty() || segments.get(next).base() > from) {
+        if (segments.isEmpty() || segments.get(next).first() > from) {
             throw new IOException("the archive has no journal at position " + from);
         }
-        int offsetInSegment = (int) (from - segments.get(next).base());
-        open();
-        offset = offsetInSegment;
+        segment = segments.get(next);
+        open(from);
+    }
+
+    /**
+     * Reads parts of a recording, and fails if one of them is damaged.
+     *
+     * @return what the fragments show, if the parts are a whole recording. The length of a term is 0 if there is one
+     *     only
+     */
+    static CatalogEntry.Geometry check(List<NodeFiles.Segment> parts) throws IOException {
+        try (RecordedMessages messages =
+                new RecordedMessages(parts, parts.getFirst().first())) {
+            while (messages.next()) {
+                // Each call checks the fragments of one message.
+            }
+            return new CatalogEntry.Geometry(messages.termLength, messages.mtu, messages.initialTerm);
+        }
     }
 
     /** Reads the next message. Returns false at the end. */
@@ -56,33 +78,28 @@ final class RecordedMessages implements AutoCloseable {
                 if (next == segments.size()) {
                     return false;
                 }
-                open();
-            }
-            int frameLength = frame.getInt(offset, ByteOrder.LITTLE_ENDIAN);
-            if (frameLength <= 0) {
-                if (next < segments.size()) {
-                    throw new IOException(segments.get(next - 1).file() + " ends at byte " + offset
-                            + ", but the archive has later files");
-                }
-                return false;
-            }
-            int aligned = BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
-            int at = offset;
-            offset += aligned;
-            if (FrameDescriptor.isPaddingFrame(frame, at)) {
+                open(end);
                 continue;
             }
+            int at = offset;
+            int frameLength = frame.getInt(at, ByteOrder.LITTLE_ENDIAN);
+            int aligned = BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
             if (!isIntact(at, aligned)) {
-                if (isLast(offset)) {
+                if (isLast(at + Math.clamp(aligned, 0, bytes.limit() - at))) {
                     return false;
                 }
-                throw new IOException(segments.get(next - 1).file() + " is damaged at byte " + at);
+                throw new IOException(segment.file() + " is damaged at byte " + at);
+            }
+            offset += aligned;
+            observe(at, aligned);
+            if (FrameDescriptor.isPaddingFrame(frame, at)) {
+                continue;
             }
             int payload = frameLength - DataHeaderFlyweight.HEADER_LENGTH;
             message.putBytes(length, frame, at + DataHeaderFlyweight.HEADER_LENGTH, payload);
             length += payload;
             if ((FrameDescriptor.frameFlags(frame, at) & FrameDescriptor.END_FRAG_FLAG) != 0) {
-                position = end - bytes.limit() + offset;
+                position = segment.base() + offset;
                 return true;
             }
         }
@@ -108,22 +125,44 @@ final class RecordedMessages implements AutoCloseable {
         bytes = ByteBuffer.allocate(0);
     }
 
-    private void open() throws IOException {
-        NodeFiles.Segment segment = segments.get(next++);
-        long missing = segment.base() - end;
-        if (end > 0 && missing != 0) {
-            throw new IOException("the archive has a gap: " + missing + " bytes are missing before " + segment.file());
+    private void open(long from) throws IOException {
+        segment = segments.get(next++);
+        if (segment.first() > from) {
+            throw new IOException("the archive has a gap: " + (segment.first() - from) + " bytes are missing before "
+                    + segment.file());
         }
         try (FileChannel channel = FileChannel.open(segment.file(), StandardOpenOption.READ)) {
-            bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
+            long size = segment.end() == NodeFiles.Segment.OPEN ? channel.size() : segment.end() - segment.base();
+            if (size > channel.size()) {
+                throw segment.tooShort();
+            }
+            bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, size);
         }
         frame.wrap(bytes);
         end = segment.base() + bytes.limit();
-        offset = 0;
+        offset = (int) (Math.min(from, end) - segment.base());
+    }
+
+    private void observe(int at, int aligned) {
+        long where = segment.base() + at;
+        if (where == 0) {
+            initialTerm = frame.getInt(at + DataHeaderFlyweight.TERM_ID_FIELD_OFFSET);
+        } else if (termLength == 0 && frame.getInt(at + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET) == 0) {
+            termLength = (int) where;
+        }
+        if (!FrameDescriptor.isPaddingFrame(frame, at)) {
+            mtu = Math.max(mtu, aligned);
+        }
     }
 
     /** Verifies a fragment. The archive stores the checksum of its payload in the field of the session id. */
     private boolean isIntact(int at, int aligned) {
+        if (aligned < DataHeaderFlyweight.HEADER_LENGTH || aligned > bytes.limit() - at) {
+            return false;
+        }
+        if (FrameDescriptor.isPaddingFrame(frame, at)) {
+            return (segment.base() + at + aligned) % LogBufferDescriptor.TERM_MIN_LENGTH == 0;
+        }
         checksum.reset();
         checksum.update(
                 bytes.slice(at + DataHeaderFlyweight.HEADER_LENGTH, aligned - DataHeaderFlyweight.HEADER_LENGTH));
@@ -133,6 +172,7 @@ final class RecordedMessages implements AutoCloseable {
     /** Returns whether nothing follows. The last fragment is incomplete if the file was copied while it was written. */
     private boolean isLast(int behind) {
         return next == segments.size()
+                && segment.end() == NodeFiles.Segment.OPEN
                 && (behind + DataHeaderFlyweight.HEADER_LENGTH > bytes.limit() || frame.getInt(behind) == 0);
     }
 }

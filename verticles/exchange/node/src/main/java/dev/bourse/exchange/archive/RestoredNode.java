@@ -1,90 +1,148 @@
 package dev.bourse.exchange.archive;
 
-import io.aeron.archive.ArchiveTool;
+import dev.bourse.exchange.archive.ArchiveContents.Snapshot;
+import dev.bourse.exchange.archive.ArchiveContents.Term;
+import dev.bourse.exchange.archive.NodeFiles.Segment;
+import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
-import java.io.ByteArrayOutputStream;
-import java.io.File;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.NewLeadershipTermEventDecoder;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.agrona.BitUtil;
 
 /**
- * Creates a node's directory from the archive of its journal. It contains the archived journal and the snapshots. The
- * node creates its outputs again, starting from the newest snapshot.
+ * Writes the directory of a node: a snapshot, the journal after it, and the lists by which Aeron finds them. At its
+ * start, the node replays that journal and so makes its outputs again. The same directory suits any node of a cluster.
+ * Blocks.
  */
 public final class RestoredNode {
-    private static final Pattern RECORDING = Pattern.compile("recordingId=(\\d+)");
-    private static final Pattern START = Pattern.compile("startPosition=(\\d+)");
+    private static final int JOURNAL = 0;
+    private static final int SEGMENT_BYTES = 64 << 20;
+    private static final int SNAPSHOT_TERM_BYTES = 4 << 20;
+    private static final int MIN_MTU = 1_408;
 
-    private RestoredNode() {}
+    private static final int STATE_STREAM = 106;
+    private static final int CLUSTER_STREAM = 107;
 
-    /** Restores a node. Returns how many files were copied. */
-    public static int restore(Path archive, Path directory) throws IOException {
-        ArchiveContents.read(archive);
-        if (Files.exists(directory)) {
-            throw new IOException(directory + " exists already, choose a new directory");
+    private final Destination.Folder directory;
+    private final List<CatalogEntry> recordings = new ArrayList<>();
+
+    private RestoredNode(Path directory) {
+        this.directory = new Destination.Folder(directory);
+    }
+
+    /**
+     * Writes a node's files into a directory that has none.
+     *
+     * @param contents a journal, of which the node gets the last stretch without a gap
+     * @param outputsSince time in microseconds from which the node shall have the outputs, if the journal allows it
+     */
+    public static void restore(ArchiveContents contents, long outputsSince, Path directory) throws IOException {
+        if (ArchiveContents.isNode(directory)) {
+            throw new IOException(directory + " has a journal already, choose another directory");
         }
-        Destination node = Destination.of(directory.toString());
-        node.store(archive.resolve(NodeFiles.CATALOG), NodeFiles.CATALOG);
-        node.store(archive.resolve(NodeFiles.MARK), NodeFiles.MARK);
-        node.store(archive.resolve(NodeFiles.LOG), NodeFiles.LOG);
-        File recordings = directory.resolve(NodeFiles.RECORDINGS).toFile();
-        Set<Long> needed = new HashSet<>();
-        long journal;
-        try (RecordingLog log =
-                new RecordingLog(directory.resolve(NodeFiles.CLUSTER).toFile(), false)) {
-            journal = log.findLastTermRecordingId();
-            List<RecordingLog.Entry> snapshots = NodeFiles.snapshots(log);
-            snapshots.forEach(snapshot -> needed.add(snapshot.recordingId));
+        List<ArchiveContents> stretches = contents.stretches();
+        if (stretches.isEmpty()) {
+            throw new IOException(contents.name() + " has neither the beginning of the journal nor a snapshot");
         }
-        int files = 0;
-        needed.add(journal);
-        Matcher ids = RECORDING.matcher(output(out -> ArchiveTool.describeAll(out, recordings)));
-        while (ids.find()) {
-            long id = Long.parseLong(ids.group(1));
-            List<NodeFiles.Segment> segments = needed.contains(id) ? NodeFiles.segments(archive, id) : List.of();
-            long start = segments.size() > 1 ? start(recordings, id) : 0;
-            for (int i = 0; i < segments.size(); i++) {
-                if (i + 1 == segments.size() || segments.get(i + 1).base() > start) {
-                    Path file = segments.get(i).file();
-                    node.store(file, NodeFiles.RECORDINGS + "/" + file.getFileName());
-                    files++;
+        ArchiveContents last = stretches.getLast();
+        List<Snapshot> starts = last.starts(outputsSince);
+        new RestoredNode(directory).write(last, starts.isEmpty() ? Optional.empty() : Optional.of(starts.getLast()));
+    }
+
+    private void write(ArchiveContents contents, Optional<Snapshot> start) throws IOException {
+        long from = start.map(Snapshot::position).orElse(0L);
+        int termLength = contents.geometry().termLength();
+        // A node's journal begins with a whole term, as it does after the node has deleted old files.
+        long first = Math.max(contents.journal().getFirst().first(), from - from % termLength);
+        List<Segment> journal = contents.journal().stream()
+                .map(part -> part.between(first, Long.MAX_VALUE))
+                .filter(part -> part.first() < part.end())
+                .toList();
+        List<Term> terms = terms(contents.journal(), from, start.map(Snapshot::term));
+        long end = contents.journal().getLast().end();
+        int segmentLength = Math.max(SEGMENT_BYTES, termLength);
+        add(journal, CatalogEntry.of(JOURNAL, first, end, contents.geometry(), segmentLength, CatalogEntry.JOURNAL_STREAM));
+        if (start.isPresent()) {
+            addSnapshot(start.get().files(), STATE_STREAM);
+            addSnapshot(start.get().cluster(), CLUSTER_STREAM);
+        }
+        new Catalog(recordings, Set.of(), recordings.size()).write(directory.file(NodeFiles.CATALOG));
+        directory.store(JournalHead.RESTORED, contents.head().content());
+        contents.head().store(directory.path());
+        writeLog(terms, start, contents.head().time());
+    }
+
+    /** Returns the terms from a position on, with an empty one for each election that had no winner. */
+    private static List<Term> terms(List<Segment> journal, long from, Optional<Term> first) throws IOException {
+        List<Term> terms = new ArrayList<>(first.stream().toList());
+        MessageHeaderDecoder header = new MessageHeaderDecoder();
+        NewLeadershipTermEventDecoder event = new NewLeadershipTermEventDecoder();
+        try (RecordedMessages messages = new RecordedMessages(journal, from)) {
+            while (messages.next()) {
+                if (header.wrap(messages.message(), 0).templateId() == NewLeadershipTermEventDecoder.TEMPLATE_ID) {
+                    event.wrapAndApplyHeader(messages.message(), 0, header);
+                    for (long id = terms.isEmpty() ? 0 : terms.getLast().id() + 1;
+                            id <= event.leadershipTermId();
+                            id++) {
+                        terms.add(new Term(id, event.termBaseLogPosition()));
+                    }
                 }
             }
-            if (segments.isEmpty()) {
-                output(out -> ArchiveTool.markRecordingInvalid(out, recordings, id));
-            }
         }
-        // The mark file would tell Aeron that another process uses the directory.
-        Files.delete(directory.resolve(NodeFiles.MARK));
-        return files;
+        return terms;
     }
 
-    private static long start(File recordings, long id) throws IOException {
-        Matcher start = START.matcher(output(out -> ArchiveTool.describeRecording(out, recordings, id)));
-        if (!start.find()) {
-            throw new IOException("the catalog has no start position of recording " + id);
-        }
-        return Long.parseLong(start.group(1));
+    /** The archive does not keep how a snapshot was sent, but its fragments show it. */
+    private void addSnapshot(List<Segment> parts, int stream) throws IOException {
+        long length = parts.getLast().end();
+        CatalogEntry.Geometry seen = RecordedMessages.check(parts);
+        int termLength = seen.termLength() > 0
+                ? seen.termLength()
+                : Math.max(SNAPSHOT_TERM_BYTES, BitUtil.findNextPositivePowerOfTwo((int) length));
+        CatalogEntry.Geometry geometry = new CatalogEntry.Geometry(termLength, Math.max(MIN_MTU, seen.mtu()), seen.initialTerm());
+        int segmentLength = Math.max(SEGMENT_BYTES, termLength);
+        add(parts, CatalogEntry.of(recordings.size(), 0, length, geometry, segmentLength, stream));
     }
 
-    /** A call of Aeron's archive tool, which returns its result as text only. */
-    private interface Query {
-        void run(PrintStream out);
+    private void add(List<Segment> parts, CatalogEntry recording) throws IOException {
+        int length = recording.segmentLength();
+        long start = recording.start();
+        for (long base = recording.segment(start); base < recording.stop(); base += length) {
+            long fileBase = base;
+            directory.store(NodeFiles.RECORDINGS + "/" + recordings.size() + "-" + base + ".rec", file -> {
+                // The rest of the file stays a hole.
+                file.write(ByteBuffer.allocate(1), length - 1L);
+                for (Segment part : parts) {
+                    Segment inside = part.between(fileBase, fileBase + length);
+                    if (inside.first() < inside.end()) {
+                        Destination.parts(List.of(inside)).writeTo(file.position(inside.first() - fileBase));
+                    }
+                }
+            });
+        }
+        recordings.add(recording);
     }
 
-    private static String output(Query query) {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        try (PrintStream out = new PrintStream(text, false, StandardCharsets.UTF_8)) {
-            query.run(out);
+    private void writeLog(List<Term> terms, Optional<Snapshot> start, long time) throws IOException {
+        Path cluster = Objects.requireNonNull(directory.file(NodeFiles.LOG).getParent());
+        try (RecordingLog log = new RecordingLog(cluster.toFile(), true)) {
+            terms.forEach(term -> log.appendTerm(JOURNAL, term.id(), term.base(), time));
+            start.ifPresent(snapshot -> {
+                Term term = snapshot.term();
+                long position = snapshot.position();
+                log.appendSnapshot(1, term.id(), term.base(), position, snapshot.time(), NodeFiles.SERVICE);
+                log.appendSnapshot(
+                        2, term.id(), term.base(), position, snapshot.time(), ConsensusModule.Configuration.SERVICE_ID);
+            });
+            log.force(2);
         }
-        return text.toString(StandardCharsets.UTF_8);
     }
 }

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.commandfile;
 
+import dev.bourse.platform.file.BoundedInput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,9 +33,10 @@ public final class CommandFile implements AutoCloseable {
     public static CommandFile open(Path path) throws IOException, CommandFileException {
         InputStream bytes = Files.newInputStream(path);
         try {
-            InputStream text = path.toString().endsWith(".gz") ? new GZIPInputStream(bytes, BUFFER_BYTES) : bytes;
-            BufferedReader lines =
-                    new BufferedReader(new InputStreamReader(text, StandardCharsets.UTF_8), BUFFER_BYTES);
+            InputStream text = path.toString().endsWith(".gz") ? unpacked(bytes, Files.size(path)) : bytes;
+            BufferedReader lines = new BufferedReader(
+                    new InputStreamReader(BoundedInput.ofLines(text, BUFFER_BYTES), StandardCharsets.UTF_8),
+                    BUFFER_BYTES);
             CommandFile file = new CommandFile(path, lines);
             String header = lines.readLine();
             if (!CommandParser.HEADER.equals(header)) {
@@ -71,6 +73,14 @@ public final class CommandFile implements AutoCloseable {
     @Override
     public void close() throws IOException {
         lines.close();
+    }
+
+    private static InputStream unpacked(InputStream gzip, long size) throws IOException {
+        return BoundedInput.of(
+                new GZIPInputStream(gzip, BUFFER_BYTES),
+                BoundedInput.unpackedLimit(size, BoundedInput.DEFAULT_RATIO),
+                "the file unpacks to more than " + BoundedInput.DEFAULT_RATIO
+                        + " times its size. If you trust it, unpack it with gunzip");
     }
 
     private CommandFileException at(String fault) {

@@ -81,8 +81,7 @@ public final class JournalTool implements Callable<Integer> {
             while (left > 0) {
                 int length = session.next();
                 long timestamp = (core.commandNumber() + 1) * STEP_MICROS;
-                journal.append(session.buffer(), 0, length, timestamp);
-                core.apply(session.buffer(), 0, length, timestamp, session);
+                journal.append(core, session.buffer(), 0, length, timestamp, session);
                 left -= session.isSettingUp() ? 0 : 1;
             }
         }

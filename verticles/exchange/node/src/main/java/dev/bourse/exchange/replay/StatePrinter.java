@@ -5,6 +5,7 @@ import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderVisitor;
 import dev.bourse.exchange.matching.Side;
+import dev.bourse.market.csv.Csv;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -101,7 +102,7 @@ final class StatePrinter {
                 any = true;
                 int decimals = view.assetDecimals(asset);
                 out.println(head
-                        + view.assetSymbol(asset)
+                        + Csv.cell(view.assetSymbol(asset))
                         + ','
                         + decimal(available, decimals)
                         + ','

@@ -1,12 +1,18 @@
 package dev.bourse.exchange.sequencer;
 
+import dev.bourse.exchange.repair.SetAside;
 import dev.bourse.platform.config.StartFailure;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks the free disk space for a node's journal. */
 final class DiskSpace {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
+
     private DiskSpace() {}
 
     /** @throws StartFailure if there is too little free space */
@@ -18,13 +24,29 @@ final class DiskSpace {
 
     /** Returns an error message if there is too little free space. A disk that cannot be read has none. */
     static Optional<String> shortage(NodeOptions options) {
+        try {
+            if (free(options) < options.journal().minimumFreeBytes() && SetAside.discard(options.directory())) {
+                LOG.warn(
+                        "node {} has deleted what its repairs had set aside, because its disk is full", options.node());
+            }
+        } catch (IOException undeletable) {
+            LOG.debug("node {} cannot delete what its repairs have set aside", options.node(), undeletable);
+        }
+        return shortage(options.directory(), free(options), options.journal().minimumFreeBytes());
+    }
+
+    /** Returns whether the disk is far enough from full to keep files that are due for deletion. */
+    static boolean hasRoom(NodeOptions options) {
+        return free(options) / 4 >= options.journal().minimumFreeBytes();
+    }
+
+    private static long free(NodeOptions options) {
         Path existing = options.directory().toAbsolutePath();
         while (!Files.exists(existing) && existing.getParent() != null) {
             existing = existing.getParent();
         }
         // Unlike a FileStore, a File needs no table of mounts, so this also works in a chroot.
-        long free = existing.toFile().getUsableSpace();
-        return shortage(options.directory(), free, options.journal().minimumFreeBytes());
+        return existing.toFile().getUsableSpace();
     }
 
     static Optional<String> shortage(Path directory, long free, long minimum) {

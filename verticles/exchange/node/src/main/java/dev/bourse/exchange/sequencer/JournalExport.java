@@ -2,9 +2,12 @@ package dev.bourse.exchange.sequencer;
 
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.SignedTransport;
+import dev.bourse.exchange.client.AeronContexts;
 import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.journal.JournalWriter;
 import dev.bourse.exchange.output.ClusterLogReader;
+import dev.bourse.exchange.repair.Healer;
 import dev.bourse.exchange.session.SequencedExchange;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.FolderLock;
@@ -34,6 +37,7 @@ final class JournalExport implements SequencedExchange.Listener, AutoCloseable {
     private static final long TIMEOUT_NANOS = 10_000_000_000L;
 
     private final JournalWriter writer;
+    private final ExchangeCore written = new ExchangeCore(100_000);
     private final SequencedExchange exchange = new SequencedExchange(100_000, this);
 
     private JournalExport(JournalWriter writer) {
@@ -54,16 +58,22 @@ final class JournalExport implements SequencedExchange.Listener, AutoCloseable {
         NodeOptions options = NodeOptions.local(directory, 0, 1, NodePorts.DEFAULT_BASE);
         NodeErrors errors = new NodeErrors(options, why -> {});
         Keyring keys = Keyring.drawn();
-        NodeContexts contexts = new NodeContexts(options, keys, errors, () -> {});
+        NodeContexts contexts = new NodeContexts(options, keys, errors);
         FolderLock lock = NodeLock.acquire(directory);
+        try {
+            Healer.check(directory);
+        } catch (IOException | RuntimeException damaged) {
+            lock.close();
+            throw damaged;
+        }
         try (lock;
                 JournalExport export = new JournalExport(new JournalWriter(file));
                 MediaDriver driver = MediaDriver.launch(contexts.driver(SignedTransport.ofClient(keys)));
-                Archive archive = ArchiveRecovery.launch(
+                Archive archive = Archive.launch(
                         contexts.archive(driver).controlChannel(null).controlChannelEnabled(false));
                 AgentRunner transport = new AgentRunner(contexts.idle(), errors, null, new TransportAgent(archive))) {
             AgentRunner.startOnThread(transport);
-            export.read(options, keys, contexts.idle());
+            export.read(options, keys, contexts.idle(), errors);
             return export.exchange.commandNumber();
         } catch (RuntimeException failed) {
             throw errors.explain(failed);
@@ -73,7 +83,7 @@ final class JournalExport implements SequencedExchange.Listener, AutoCloseable {
     @Override
     public void onCommand(DirectBuffer buffer, int offset, int length, long timestampMicros) {
         try {
-            writer.append(buffer, offset, length, timestampMicros);
+            writer.append(written, buffer, offset, length, timestampMicros, (output, at, size) -> {});
         } catch (IOException unwritable) {
             throw new UncheckedIOException(unwritable);
         }
@@ -94,7 +104,7 @@ final class JournalExport implements SequencedExchange.Listener, AutoCloseable {
         writer.close();
     }
 
-    private void read(NodeOptions options, Keyring keys, IdleStrategy idle) {
+    private void read(NodeOptions options, Keyring keys, IdleStrategy idle, NodeErrors errors) {
         long recording;
         try (RecordingLog log = new RecordingLog(options.clusterDirectory().toFile(), false)) {
             recording = log.findLastTermRecordingId();
@@ -105,8 +115,10 @@ final class JournalExport implements SequencedExchange.Listener, AutoCloseable {
         ClusterLogReader log = new ClusterLogReader(exchange);
         FragmentAssembler handler =
                 new FragmentAssembler((buffer, offset, length, header) -> log.onMessage(buffer, offset, length));
-        try (AeronArchive archive = AeronArchive.connect(NodeContexts.archiveClient(keys)
-                .aeronDirectoryName(options.driverDirectory().toString()))) {
+        try (Aeron aeron = Aeron.connect(
+                        AeronContexts.client(options.driverDirectory().toString(), errors));
+                AeronArchive archive =
+                        AeronArchive.connect(NodeContexts.archiveClient(keys).aeron(aeron))) {
             if (archive.getStartPosition(recording) > 0) {
                 throw new StartFailure("the beginning of the journal in " + options.directory()
                         + " was deleted after a snapshot. Export a node that keeps more snapshots"
@@ -115,6 +127,7 @@ final class JournalExport implements SequencedExchange.Listener, AutoCloseable {
             long stop = archive.getStopPosition(recording);
             try (Subscription subscription = archive.replay(recording, 0, stop, "aeron:ipc", STREAM)) {
                 poll(subscription, handler, stop, idle);
+                log.requireApplied();
             }
         }
     }

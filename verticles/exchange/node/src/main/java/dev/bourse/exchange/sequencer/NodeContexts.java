@@ -6,23 +6,29 @@ import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.access.SharedMemory;
 import dev.bourse.exchange.access.SignedTransport;
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.client.AeronContexts;
+import dev.bourse.exchange.client.ClientOptions;
+import dev.bourse.exchange.client.Relay;
+import dev.bourse.exchange.client.RunningTime;
+import dev.bourse.exchange.output.ClusterLogReader;
+import dev.bourse.market.snapshot.DataVersion;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
+import io.aeron.cluster.service.ClusterClock;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.security.AuthorisationService;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.agrona.ErrorHandler;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.HighResolutionClock;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -33,25 +39,33 @@ final class NodeContexts {
     private static final int CLIENT_TERM = 4 << 20;
     private static final int LOG_MTU = 32 << 10;
 
-    /** The log has the version of the core that wrote it. A node with another version does not apply it. */
-    private static final int VERSION = SemanticVersion.compose(ExchangeCore.VERSION, 0, 0);
+    /**
+     * A follower that stalls while it catches up asks again at once, but the leader cannot answer until its driver has
+     * removed the last replay. That takes three rounds of this timer, and with Aeron's default of 1 s each retry ran
+     * into the heartbeat timeout.
+     */
+    private static final long DRIVER_TIMER_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /**
+     * Aeron refuses a journal with another major number, so that never changes again. Builds before the first release
+     * had lower ones.
+     */
+    private static final int VERSION = SemanticVersion.compose(11, 0, 0);
 
     private final NodeOptions options;
     private final Keyring keys;
     private final ErrorHandler errors;
-    private final Runnable onTermination;
-    private LongSupplier time = HighResolutionClock::epochMicros;
+    private ThreadFactory threads = Thread::new;
 
-    NodeContexts(NodeOptions options, Keyring keys, ErrorHandler errors, Runnable onTermination) {
+    NodeContexts(NodeOptions options, Keyring keys, ErrorHandler errors) {
         this.options = options;
         this.keys = keys;
         this.errors = errors;
-        this.onTermination = onTermination;
     }
 
-    /** Sets another source of the log's time, in microseconds. */
-    NodeContexts withTime(LongSupplier micros) {
-        time = micros;
+    /** Sets what creates the threads of the components. */
+    NodeContexts withThreads(ThreadFactory factory) {
+        threads = factory;
         return this;
     }
 
@@ -63,13 +77,16 @@ final class NodeContexts {
     MediaDriver.Context driver(SignedTransport transport) {
         SharedMemory.open();
         return transport
-                .on(new MediaDriver.Context())
+                .on(AeronContexts.driver())
                 .aeronDirectoryName(options.driverDirectory().toString())
-                .threadingMode(ThreadingMode.INVOKER)
+                .threadingMode(hasDriverThread() ? ThreadingMode.SHARED : ThreadingMode.INVOKER)
+                .sharedIdleStrategy(idle())
+                .sharedThreadFactory(threads)
                 // The lock on the node's directory ensures that no running process uses these files.
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .spiesSimulateConnection(true)
+                .timerIntervalNs(DRIVER_TIMER_NANOS)
                 .termBufferSparseFile(true)
                 .publicationTermBufferLength(CLIENT_TERM)
                 .ipcTermBufferLength(CLIENT_TERM)
@@ -84,7 +101,12 @@ final class NodeContexts {
         return new Archive.Context()
                 .aeronDirectoryName(options.driverDirectory().toString())
                 .archiveDir(options.archiveDirectory().toFile())
-                .mediaDriverAgentInvoker(new PacedDriver(driver.sharedAgentInvoker(), errors, SystemNanoClock.INSTANCE))
+                .epochClock(RunningTime.PROCESS)
+                .nanoClock(RunningTime.PROCESS)
+                .mediaDriverAgentInvoker(
+                        hasDriverThread()
+                                ? null
+                                : new PacedDriver(driver.sharedAgentInvoker(), errors, SystemNanoClock.INSTANCE))
                 .threadingMode(ArchiveThreadingMode.INVOKER)
                 .controlChannel("aeron:udp?endpoint=" + options.ports().archive(options.node()))
                 .localControlChannel(LOCAL_CONTROL)
@@ -103,7 +125,7 @@ final class NodeContexts {
                 .errorHandler(errors);
     }
 
-    ConsensusModule.Context consensus() {
+    ConsensusModule.Context consensus(ClusterClock clock) {
         String host = options.host();
         long heartbeat = options.timeouts().heartbeat().toNanos();
         String log = options.isAlone()
@@ -115,7 +137,11 @@ final class NodeContexts {
                 .clusterDir(options.clusterDirectory().toFile())
                 .clusterMemberId(options.node())
                 .clusterMembers(options.ports().members())
-                .clusterClock(new MicrosecondClock(time))
+                .clusterClock(clock)
+                .epochClock(RunningTime.PROCESS)
+                // The default, a wheel, steps through all ticks between two times, and expects them from one clock.
+                .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
+                .threadFactory(threads)
                 .ingressChannel("aeron:udp?term-length=" + CLIENT_TERM)
                 .isIpcIngressAllowed(true)
                 .logChannel(log)
@@ -130,12 +156,13 @@ final class NodeContexts {
                 .leaderHeartbeatIntervalNs(heartbeat / 10)
                 .electionTimeoutNs(options.timeouts().election().toNanos())
                 .electionStatusIntervalNs(options.timeouts().election().toNanos() / 10)
-                .startupCanvassTimeoutNs(multiple(options.timeouts().startup().toNanos(), heartbeat))
+                .startupCanvassTimeoutNs(
+                        multiple(Math.max(options.timeouts().startup().toNanos(), 2 * heartbeat), heartbeat))
                 .sessionTimeoutNs(options.sessions().timeout().toNanos())
                 .maxConcurrentSessions(options.sessions().max())
-                .appVersion(VERSION)
+                .appVersion(
+                        VERSION | ClusterLogReader.termField(NextTimeline.of(options.directory()), DataVersion.NEWEST))
                 .idleStrategySupplier(this::idle)
-                .terminationHook(onTermination)
                 .errorHandler(errors);
     }
 
@@ -146,10 +173,24 @@ final class NodeContexts {
                 .snapshotChannel("aeron:ipc?alias=snapshot|term-length=" + CLIENT_TERM)
                 .archiveContext(archiveClient(keys))
                 .clusteredService(service)
+                .epochClock(RunningTime.PROCESS)
+                .threadFactory(threads)
                 .appVersion(VERSION)
                 .idleStrategySupplier(this::idle)
-                .terminationHook(onTermination)
                 .errorHandler(errors);
+    }
+
+    Relay startRelay() {
+        return Relay.start(
+                AeronContexts.client(options.driverDirectory().toString(), errors),
+                ClientOptions.remote(options.ingressEndpoints(), options.host(), keys.only(ProcessRole.GATEWAY)),
+                options.node(),
+                threads);
+    }
+
+    /** The archive waits for the disk. On the driver's thread that would delay heartbeats, and cause elections. */
+    private boolean hasDriverThread() {
+        return !options.isAlone() && options.journal().syncLevel() > 0;
     }
 
     /** A batch of commands fits into one fragment if the terms are long enough. */

@@ -1,27 +1,37 @@
 package dev.bourse.exchange.sequencer;
 
+import dev.bourse.exchange.session.DivergenceException;
 import dev.bourse.market.snapshot.SnapshotException;
+import dev.bourse.market.snapshot.VersionException;
 import dev.bourse.platform.config.StartFailure;
 import io.aeron.exceptions.AeronException;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles all errors of a node's components. It counts and logs them, and ends the node if it cannot continue, for
- * example with a full disk or a damaged journal. The reason is a text for users. Thread-safe.
+ * Handles all errors of a node's components. It counts them, logs each kind once a minute, and ends the node if it
+ * cannot continue, for example with a full disk. The reason is a text for users. Thread-safe.
  */
 final class NodeErrors implements ErrorHandler {
     private static final Logger LOG = LoggerFactory.getLogger(NodeErrors.class);
+    private static final Pattern DAMAGE = Pattern.compile("at position=(\\d{1,18})\\b.*recordingId=(\\d{1,18})");
+    private static final String CATCH_UP_AGAIN = "existing publication has clashing sessionId";
+    private static final ThreadLocal<@Nullable Throwable> LAST = new ThreadLocal<>();
 
     private final NodeOptions options;
     private final Consumer<String> end;
     private final AtomicLong count = new AtomicLong();
     private volatile @Nullable String knownCause;
+    private final RepeatedErrors repeated = new RepeatedErrors(System::nanoTime);
+    private volatile BiConsumer<Long, Long> damage = (recording, position) -> {};
     private volatile boolean closing;
 
     NodeErrors(NodeOptions options, Consumer<String> end) {
@@ -29,9 +39,14 @@ final class NodeErrors implements ErrorHandler {
         this.end = end;
     }
 
-    /** From now on errors are logged at debug level only, because components that close can fail. */
-    void closing() {
-        closing = true;
+    /** While components close they can fail, so errors are logged at debug level only. */
+    void closing(boolean now) {
+        closing = now;
+    }
+
+    /** Sets who gets the recording and the position at which the archive has met damage. */
+    void reportDamageTo(BiConsumer<Long, Long> repair) {
+        damage = repair;
     }
 
     @Override
@@ -41,20 +56,53 @@ final class NodeErrors implements ErrorHandler {
             return;
         }
         count.incrementAndGet();
+        LAST.set(error);
         String message = describe(error);
         if (message != null) {
             LOG.error("node {}: {}", options.node(), message);
             knownCause = message;
             end.accept(message);
-        } else if (error instanceof AeronException warning && warning.category() == AeronException.Category.WARN) {
-            LOG.warn("node {}: {}", options.node(), error.getMessage());
+            return;
+        }
+        Matcher damaged = DAMAGE.matcher(String.valueOf(error.getMessage()));
+        if (damaged.find()) {
+            damage.accept(Long.parseLong(damaged.group(2)), Long.parseLong(damaged.group(1)));
+        }
+        repeated.admit(error).ifPresent(skipped -> log(error, skipped));
+    }
+
+    private void log(Throwable error, long skipped) {
+        String more = skipped == 0 ? "" : " (and " + skipped + " like it since the last one in this log)";
+        if (error instanceof AeronException warning && warning.category() == AeronException.Category.WARN) {
+            LOG.warn("node {}: {}{}", options.node(), error.getMessage(), more);
+        } else if (String.valueOf(error.getMessage()).contains(CATCH_UP_AGAIN)) {
+            LOG.warn(
+                    "node {}: a follower asks for the journal again before its last replay has ended{}",
+                    options.node(),
+                    more);
         } else {
-            LOG.error("node {}: unexpected error", options.node(), error);
+            LOG.error("node {}: unexpected error{}", options.node(), more, error);
         }
     }
 
     long count() {
         return count.get();
+    }
+
+    /**
+     * Ends the node because the calling thread ends. The reason is the cause of the last error that it has reported.
+     */
+    void onEndOfThread() {
+        Throwable error = LAST.get();
+        while (error != null && error.getCause() != null) {
+            error = error.getCause();
+        }
+        String thread = "its thread " + Thread.currentThread().getName() + " has ended";
+        String cause = String.valueOf(error).lines().findFirst().orElse("");
+        // The consensus module can be the first to end after a failure of the service, which knows the reason.
+        if (!cause.contains("failed to start clustered service")) {
+            end.accept(error == null ? thread : thread + " (" + cause + "). Start the node again");
+        }
     }
 
     /** Returns the reason for the end of the node. It is the known cause, or else the given text. */
@@ -64,7 +112,7 @@ final class NodeErrors implements ErrorHandler {
     }
 
     /** Returns a start failure with a text for users. */
-    StartFailure explain(RuntimeException failed) {
+    StartFailure explain(Throwable failed) {
         if (failed instanceof StartFailure startFailure) {
             return startFailure;
         }
@@ -77,6 +125,12 @@ final class NodeErrors implements ErrorHandler {
     }
 
     private @Nullable String describe(Throwable error) {
+        // These come first, because their texts could pass for damage.
+        for (Throwable each = error; each != null; each = each.getCause()) {
+            if (each instanceof DivergenceException || each instanceof VersionException) {
+                return "cannot apply the journal in " + options.directory() + ": " + each.getMessage();
+            }
+        }
         for (Throwable each = error; each != null; each = each.getCause()) {
             String text = String.valueOf(each.getMessage()).toLowerCase(Locale.ROOT);
             if (text.contains("no space left")
@@ -85,14 +139,10 @@ final class NodeErrors implements ErrorHandler {
                 return "the disk of " + options.directory() + " is full (" + each.getMessage()
                         + "). Free some space and start the node again";
             }
-            if (text.contains("crc checksum mismatch") || text.contains("checksum")) {
-                return "the journal in " + options.archiveDirectory() + " is damaged (" + each.getMessage()
-                        + "). Restore the directory from another node or from a backup";
-            }
             boolean isSnapshot = each instanceof SnapshotException;
-            if (text.contains("incompatible version") || (isSnapshot && text.contains("version"))) {
-                return "the journal in " + options.archiveDirectory() + " was written by another version of Bourse ("
-                        + each.getMessage() + "). Start that version, or choose another --exchange.directory";
+            if (text.contains("incompatible version")) {
+                return "the journal in " + options.archiveDirectory() + " is that of a development build from before"
+                        + " release 0.2.0. Start that build, or choose another --exchange.directory";
             }
             if (each instanceof OutOfMemoryError) {
                 return "a heap of " + (Heap.maxBytes() >> 20)
@@ -100,7 +150,8 @@ final class NodeErrors implements ErrorHandler {
             }
             if (isSnapshot) {
                 return "the newest snapshot in " + options.archiveDirectory() + " is invalid (" + each.getMessage()
-                        + "). Restore the directory from another node or from a backup";
+                        + "). Move the directory away, and the node fetches a copy from the others. Restore the"
+                        + " directory from a backup if there are none";
             }
             if (text.contains("address already in use")) {
                 return "a port of node " + options.node() + " is taken (" + each.getMessage()

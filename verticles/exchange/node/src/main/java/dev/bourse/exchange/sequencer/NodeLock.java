@@ -4,6 +4,7 @@ import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,18 +30,27 @@ final class NodeLock {
     static FolderLock acquire(Path directory) {
         try {
             FolderLock lock = FolderLock.acquire(PrivateFiles.folder(directory));
-            for (String mark : MARKS) {
-                Files.deleteIfExists(directory.resolve(mark));
-            }
+            deleteMarks(directory);
             return lock;
         } catch (FolderLock.InUse used) {
             throw new StartFailure(
                     used.getMessage() + ". End that node, or choose another --node or --exchange.directory", used);
-        } catch (IOException unwritable) {
+        } catch (IOException | UncheckedIOException unwritable) {
             throw new StartFailure(
                     "cannot write to " + directory + ": " + unwritable + ". Make it writable for this user, or choose"
                             + " another with --exchange.directory",
                     unwritable);
+        }
+    }
+
+    /** Deletes the mark files. The caller has the lock, and runs none of Aeron's parts. */
+    static void deleteMarks(Path directory) {
+        try {
+            for (String mark : MARKS) {
+                Files.deleteIfExists(directory.resolve(mark));
+            }
+        } catch (IOException unwritable) {
+            throw new UncheckedIOException(unwritable);
         }
     }
 }

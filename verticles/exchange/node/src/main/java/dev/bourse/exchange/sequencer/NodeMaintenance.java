@@ -1,22 +1,19 @@
 package dev.bourse.exchange.sequencer;
 
 import dev.bourse.exchange.access.Keyring;
-import dev.bourse.exchange.archive.JournalArchive;
+import dev.bourse.exchange.client.AeronContexts;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
-import org.agrona.concurrent.status.AtomicCounter;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Maintains a node's disk. It archives the journal regularly and after each snapshot. After a snapshot it deletes
@@ -25,16 +22,14 @@ import org.slf4j.LoggerFactory;
  * two threads.
  */
 final class NodeMaintenance implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeMaintenance.class);
     private static final long PERIOD_MILLIS = 500;
     private static final int RESPONSES = 2003;
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final NodeOptions options;
     private final Keyring keys;
-    private final AtomicCounter snapshots;
+    private final LongSupplier snapshots;
     private final SequencerCounts counts;
-    private final @Nullable JournalArchive journalArchive;
+    private final Archiver archiver;
     private final ErrorHandler errors;
     private final Consumer<String> end;
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2, work -> {
@@ -44,8 +39,6 @@ final class NodeMaintenance implements AutoCloseable {
     });
     private long purgedAt;
     private long journalPurgedAt;
-    private long retryAt = System.nanoTime();
-    private long archivedAt = System.nanoTime();
     /** Outputs that the previous check found. A slow reader can delay the deletion of some of them. */
     private List<Purge.Deletion> due = List.of();
 
@@ -53,7 +46,7 @@ final class NodeMaintenance implements AutoCloseable {
     NodeMaintenance(
             NodeOptions options,
             Keyring keys,
-            AtomicCounter snapshots,
+            LongSupplier snapshots,
             SequencerCounts counts,
             ErrorHandler errors,
             Consumer<String> end) {
@@ -61,18 +54,35 @@ final class NodeMaintenance implements AutoCloseable {
         this.keys = keys;
         this.snapshots = snapshots;
         this.counts = counts;
-        journalArchive = options.journal().archive().isEmpty()
-                ? null
-                : new JournalArchive(options.directory(), options.journal().archive());
+        archiver = new Archiver(options, counts);
         this.errors = errors;
         this.end = end;
-        purgedAt = snapshots.get();
+        purgedAt = snapshots.getAsLong();
         journalPurgedAt = purgedAt;
     }
 
-    void start() {
-        threads.scheduleWithFixedDelay(this::watchDisk, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-        threads.scheduleWithFixedDelay(this::clean, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    /** @param isCopied whether another node copies from this one. Nothing is deleted then, while there is room */
+    void start(BooleanSupplier isCopied) {
+        repeat(this::watchDisk);
+        repeat(() -> {
+            if (!isCopied.getAsBoolean() || !DiskSpace.hasRoom(options)) {
+                clean();
+            } else if (archiver.isDue()) {
+                archiver.archive();
+            }
+        });
+    }
+
+    /** Runs a task twice a second, also after it has failed. An executor would drop it without a word. */
+    void repeat(Runnable task) {
+        Runnable guarded = () -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error failed) {
+                errors.onError(failed);
+            }
+        };
+        threads.scheduleWithFixedDelay(guarded, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -87,24 +97,33 @@ final class NodeMaintenance implements AutoCloseable {
         }
     }
 
+    /** Archives the rest of the journal. Call it after the node has stopped to apply commands. */
+    void archiveRest() {
+        archiver.archiveRest();
+    }
+
+    /** Without an archive, the outputs are the only source of records that are not written yet. */
+    private long lastPurgeable() {
+        long needed = options.journal().readsArchive() ? Long.MAX_VALUE : counts.neededOutput.getAsLong();
+        return Math.min(counts.snapshotOutput(), Math.max(0, needed - 1));
+    }
+
     private void watchDisk() {
         DiskSpace.shortage(options).ifPresent(end);
+        archiver.storeHead();
     }
 
     private void clean() {
-        if (snapshots.isClosed()) {
-            return;
-        }
-        long taken = snapshots.get();
+        long taken = snapshots.getAsLong();
         boolean snapshotIsNew = taken != journalPurgedAt;
-        boolean archived = (snapshotIsNew || isArchiveDue()) && archive();
+        boolean archived = (snapshotIsNew || archiver.isDue()) && archiver.archive();
         boolean journalIsDue = snapshotIsNew && archived;
         if (!journalIsDue && taken == purgedAt && due.isEmpty()) {
             return;
         }
-        try (Aeron aeron = Aeron.connect(new Aeron.Context()
-                        .aeronDirectoryName(options.driverDirectory().toString())
-                        .idleStrategy(new SleepingMillisIdleStrategy(1)));
+        try (Aeron aeron = Aeron.connect(
+                        AeronContexts.client(options.driverDirectory().toString(), errors)
+                                .idleStrategy(new SleepingMillisIdleStrategy(1)));
                 AeronArchive archive = AeronArchive.connect(NodeContexts.archiveClient(keys)
                         .controlResponseStreamId(RESPONSES)
                         .aeron(aeron)
@@ -117,46 +136,11 @@ final class NodeMaintenance implements AutoCloseable {
                 journalPurgedAt = taken;
             }
             if (taken != purgedAt) {
-                due = purge.oldOutputs(counts.snapshotOutput());
+                due = purge.oldOutputs(lastPurgeable());
                 purgedAt = taken;
             }
         } catch (AeronException | IllegalStateException failed) {
             errors.onError(failed);
-        }
-    }
-
-    private boolean isArchiveDue() {
-        long interval = options.journal().archiveInterval().toNanos();
-        return journalArchive != null && interval > 0 && System.nanoTime() - archivedAt >= interval;
-    }
-
-    /** Archives the journal if an archive is configured. Returns false if this failed. */
-    private boolean archive() {
-        JournalArchive target = journalArchive;
-        if (target == null) {
-            return true;
-        }
-        if (System.nanoTime() - retryAt < 0) {
-            return false;
-        }
-        try {
-            target.update();
-            archivedAt = System.nanoTime();
-            counts.archiveWaits = false;
-            return true;
-        } catch (IOException failed) {
-            if (threads.isShutdown()) {
-                return false;
-            }
-            retryAt = System.nanoTime() + RETRY_NANOS;
-            counts.archiveWaits = true;
-            SequencerCounts.add(counts.archiveFailures);
-            LOG.error(
-                    "node {} cannot archive its journal to {}, retrying in 10 s: {}",
-                    options.node(),
-                    options.journal().archive(),
-                    failed.toString());
-            return false;
         }
     }
 }

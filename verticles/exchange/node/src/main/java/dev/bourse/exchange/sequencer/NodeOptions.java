@@ -3,6 +3,7 @@ package dev.bourse.exchange.sequencer;
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.access.SharedMemory;
+import dev.bourse.exchange.archive.JournalArchive;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.output.OutputSource;
 import java.nio.file.Path;
@@ -52,13 +53,14 @@ public record NodeOptions(
      * @param segmentBytes size of the journal's files. Only complete files are deleted
      * @param snapshotInterval the log's time between two snapshots; 0 takes them on demand only
      * @param retainedSnapshots number of snapshots to keep, each with the journal after it, 2 or more. If one is
-     *     unreadable, the one before it is used. A node that was offline for longer needs a copy of another node's
-     *     directory
+     *     unreadable, the one before it is used. A node that was offline for longer fetches a copy from another node
      * @param retainedOutputBytes size of the recorded outputs to keep for readers, in bytes
      * @param minimumFreeBytes free disk space below which a node does not start, or ends
      * @param archive folder or command to which the journal is archived before it is deleted. Empty for none
      * @param archiveInterval time after which the journal is archived again. It is also archived after each snapshot; 0
      *     for only then
+     * @param unverifiedUntil number of the last output that may differ from its record, 0 for none
+     * @param archiveFetch command that copies the file {@code %f} of the archive to {@code %p}. Empty for none
      */
     public record JournalOptions(
             int syncLevel,
@@ -68,7 +70,37 @@ public record NodeOptions(
             long retainedOutputBytes,
             long minimumFreeBytes,
             String archive,
-            Duration archiveInterval) {}
+            Duration archiveInterval,
+            long unverifiedUntil,
+            String archiveFetch) {
+        /** Creates options by which every output is verified, and no command fetches from the archive. */
+        public JournalOptions(
+                int syncLevel,
+                int segmentBytes,
+                Duration snapshotInterval,
+                int retainedSnapshots,
+                long retainedOutputBytes,
+                long minimumFreeBytes,
+                String archive,
+                Duration archiveInterval) {
+            this(
+                    syncLevel,
+                    segmentBytes,
+                    snapshotInterval,
+                    retainedSnapshots,
+                    retainedOutputBytes,
+                    minimumFreeBytes,
+                    archive,
+                    archiveInterval,
+                    0,
+                    "");
+        }
+
+        /** Returns whether the node can read what it has archived, and so give old outputs to readers. */
+        boolean readsArchive() {
+            return !archive.isEmpty() && (!JournalArchive.isCommand(archive) || !archiveFetch.isEmpty());
+        }
+    }
 
     /**
      * Reserved memory and idle threads.
@@ -100,7 +132,7 @@ public record NodeOptions(
                 Keyring.folderOf(directory, nodes),
                 new NodeTimeouts(Duration.ofMillis(400), Duration.ofMillis(100), Duration.ofSeconds(2)),
                 new JournalOptions(
-                        0, 64 << 20, Duration.ofMinutes(15), 3, 8L << 30, 256L << 20, "", Duration.ofMinutes(1)),
+                        1, 64 << 20, Duration.ofMinutes(15), 3, 8L << 30, 256L << 20, "", Duration.ofMinutes(1)),
                 new NodeResources(16 << 20, 8 << 20, 100_000, 1_000),
                 new SessionOptions(Duration.ofMillis(100), Duration.ofSeconds(5), 1_000));
     }
@@ -115,6 +147,13 @@ public record NodeOptions(
         return with(journal.syncLevel(), interval);
     }
 
+    /** Returns a copy whose tables begin with room for another number of open orders. */
+    public NodeOptions withExpectedOrders(int orders) {
+        NodeResources changed = new NodeResources(
+                resources.logTermBytes(), resources.outputTermBytes(), orders, resources.maxParkMicros());
+        return new NodeOptions(directory, node, ports, secrets, timeouts, journal, changed, sessions);
+    }
+
     private NodeOptions with(int level, Duration interval) {
         JournalOptions changed = new JournalOptions(
                 level,
@@ -124,7 +163,9 @@ public record NodeOptions(
                 journal.retainedOutputBytes(),
                 journal.minimumFreeBytes(),
                 journal.archive(),
-                journal.archiveInterval());
+                journal.archiveInterval(),
+                journal.unverifiedUntil(),
+                journal.archiveFetch());
         return new NodeOptions(directory, node, ports, secrets, timeouts, changed, resources, sessions);
     }
 

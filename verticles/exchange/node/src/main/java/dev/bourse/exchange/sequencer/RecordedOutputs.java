@@ -1,5 +1,7 @@
 package dev.bourse.exchange.sequencer;
 
+import dev.bourse.exchange.archive.EarlierOutputs;
+import dev.bourse.exchange.client.RunningTime;
 import dev.bourse.exchange.output.OutputRecording;
 import dev.bourse.exchange.output.OutputSource;
 import dev.bourse.exchange.output.RecordingProbe;
@@ -8,6 +10,7 @@ import io.aeron.Publication;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.service.Cluster;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -18,8 +21,8 @@ import org.agrona.concurrent.status.CountersReader;
  * Records this node's outputs in its own archive. Only the archive subscribes to the publication. Readers replay the
  * recording, so a slow reader cannot block the service.
  *
- * <p>After a restart the log is applied again from the last snapshot. Outputs that are already recorded are skipped.
- * Used by the service's thread only.
+ * <p>After a restart the log is applied again from the last snapshot. Outputs that are already recorded are compared,
+ * and skipped. Used by the service's thread only.
  */
 final class RecordedOutputs implements OutputSink {
     /** Maximum time for which the archive may block the service. Then the node ends. */
@@ -32,9 +35,12 @@ final class RecordedOutputs implements OutputSink {
     private final long archiveId;
     private final ExclusivePublication publication;
     private final long firstNew;
+    private final EarlierOutputs earlier;
     private long recorded;
 
-    private RecordedOutputs(Cluster cluster, long archiveId, ExclusivePublication publication, long firstNew) {
+    private RecordedOutputs(
+            Cluster cluster, long archiveId, ExclusivePublication publication, long firstNew, EarlierOutputs earlier) {
+        this.earlier = earlier;
         this.cluster = cluster;
         this.archiveId = archiveId;
         this.publication = publication;
@@ -43,14 +49,19 @@ final class RecordedOutputs implements OutputSink {
     }
 
     /** Starts a recording at output {@code next}, or after the last recorded output if that is later. */
-    static RecordedOutputs start(Cluster cluster, long next, int termBytes) {
+    static RecordedOutputs start(Cluster cluster, long next, NodeOptions options) {
+        int termBytes = options.resources().outputTermBytes();
         // The recording continues without this session.
         try (AeronArchive archive =
                 AeronArchive.connect(cluster.context().archiveContext().clone().controlResponseStreamId(RESPONSES))) {
             long first = Math.max(next, firstUnrecorded(archive));
+            EarlierOutputs earlier = new EarlierOutputs(
+                    options.directory(),
+                    starts(archive, next, first),
+                    options.journal().unverifiedUntil());
             ExclusivePublication publication = archive.addRecordedExclusivePublication(
                     OutputRecording.channel(first, termBytes), OutputRecording.STREAM);
-            RecordedOutputs outputs = new RecordedOutputs(cluster, archive.archiveId(), publication, first);
+            RecordedOutputs outputs = new RecordedOutputs(cluster, archive.archiveId(), publication, first, earlier);
             outputs.awaitConnected();
             return outputs;
         }
@@ -59,6 +70,9 @@ final class RecordedOutputs implements OutputSink {
     @Override
     public void onOutputs(long first, int outputs, DirectBuffer buffer, int length) {
         long next = first + outputs;
+        if (first < firstNew) {
+            earlier.compare(buffer, length);
+        }
         if (next < firstNew || (next == firstNew && outputs > 0)) {
             return;
         }
@@ -87,9 +101,9 @@ final class RecordedOutputs implements OutputSink {
     public void settle() {
         CountersReader counters = cluster.aeron().countersReader();
         int counter = RecordingPos.findCounterIdBySession(counters, publication.sessionId(), archiveId);
-        long deadline = System.nanoTime() + TIMEOUT_NANOS;
+        long deadline = RunningTime.PROCESS.nanoTime() + TIMEOUT_NANOS;
         while (counter < 0 || counters.getCounterValue(counter) < publication.position()) {
-            if (counter < 0 || System.nanoTime() - deadline > 0) {
+            if (counter < 0 || RunningTime.PROCESS.nanoTime() - deadline > 0) {
                 throw new NodeFailure("cannot record the outputs before a snapshot");
             }
             cluster.idleStrategy().idle();
@@ -103,12 +117,12 @@ final class RecordedOutputs implements OutputSink {
 
     private void offerAgain(long firstResult, DirectBuffer buffer, int length) {
         long result = firstResult;
-        long deadline = System.nanoTime() + TIMEOUT_NANOS;
+        long deadline = RunningTime.PROCESS.nanoTime() + TIMEOUT_NANOS;
         while (result < 0) {
             if (result != Publication.BACK_PRESSURED && result != Publication.ADMIN_ACTION) {
                 throw new NodeFailure("the recording of outputs has ended (" + Publication.errorString(result) + ")");
             }
-            if (System.nanoTime() - deadline > 0) {
+            if (RunningTime.PROCESS.nanoTime() - deadline > 0) {
                 throw new NodeFailure("no outputs could be recorded for " + TIMEOUT_NANOS / 1_000_000_000L + " s");
             }
             cluster.idleStrategy().idle();
@@ -117,13 +131,32 @@ final class RecordedOutputs implements OutputSink {
     }
 
     private void awaitConnected() {
-        long deadline = System.nanoTime() + TIMEOUT_NANOS;
+        long deadline = RunningTime.PROCESS.nanoTime() + TIMEOUT_NANOS;
         while (!publication.isConnected()) {
-            if (System.nanoTime() - deadline > 0) {
+            if (RunningTime.PROCESS.nanoTime() - deadline > 0) {
                 throw new NodeFailure("the archive did not start to record outputs");
             }
             cluster.idleStrategy().idle();
         }
+    }
+
+    /** Returns where the recorded outputs from {@code from} to before {@code until} are. */
+    private static List<EarlierOutputs.Start> starts(AeronArchive archive, long from, long until) {
+        List<OutputRecording> needed = new ArrayList<>();
+        for (OutputRecording recording : OutputRecording.list(archive)) {
+            if (from < until && !recording.isEmpty() && !recording.grows()) {
+                if (recording.first() <= from) {
+                    needed.clear();
+                }
+                needed.add(recording);
+            }
+        }
+        RecordingProbe probe = new RecordingProbe(archive, OutputSource.own());
+        return needed.stream()
+                .map(recording -> new EarlierOutputs.Start(
+                        recording.id(),
+                        recording.first() < from ? probe.positionOf(recording, from) : recording.start()))
+                .toList();
     }
 
     private static long firstUnrecorded(AeronArchive archive) {

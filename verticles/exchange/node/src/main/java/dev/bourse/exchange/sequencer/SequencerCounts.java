@@ -1,10 +1,13 @@
 package dev.bourse.exchange.sequencer;
 
 import dev.bourse.exchange.core.PlannedMarket;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.telemetry.Telemetry;
 import io.aeron.cluster.service.Cluster;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,8 @@ public final class SequencerCounts {
     final AtomicLong commandNumber = new AtomicLong();
     final AtomicLong outputNumber = new AtomicLong();
     final AtomicLong recorded = new AtomicLong();
+    final AtomicLong verified = new AtomicLong();
+    volatile int version;
     final AtomicLong batches = new AtomicLong();
     final AtomicLong refusedBatches = new AtomicLong();
     final AtomicLong closedSessions = new AtomicLong();
@@ -29,8 +34,18 @@ public final class SequencerCounts {
     volatile double fullness;
     final AtomicLong archiveFailures = new AtomicLong();
     volatile boolean archiveWaits;
+    volatile boolean violated;
+    /** Position in the journal up to which it is applied, and so committed. It is set before the time. */
+    final AtomicLong position = new AtomicLong();
+
+    volatile boolean archiveHasGap;
     final AtomicLong time = new AtomicLong();
     volatile List<PlannedMarket> markets = List.of();
+    volatile Flag simulated = Flag.NULL_VAL;
+    /** The first output that readers in this process still need. */
+    volatile LongSupplier neededOutput = () -> Long.MAX_VALUE;
+
+    volatile Timelines timelines = Timelines.NONE;
     volatile Cluster.Role role = Cluster.Role.FOLLOWER;
 
     private volatile @Nullable LeaderLatency latency;
@@ -51,6 +66,21 @@ public final class SequencerCounts {
         return time.get();
     }
 
+    /** Returns whether the archive lacks a part of the journal that this node has deleted or never had. */
+    public boolean archiveHasGap() {
+        return archiveHasGap;
+    }
+
+    /** Returns the id of the exchange and its timelines, as far as the node has applied its journal. */
+    public Timelines timelines() {
+        return timelines;
+    }
+
+    /** Returns whether the money is play money, or NULL_VAL until the market is declared. */
+    public Flag simulated() {
+        return simulated;
+    }
+
     /** Returns the planned trading days of each market. The list is empty until the node has applied a command. */
     public List<PlannedMarket> markets() {
         return markets;
@@ -69,6 +99,16 @@ public final class SequencerCounts {
     /** Returns the number of the last output that this node recorded. */
     public long recorded() {
         return recorded.get();
+    }
+
+    /** Returns the number of the last output that agrees with its checksum in the journal. */
+    public long verified() {
+        return verified.get();
+    }
+
+    /** Returns the version of the rules and formats that is in force, or 0 before the first command. */
+    public int version() {
+        return version;
     }
 
     /** Returns how many batches the service has applied since the node started, including those in its journal. */
@@ -142,6 +182,11 @@ public final class SequencerCounts {
     /** Returns whether the last attempt to archive the journal failed. Then the journal is not deleted. */
     public boolean archiveWaits() {
         return archiveWaits;
+    }
+
+    /** Returns whether the last snapshot was refused, because money, shares or books were not in order. */
+    public boolean isViolated() {
+        return violated;
     }
 
     /** Returns whether this node is the leader. */

@@ -4,23 +4,39 @@ import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.access.SignedTransport;
 import dev.bourse.exchange.client.ExchangeConnection;
+import dev.bourse.exchange.client.Relay;
+import dev.bourse.exchange.repair.Healer;
+import dev.bourse.exchange.repair.Member;
+import dev.bourse.exchange.repair.Parts;
+import dev.bourse.exchange.repair.RepairCounts;
+import dev.bourse.exchange.repair.ScrubOptions;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.FolderLock;
+import dev.bourse.platform.file.VersionFile;
+import dev.bourse.platform.time.Clock;
 import io.aeron.archive.Archive;
-import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.HighResolutionClock;
-import org.agrona.concurrent.status.AtomicCounter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,11 +45,14 @@ import org.slf4j.LoggerFactory;
  * A node of the exchange's cluster. One thread runs the media driver and the archive, one the consensus and one the
  * service. Maintenance threads delete old data and monitor the disk.
  *
- * <p>Starting blocks until the journal is being applied. The node serves clients after a leader was elected. If it
- * cannot continue, it ends and reports the reason once. Thread-safe.
+ * <p>Starting blocks until the journal is being applied, unless the node must first wait for the others or fetch from
+ * them. Its {@link Healer} decides that, and can also stop and launch the parts later. The node serves clients after a
+ * leader was elected. If it cannot continue, it ends and reports the reason once. Thread-safe.
  */
 public final class SequencerNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SequencerNode.class);
+
+    private static final long START_POLL_MILLIS = 10;
 
     private final NodeOptions options;
     private final SequencerCounts counts = new SequencerCounts();
@@ -49,11 +68,27 @@ public final class SequencerNode implements AutoCloseable {
     private @Nullable ConsensusModule consensus;
     private @Nullable ClusteredServiceContainer container;
     private @Nullable NodeMaintenance maintenance;
-    private volatile @Nullable AtomicCounter control;
+    private @Nullable JournalService readers;
+    private volatile @Nullable Relay relay;
+    private final ExchangeClock time;
+    private final ClockWatch clockWatch;
+    private final CountDownLatch reported = new CountDownLatch(1);
+    private volatile @Nullable ConsensusCounters counters;
+    private final Healer healer;
+    /** Tells the threads of one launch that they are meant to end. */
+    private AtomicBoolean stopped = new AtomicBoolean();
+
     private volatile boolean closing;
     private boolean closed;
 
-    private SequencerNode(NodeOptions options, Keyring keys, FolderLock lock, Consumer<String> onEnd) {
+    private SequencerNode(
+            NodeOptions options,
+            Keyring keys,
+            FolderLock lock,
+            Consumer<String> onEnd,
+            ServiceOf service,
+            Clock clock,
+            ClockOptions trust) {
         this.options = options;
         this.keys = keys;
         signedTransport = SignedTransport.ofNode(
@@ -63,28 +98,39 @@ public final class SequencerNode implements AutoCloseable {
         this.lock = lock;
         this.onEnd = onEnd;
         errors = new NodeErrors(options, this::end);
+        time = new ExchangeClock(clock, trust);
+        clockWatch = new ClockWatch(options.directory(), clock, time, Uptime::ofMachine);
+        Member self = new Member(
+                options.node(),
+                options.ports(),
+                options.directory(),
+                options.secrets(),
+                keys,
+                options.journal().archive(),
+                options.journal().minimumFreeBytes());
+        healer = new Healer(self, new AeronParts(service));
+        errors.reportDamageTo(healer::suspect);
     }
 
     /** Starts a node of the exchange. If the node ends by itself, {@code onEnd} receives the reason once. */
     public static SequencerNode start(NodeOptions options, Consumer<String> onEnd) {
-        return start(options, onEnd, HighResolutionClock::epochMicros);
+        return start(options, onEnd, Clock.SYSTEM, ClockOptions.DEFAULT);
     }
 
-    /**
-     * Starts a node with another source of the log's time, in microseconds. It is used while this node is the leader.
-     */
-    static SequencerNode start(NodeOptions options, Consumer<String> onEnd, LongSupplier time) {
+    /** Starts a node with a clock, and with the rules by which the exchange's time follows it. */
+    public static SequencerNode start(NodeOptions options, Consumer<String> onEnd, Clock clock, ClockOptions trust) {
         return start(
                 options,
                 onEnd,
                 node -> new SequencerService(
                         options,
-                        (cluster, next) -> RecordedOutputs.start(
-                                cluster, next, options.resources().outputTermBytes()),
+                        (cluster, next) -> RecordedOutputs.start(cluster, next, options),
                         node::requestSnapshot,
                         node::isServing,
-                        node.counts),
-                time);
+                        node.counts,
+                        node.new LoggedTimes()),
+                clock,
+                trust);
     }
 
     /**
@@ -93,18 +139,24 @@ public final class SequencerNode implements AutoCloseable {
      * @throws StartFailure if the directory is in use, the disk is full, the journal is damaged or a port is taken
      */
     public static SequencerNode start(NodeOptions options, Consumer<String> onEnd, ServiceOf service) {
-        return start(options, onEnd, service, HighResolutionClock::epochMicros);
+        return start(options, onEnd, service, Clock.SYSTEM, ClockOptions.DEFAULT);
     }
 
     private static SequencerNode start(
-            NodeOptions options, Consumer<String> onEnd, ServiceOf service, LongSupplier time) {
+            NodeOptions options, Consumer<String> onEnd, ServiceOf service, Clock clock, ClockOptions trust) {
+        VersionFile.require(options.directory());
         DiskSpace.require(options);
         FolderLock lock = NodeLock.acquire(options.directory());
-        SequencerNode node = new SequencerNode(options, keys(options, lock), lock, onEnd);
+        SequencerNode node = new SequencerNode(options, keys(options, lock), lock, onEnd, service, clock, trust);
         try {
-            node.launch(service.of(node), time);
+            node.clockWatch.checkStart(trust);
+            node.healer.start();
             return node;
         } catch (RuntimeException failed) {
+            if (failed instanceof RejectedExecutionException && node.ended() != null) {
+                // A part has failed so early that the node is closed already. The reason goes to onEnd.
+                return node;
+            }
             node.close();
             throw node.errors.explain(failed);
         }
@@ -132,18 +184,73 @@ public final class SequencerNode implements AutoCloseable {
         return end.get();
     }
 
-    /** Returns how many errors the node's components have reported. The log has each of them. */
+    /** Returns how many errors the node's components have reported. The log has each kind of them. */
     public long errors() {
         return errors.count();
     }
 
     /** Returns whether the cluster has a leader and this node applies the log. */
     public boolean isServing() {
-        ConsensusModule module = consensus;
-        return module != null
-                && end.get() == null
-                && ElectionState.get(module.context().electionStateCounter()) == ElectionState.CLOSED
-                && ConsensusModule.State.get(module.context().moduleStateCounter()) != ConsensusModule.State.CLOSED;
+        ConsensusCounters state = counters;
+        return state != null && end.get() == null && state.isElected();
+    }
+
+    /** Returns why the node neither leads nor follows a leader, or nothing if it does. */
+    public Optional<String> hindrance() {
+        String reason = end.get();
+        return reason == null ? healer.hindrance() : Optional.of("has ended: " + reason);
+    }
+
+    /** Returns whether the node stays out of the cluster, because it waits for the others or fetches from them. */
+    public boolean isHealing() {
+        return !healer.isRunning();
+    }
+
+    /** Returns what the node has checked and repaired. */
+    public RepairCounts repairs() {
+        return healer.counts();
+    }
+
+    /** Changes how the node checks its files in the background. */
+    public void change(ScrubOptions scrub) {
+        healer.change(scrub);
+    }
+
+    /**
+     * Blocks until the node has loaded its snapshot and takes part in elections, or is healing. Its parts do that on
+     * their own threads, and can still fail after {@code start} has returned.
+     *
+     * @throws StartFailure if the node has ended instead, after {@code onEnd} has received the reason
+     */
+    public void awaitStarted() throws InterruptedException {
+        while (!reported.await(START_POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+            ConsensusCounters state = counters;
+            if (end.get() == null && (closing || isHealing() || (state != null && state.hasStarted()))) {
+                return;
+            }
+        }
+        throw new StartFailure("node " + options.node() + " cannot start: " + end.get());
+    }
+
+    /** Returns how many clients reach the leader through this node. */
+    public int relayedClients() {
+        Relay current = relay;
+        return current == null ? 0 : current.clients();
+    }
+
+    /** Returns by how many seconds the machine's clock is ahead of the exchange's time. */
+    public double clockSkewSeconds() {
+        return time.skewNanos() / 1e9;
+    }
+
+    /** Returns whether the machine's clock is so far from the exchange's time that it needs a confirmation. */
+    public boolean refusesClock() {
+        return time.isRefusing();
+    }
+
+    /** Changes the rules by which the exchange's time follows the clock, for example to confirm it. */
+    public void change(ClockOptions trust) {
+        time.change(trust);
     }
 
     /** Returns the secret of a gateway, for clients and readers in this process. */
@@ -162,7 +269,7 @@ public final class SequencerNode implements AutoCloseable {
 
     /** Returns how many connections and archive requests were rejected because of a missing secret or right. */
     public long refused() {
-        return signedTransport.refused();
+        return signedTransport.refused() + healer.refused();
     }
 
     /** Returns the directory of the media driver, for clients and readers on this machine. */
@@ -170,10 +277,20 @@ public final class SequencerNode implements AutoCloseable {
         return options.driverDirectory().toString();
     }
 
+    /**
+     * Keeps outputs for readers in this process, beyond {@code exchange.retained-output-bytes}, unless there is an
+     * archive from which they can get them.
+     *
+     * @param needed returns the first output to keep, on a thread of the node
+     */
+    public void keepOutputsFrom(LongSupplier needed) {
+        counts.neededOutput = needed;
+    }
+
     /** Requests a snapshot on all nodes of the running exchange. It has no effect on a follower. */
     public void requestSnapshot() {
-        AtomicCounter toggle = control;
-        if (toggle != null && !toggle.isClosed() && !ClusterControl.ToggleState.SNAPSHOT.toggle(toggle)) {
+        ConsensusCounters state = counters;
+        if (state != null && !state.requestSnapshot()) {
             LOG.debug("a snapshot is already in progress");
         }
     }
@@ -181,7 +298,8 @@ public final class SequencerNode implements AutoCloseable {
     @Override
     public void close() {
         closing = true;
-        errors.closing();
+        errors.closing(true);
+        healer.close();
         closeComponents();
     }
 
@@ -191,21 +309,40 @@ public final class SequencerNode implements AutoCloseable {
             return;
         }
         closed = true;
+        stopParts();
+        CloseHelper.close(error -> LOG.warn("node {}: error while closing", options.node(), error), lock);
+    }
+
+    private synchronized void stopParts() {
+        stopped.set(true);
         CloseHelper.closeAll(
                 error -> LOG.warn("node {}: error while closing", options.node(), error),
+                readers,
                 maintenance,
+                relay,
+                counters,
                 container,
                 consensus,
                 transport,
                 closable(archive),
                 driver,
-                lock);
+                maintenance == null ? null : maintenance::archiveRest);
+        time.lead(false);
+        maintenance = null;
+        relay = null;
+        counters = null;
+        readers = null;
+        container = null;
+        consensus = null;
+        transport = null;
+        archive = null;
+        driver = null;
     }
 
     /**
-     * Returns null if the archive's client is already closed, for example after a pause of the process of more than 10
-     * s. Closing the archive would then write to unmapped counters and crash the process. Its files stay as after a
-     * kill, and the next start recovers them.
+     * Returns null if the archive's client is already closed, as after a failure of the media driver. Closing the
+     * archive would then write to unmapped counters and crash the process. Its files stay as after a kill, and the next
+     * start recovers them.
      */
     private static @Nullable Archive closable(@Nullable Archive archive) {
         return archive == null || archive.context().aeron().isClosed() ? null : archive;
@@ -220,28 +357,69 @@ public final class SequencerNode implements AutoCloseable {
         }
     }
 
-    private void launch(ClusteredService service, LongSupplier time) {
-        NodeContexts contexts = new NodeContexts(
-                        options, keys, errors, () -> end("the consensus module or the service has ended"))
-                .withTime(time);
+    /** Holds the lock of {@link #closeComponents}, so that a part which fails early unmaps nothing under the rest. */
+    private synchronized void launch(ClusteredService service) {
+        if (closed) {
+            throw new IllegalStateException("the node was closed");
+        }
+        AtomicBoolean ofThisLaunch = new AtomicBoolean();
+        stopped = ofThisLaunch;
+        ThreadFactory threads = work -> watched(work, ofThisLaunch);
+        NodeContexts contexts = new NodeContexts(options, keys, errors).withThreads(threads);
         MediaDriver launchedDriver = MediaDriver.launch(contexts.driver(signedTransport));
         driver = launchedDriver;
-        Archive launchedArchive = ArchiveRecovery.launch(contexts.archive(launchedDriver));
+        Archive launchedArchive = Archive.launch(contexts.archive(launchedDriver));
         archive = launchedArchive;
         transport = new AgentRunner(contexts.idle(), errors, null, new TransportAgent(launchedArchive));
-        AgentRunner.startOnThread(transport);
-        ConsensusModule launchedConsensus = ConsensusModule.launch(contexts.consensus());
+        AgentRunner.startOnThread(transport, threads);
+        ConsensusModule launchedConsensus = ConsensusModule.launch(contexts.consensus(time));
         consensus = launchedConsensus;
-        control = launchedConsensus.context().controlToggleCounter();
+        ConsensusCounters state = new ConsensusCounters(options.driverDirectory(), launchedConsensus.context());
+        counters = state;
+        forceNames();
         container = ClusteredServiceContainer.launch(contexts.service(service));
-        maintenance = new NodeMaintenance(
-                options, keys, launchedConsensus.context().snapshotCounter(), counts, errors, this::end);
-        maintenance.start();
+        relay = options.isAlone() ? null : contexts.startRelay();
+        maintenance = new NodeMaintenance(options, keys, state::snapshots, counts, errors, this::end);
+        maintenance.start(healer::isCopied);
+        maintenance.repeat(() -> clockWatch.check(isServing()));
+        int restored = NextTimeline.of(options.directory());
+        readers = new JournalService(
+                options,
+                () -> Optional.of(counts.timelines())
+                        .filter(timelines -> isServing() && timelines.current().number() >= restored));
+        readers.start();
         LOG.info(
                 "started node {} of {} in {}",
                 options.node(),
                 options.ports().hosts().size(),
                 options.directory());
+    }
+
+    /** Aeron writes the content of its files to the disk, but not all of their names. Nobody has voted yet. */
+    private void forceNames() {
+        if (options.journal().syncLevel() > 0) {
+            try {
+                for (Path folder :
+                        List.of(options.archiveDirectory(), options.clusterDirectory(), options.directory())) {
+                    AtomicFiles.force(folder);
+                }
+            } catch (IOException unwritable) {
+                throw new UncheckedIOException(unwritable);
+            }
+        }
+    }
+
+    /** Creates a thread that the node cannot do without. Aeron lets one whose start fails end in silence. */
+    private Thread watched(Runnable work, AtomicBoolean expected) {
+        return new Thread(() -> {
+            try {
+                work.run();
+            } finally {
+                if (!expected.get()) {
+                    errors.onEndOfThread();
+                }
+            }
+        });
     }
 
     private void end(String why) {
@@ -252,10 +430,71 @@ public final class SequencerNode implements AutoCloseable {
                     () -> {
                         close();
                         onEnd.accept(reason);
+                        reported.countDown();
                     },
                     "bourse-sequencer-end");
             ender.setDaemon(true);
             ender.start();
+        }
+    }
+
+    /** Lets the healer run the node's parts. */
+    private final class AeronParts implements Parts {
+        private final ServiceOf service;
+
+        AeronParts(ServiceOf service) {
+            this.service = service;
+        }
+
+        @Override
+        public void launch() {
+            NodeLock.deleteMarks(options.directory());
+            SequencerNode.this.launch(service.of(SequencerNode.this));
+        }
+
+        @Override
+        public void stop() {
+            errors.closing(true);
+            stopParts();
+            errors.closing(closing);
+            counts.role = Cluster.Role.FOLLOWER;
+            time.lead(false);
+        }
+
+        @Override
+        public Progress progress() {
+            ConsensusCounters state = counters;
+            return state == null ? Progress.NONE : state.progress();
+        }
+
+        @Override
+        public long recorded(long recording) {
+            ConsensusCounters state = counters;
+            return state == null ? -1 : state.recorded(recording);
+        }
+
+        @Override
+        public void requestSnapshot() {
+            SequencerNode.this.requestSnapshot();
+        }
+
+        @Override
+        public void end(Throwable why) {
+            SequencerNode.this.end(String.valueOf(errors.explain(why).getMessage()));
+        }
+    }
+
+    /** Passes what the service learns to the exchange's clock. */
+    private final class LoggedTimes implements SequencerService.LogTime {
+        @Override
+        public void onLogged(long micros, long term) {
+            ConsensusCounters state = counters;
+            time.onLogged(micros, state != null && state.isPresent(term));
+        }
+
+        @Override
+        public void lead(boolean leader) {
+            time.lead(leader);
         }
     }
 }

@@ -1,16 +1,26 @@
 package dev.bourse.exchange.sequencer;
 
+import dev.bourse.exchange.output.ClusterLogReader;
 import dev.bourse.exchange.risk.Capacities;
+import dev.bourse.exchange.session.DivergenceException;
 import dev.bourse.exchange.session.SequencedExchange;
 import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.snapshot.SnapshotWriter;
+import dev.bourse.exchange.state.Timelines;
+import dev.bourse.market.snapshot.VersionException;
+import dev.bourse.platform.file.VersionFile;
+import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
+import io.aeron.exceptions.AeronEvent;
+import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
@@ -27,11 +37,13 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     private static final Logger LOG = LoggerFactory.getLogger(SequencerService.class);
     private static final long SECOND = 1;
     private static final long SECOND_MICROS = 1_000_000;
+    private static final int MAX_POSTPONED_SNAPSHOTS = 3;
     private static final long MIN_WAIT_MICROS = 1_000;
-    private static final long TIMER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final OutputSink.Opening opening;
     private final int node;
+    private final Path directory;
+    private final long unverifiedUntil;
     private final long answerTimeoutNanos;
     private final long snapshotIntervalMicros;
     /**
@@ -44,13 +56,38 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     private final BooleanSupplier isServing;
     private final SequencedExchange exchange;
     private final SequencerCounts counts;
+    private final LogTime logTime;
     private @Nullable Cluster cluster;
     private @Nullable ClientSession session;
-    private OutputSink outputs = OutputSink.none();
+    private HeldOutputs outputs = new HeldOutputs(OutputSink.none(), 0);
+    /** The build of this term's leader, unknown until its first checksums. */
+    private @Nullable Boolean sameBuild;
+
+    private int postponedSnapshots;
+    private @Nullable AgentTerminationException stopped;
     private long snapshotTime;
     private long snapshotCommands;
     private long bytesSinceSnapshot;
     private long planChanges = -1;
+    private long term = -1;
+
+    /** Learns the times in the log, so that the node can go on from them as the leader. */
+    public interface LogTime {
+        /** For a service whose times come from elsewhere. */
+        LogTime IGNORED = new LogTime() {
+            @Override
+            public void onLogged(long micros, long term) {}
+
+            @Override
+            public void lead(boolean leader) {}
+        };
+
+        /** Receives a time in microseconds, and the leadership term in which it was applied. */
+        void onLogged(long micros, long term);
+
+        /** Called when the node becomes the leader, or ceases to be. */
+        void lead(boolean leader);
+    }
 
     /**
      * Creates a service that is not started.
@@ -66,12 +103,16 @@ public final class SequencerService implements ClusteredService, SequencedExchan
             OutputSink.Opening opening,
             Runnable takeSnapshot,
             BooleanSupplier isServing,
-            SequencerCounts counts) {
+            SequencerCounts counts,
+            LogTime logTime) {
+        this.logTime = logTime;
         this.opening = opening;
         this.takeSnapshot = takeSnapshot;
         this.isServing = isServing;
         this.counts = counts;
         node = options.node();
+        directory = options.directory();
+        unverifiedUntil = options.journal().unverifiedUntil();
         answerTimeoutNanos = options.sessions().answerTimeout().toNanos();
         snapshotIntervalMicros = options.journal().snapshotInterval().toNanos() / 1_000;
         maxBytes = options.journal().retainedOutputBytes() / 2;
@@ -80,16 +121,21 @@ public final class SequencerService implements ClusteredService, SequencedExchan
 
     @Override
     public void onStart(Cluster started, @Nullable Image snapshotImage) {
+        start(started, snapshotImage == null ? null : new SnapshotInput(snapshotImage, started.idleStrategy()));
+    }
+
+    /** Starts with a snapshot from any source, or without one. */
+    public void start(Cluster started, SnapshotReader.@Nullable BlockInput snapshot) {
         cluster = started;
         exchange.view().capacities().watch(this::compareHeap);
-        if (snapshotImage != null) {
-            SnapshotReader reader = new SnapshotReader(new SnapshotInput(snapshotImage, started.idleStrategy()));
+        if (snapshot != null) {
+            SnapshotReader reader = new SnapshotReader(snapshot);
             exchange.transfer(reader);
             reader.finish();
             snapshotCommands = exchange.commandNumber();
             counts.snapshotOutput.lazySet(exchange.outputNumber());
         }
-        outputs = opening.open(started, exchange.outputNumber() + 1);
+        outputs = new HeldOutputs(opening.open(started, exchange.outputNumber() + 1), exchange.outputNumber());
         updateCounts();
         LOG.info(
                 "node {} starts at command {} and output {}, outputs up to {} are recorded",
@@ -111,15 +157,34 @@ public final class SequencerService implements ClusteredService, SequencedExchan
 
     @Override
     public void onSessionMessage(
-            ClientSession from, long timestamp, DirectBuffer buffer, int offset, int length, Header header) {
+            @Nullable ClientSession from, long timestamp, DirectBuffer buffer, int offset, int length, Header header) {
+        requireRunning();
+        try {
+            if (from == null) {
+                exchange.apply(buffer, offset, length, Aeron.NULL_VALUE, timestamp);
+                updateCounts();
+            } else {
+                onBatch(from, timestamp, buffer, offset, length);
+            }
+        } catch (DivergenceException | VersionException refused) {
+            throw stop(refused);
+        }
+    }
+
+    private void onBatch(ClientSession from, long timestamp, DirectBuffer buffer, int offset, int length) {
         LeaderLatency latency = counts.latency();
         long began = latency == null ? 0 : latency.now();
+        boolean hadBacklog = exchange.view().hasBacklog();
         long before = exchange.commandNumber();
         session = from;
         if (!exchange.apply(buffer, offset, length, from.id(), timestamp)) {
             SequencerCounts.add(counts.refusedBatches);
         }
         session = null;
+        if (!hadBacklog && exchange.view().hasBacklog()) {
+            // The slices must go on even if no further command comes.
+            schedule(timestamp + MIN_WAIT_MICROS);
+        }
         if (latency != null) {
             latency.applied(timestamp, began, (int) (exchange.commandNumber() - before), exchange.outputNumber());
         }
@@ -132,7 +197,8 @@ public final class SequencerService implements ClusteredService, SequencedExchan
 
     @Override
     public void onTimerEvent(long correlationId, long timestamp) {
-        exchange.passTime(timestamp);
+        applying(() -> exchange.passTime(timestamp));
+        logTime.onLogged(timestamp, term);
         long next = Math.max(timestamp + MIN_WAIT_MICROS, exchange.view().nextMoment());
         schedule(Math.min(timestamp + SECOND_MICROS, next));
         if (snapshotTime == 0) {
@@ -148,9 +214,16 @@ public final class SequencerService implements ClusteredService, SequencedExchan
 
     @Override
     public void onTakeSnapshot(ExclusivePublication publication) {
+        saveSnapshot(new SnapshotOutput(publication, startedCluster().idleStrategy()));
+    }
+
+    /** Takes a snapshot, and writes it to any destination. */
+    public void saveSnapshot(SnapshotWriter.BlockOutput output) {
         long began = System.nanoTime();
-        SnapshotWriter writer = new SnapshotWriter(
-                new SnapshotOutput(publication, startedCluster().idleStrategy()));
+        requireRunning();
+        requireVerified();
+        requireInvariants();
+        SnapshotWriter writer = new SnapshotWriter(output);
         exchange.transfer(writer);
         writer.finish();
         outputs.settle();
@@ -158,6 +231,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         snapshotCommands = exchange.commandNumber();
         bytesSinceSnapshot = 0;
         long nanos = System.nanoTime() - began;
+        counts.position.lazySet(startedCluster().logPosition());
         counts.snapshotNanos.lazySet(nanos);
         counts.snapshotCommand.lazySet(snapshotCommands);
         counts.snapshotOutput.lazySet(exchange.outputNumber());
@@ -176,18 +250,34 @@ public final class SequencerService implements ClusteredService, SequencedExchan
             TimeUnit timeUnit,
             int appVersion) {
         LOG.info("node {} is the leader of term {}, log position {}", leaderMemberId, leadershipTermId, logPosition);
-        schedule(timestamp + SECOND_MICROS);
+        Timelines before = exchange.view().timelines();
+        sameBuild = null;
+        trust();
+        applying(() -> ClusterLogReader.beginTerm(exchange, appVersion, logSessionId, timestamp));
+        Timelines now = exchange.view().timelines();
+        if (!now.equals(before)) {
+            LOG.info("{} begins after output {}", now.describe(), now.current().fork());
+        }
+        updateCounts();
+        term = leadershipTermId;
+        // Aeron takes this timestamp from the clock of its timeouts, so only a new timeline uses it.
+        logTime.onLogged(lastTime(), -1);
+        schedule(lastTime());
     }
 
     @Override
     public void onRoleChange(Cluster.Role role) {
         LOG.info("node {} has role {}", node, role);
         counts.role = role;
+        logTime.onLogged(lastTime(), -1);
+        logTime.lead(role == Cluster.Role.LEADER);
+        trust();
         if (role == Cluster.Role.LEADER && exchange.outputNumber() < outputs.recordedBefore()) {
             throw new RecordedOutputs.NodeFailure("outputs up to " + outputs.recordedBefore()
                     + " were given away before, but the journal ends at output " + exchange.outputNumber()
-                    + ". The disk has lost the end of the journal, for example in a power failure with sync level 0."
-                    + " Restore the directory from another node");
+                    + ". The disk has lost the end of the journal, for example in a power failure with sync"
+                    + " level 0. Move the directory away, and the node fetches a copy from the others. Restore"
+                    + " the only node from a backup");
         }
     }
 
@@ -219,6 +309,93 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         bytesSinceSnapshot += length;
     }
 
+    @Override
+    public void onChecksums(DirectBuffer buffer, int length) {
+        while (startedCluster().offer(buffer, 0, length) < 0) {
+            startedCluster().idleStrategy().idle();
+        }
+    }
+
+    @Override
+    public void onVerified(long number, long build) {
+        sameBuild = build == Build.ID;
+        trust();
+        counts.verified.lazySet(number);
+    }
+
+    @Override
+    public long build() {
+        return Build.ID;
+    }
+
+    @Override
+    public boolean excuses(long number) {
+        if (number <= unverifiedUntil) {
+            LOG.warn("output {} differs from its checksum, and exchange.unverified-until lets it pass", number);
+        }
+        return number <= unverifiedUntil;
+    }
+
+    /**
+     * A follower of another build than the leader's cannot know yet whether its state is right. It leaves the snapshot
+     * out, unless that has happened so often that its journal would fill the disk.
+     */
+    private void requireVerified() {
+        if (Boolean.FALSE.equals(sameBuild) && outputs.isHolding() && postponedSnapshots++ < MAX_POSTPONED_SNAPSHOTS) {
+            throw new AeronEvent(
+                    "no snapshot is taken, because the leader runs another build", AeronException.Category.WARN);
+        }
+        postponedSnapshots = 0;
+    }
+
+    private void trust() {
+        outputs.verified(exchange.verified(), Boolean.TRUE.equals(sameBuild) || counts.isLeader());
+    }
+
+    private void applying(Runnable event) {
+        requireRunning();
+        try {
+            event.run();
+        } catch (DivergenceException | VersionException refused) {
+            throw stop(refused);
+        }
+    }
+
+    /** Ends the node. Until then it must not apply, publish or save anything more. */
+    private AgentTerminationException stop(RuntimeException reason) {
+        AgentTerminationException end = new AgentTerminationException(reason);
+        stopped = end;
+        // The reason must be known before the end is.
+        startedCluster().context().errorHandler().onError(reason);
+        return end;
+    }
+
+    private void requireRunning() {
+        if (stopped != null) {
+            throw stopped;
+        }
+    }
+
+    /**
+     * A wrong state must not replace the last right snapshot and the journal after it, which alone can repair it. The
+     * cluster drops a snapshot that fails. The node goes on, because a fault of the code would end all nodes at once,
+     * and no operator could stop the market or freeze withdrawals.
+     */
+    private void requireInvariants() {
+        Optional<String> violation = exchange.view().violation();
+        counts.violated = violation.isPresent();
+        if (violation.isPresent()) {
+            snapshotTime = startedCluster().time();
+            bytesSinceSnapshot = 0;
+            throw new IllegalStateException("no snapshot is taken, because an invariant is violated after command "
+                    + exchange.commandNumber() + ": " + violation.get());
+        }
+    }
+
+    private long lastTime() {
+        return Math.max(exchange.time(), exchange.view().time());
+    }
+
     private boolean offerAgain(ClientSession to, DirectBuffer buffer, int length) {
         long deadline = System.nanoTime() + answerTimeoutNanos;
         while (System.nanoTime() - deadline < 0) {
@@ -232,12 +409,9 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         return false;
     }
 
+    /** The consensus module takes nothing during an election, which may wait for other nodes for any time. */
     private void schedule(long deadline) {
-        long until = System.nanoTime() + TIMER_TIMEOUT_NANOS;
         while (!startedCluster().scheduleTimer(SECOND, deadline)) {
-            if (System.nanoTime() - until > 0) {
-                throw new AgentTerminationException("the cluster does not accept the service's timer");
-            }
             startedCluster().idleStrategy().idle();
         }
     }
@@ -250,6 +424,16 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         counts.maxOrders.lazySet(capacities.orders());
         long heap = Heap.maxBytes();
         if (capacities.neededHeap() <= heap) {
+            long atPeak = capacities.neededHeap() + capacities.heapForIds();
+            if (atPeak > heap) {
+                LOG.warn(
+                        "node {} has a heap of {} MB, and needs {} MB if the exchange is full and gets {} client"
+                                + " order ids a second",
+                        node,
+                        heap >> 20,
+                        atPeak >> 20,
+                        capacities.idsPerSecond());
+            }
             return;
         }
         String why = "a heap of " + (heap >> 20) + " MB is too small for the " + capacities.orders()
@@ -262,6 +446,16 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     }
 
     private void updateCounts() {
+        if (counts.version != exchange.view().version() && exchange.commandNumber() > 0) {
+            counts.version = exchange.view().version();
+            VersionFile.raise(directory, counts.version);
+            LOG.info("version {} is in force at command {}", counts.version, exchange.commandNumber());
+        }
+        if (counts.simulated != exchange.view().simulated()) {
+            counts.simulated = exchange.view().simulated();
+        }
+        counts.timelines = exchange.view().timelines();
+        counts.position.lazySet(startedCluster().logPosition());
         counts.time.lazySet(exchange.time());
         if (planChanges != exchange.view().planChanges()) {
             planChanges = exchange.view().planChanges();

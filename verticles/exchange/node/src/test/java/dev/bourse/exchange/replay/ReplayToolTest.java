@@ -2,6 +2,9 @@ package dev.bourse.exchange.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.journal.JournalWriter;
+import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.platform.launch.CommandLines;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -101,6 +105,21 @@ class ReplayToolTest {
             assertThat(exitCode("replay", journal.toString())).isEqualTo(1);
             assertThat(errors.toString()).containsAnyOf("is damaged at command ", "is truncated in command ");
         }
+    }
+
+    @Test
+    @DisplayName("A replay stops at the first command whose outputs are not the recorded ones")
+    void stopsAtOtherOutputs() throws IOException {
+        UnsafeBuffer command = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
+        int length = new CommandWriter(command).openAccount(0, 1);
+        try (JournalWriter writer = new JournalWriter(journal)) {
+            // Each new core opens the account, but the core of a replay rejects the second command.
+            writer.append(new ExchangeCore(16), command, 0, length, 1, (output, offset, size) -> {});
+            writer.append(new ExchangeCore(16), command, 0, length, 1, (output, offset, size) -> {});
+        }
+
+        assertThat(exitCode("replay", journal.toString())).isEqualTo(1);
+        assertThat(errors.toString()).contains("output 2 of command 2 differs from the recorded one");
     }
 
     @Test

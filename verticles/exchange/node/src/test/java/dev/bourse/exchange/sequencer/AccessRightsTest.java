@@ -57,8 +57,8 @@ class AccessRightsTest {
             List<byte[]> opening = new TestMarket().opening();
             client.sendAll(opening);
             client.awaitAnswers();
-            client.await("the node's own count", () -> node.counts().commandNumber() == opening.size());
-            committed = opening.size();
+            client.await("the node's own count", () -> node.counts().commandNumber() == 1 + opening.size());
+            committed = 1L + opening.size();
         }
     }
 

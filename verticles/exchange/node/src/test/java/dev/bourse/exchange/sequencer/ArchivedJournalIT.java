@@ -1,8 +1,13 @@
 package dev.bourse.exchange.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.exchange.archive.ArchiveContents;
+import dev.bourse.exchange.archive.ArchiveReplay;
 import dev.bourse.exchange.archive.ArchivedJournal;
+import dev.bourse.exchange.archive.JournalArchive;
+import dev.bourse.exchange.archive.JournalPoint;
 import dev.bourse.exchange.archive.RestoredNode;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.core.ExchangeCore;
@@ -14,8 +19,12 @@ import io.aeron.cluster.RecordingLog;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -65,7 +74,7 @@ class ArchivedJournalIT {
         }
 
         List<String> all = replay(archive, 0);
-        assertThat(all.getFirst()).startsWith("AssetAdded outputNumber=1 ");
+        assertThat(all.getFirst()).startsWith("TimelineBegan outputNumber=1 ");
         assertThat(all.getLast()).isEqualTo(marked);
         List<String> last = replay(archive, Long.MAX_VALUE - 1);
         assertThat(last).hasSizeLessThan(all.size());
@@ -83,7 +92,7 @@ class ArchivedJournalIT {
 
         Path parent = directory.resolve("restored");
         Path restored = parent.resolve("node-0");
-        assertThat(RestoredNode.restore(archive, restored)).isPositive();
+        RestoredNode.restore(ArchiveContents.read(archive), Long.MAX_VALUE, restored);
         NodeOptions again = NodeUnderTest.options(parent, 0, 1, port);
         try (SequencerNode node = SequencerNode.start(again, ends::add);
                 TestClient client = client(node)) {
@@ -93,6 +102,81 @@ class ArchivedJournalIT {
             assertThat(openOrders).isPositive();
         }
         assertThat(ends).isEmpty();
+    }
+
+    @Test
+    @DisplayName(
+            "A node archives when it stops, and one that is restored to an earlier point goes on in the same archive")
+    void continuesAnArchiveOnANewTimeline() throws Exception {
+        Path archive = directory.resolve("archive");
+        NodeOptions options = NodeUnderTest.archiving(archive.toString(), directory, port);
+        long mistake;
+        long last;
+        try (SequencerNode node = SequencerNode.start(options, ends::add);
+                TestClient client = client(node)) {
+            client.sendAll(market.opening());
+            snapshot(node, client);
+            client.sendAll(market.orders(10));
+            client.awaitAnswers();
+            mistake = client.lastOutput() + 1;
+            snapshot(node, client);
+            client.sendAll(market.orders(10));
+            client.awaitAnswers();
+            last = client.lastOutput();
+        }
+        ArchiveContents first = ArchiveContents.read(archive);
+        List<String> before = replay(archive, 0);
+        assertThat(before).hasSize((int) last);
+        assertThat(ArchiveReplay.end(ArchiveContents.read(options.directory())).output())
+                .isEqualTo(last);
+
+        JournalPoint fork = ArchiveReplay.before(first, mistake);
+        assertThat(fork.output()).isEqualTo(mistake - 1);
+        NodeOptions again = NodeUnderTest.archiving(archive.toString(), directory.resolve("restored"), port);
+        RestoredNode.restore(first.forked(fork, 2), Long.MAX_VALUE, again.directory());
+        NextTimeline.mark(again.directory(), 2);
+        try (SequencerNode node = SequencerNode.start(again, ends::add);
+                TestClient client = client(node)) {
+            snapshot(node, client);
+        }
+
+        List<String> after = replay(archive, 0);
+        assertThat(after.subList(0, (int) fork.output())).isEqualTo(before.subList(0, (int) fork.output()));
+        assertThat(after.get((int) fork.output())).startsWith("TimelineBegan").endsWith("number=2");
+        assertThat(replay(archive.resolve("index-1"), 0)).isEqualTo(before);
+        ArchiveContents second = ArchiveContents.read(archive);
+        assertThat(ArchiveReplay.prove(second, ends::add)).singleElement().satisfies(stretch -> {
+            assertThat(stretch.last().output()).isEqualTo(after.size());
+        });
+        assertThat(ends).isEmpty();
+        assertThatThrownBy(() -> JournalArchive.in(archive).add(ArchiveContents.read(options.directory())))
+                .hasMessageContaining("has gone on with timeline 2 after a restore");
+        mendsADamagedNode(ArchiveContents.read(options.directory()), first, fork, last);
+        namesADamagedSnapshot(second);
+    }
+
+    private void mendsADamagedNode(ArchiveContents ofNode, ArchiveContents first, JournalPoint fork, long last)
+            throws IOException {
+        try (FileChannel file = FileChannel.open(ofNode.journal().getFirst().file(), StandardOpenOption.WRITE)) {
+            file.write(ByteBuffer.wrap(new byte[] {-1, 0, -1}), 40);
+        }
+        ArchiveContents older = first.forked(fork, 1).with(first.head().at(fork.timelines(), fork.position(), 0));
+        List<String> faults = new ArrayList<>();
+        ArchiveContents mended = older.followedBy(ofNode.intact(List.of(older), faults::add));
+        assertThat(faults).hasSize(1);
+        assertThat(ArchiveReplay.prove(mended, ends::add))
+                .as("an older copy and the rest of a damaged node make a whole journal")
+                .singleElement()
+                .satisfies(stretch -> assertThat(stretch.last().output()).isEqualTo(last));
+    }
+
+    private void namesADamagedSnapshot(ArchiveContents second) throws IOException {
+        Path damaged = second.snapshots().getFirst().files().getFirst().file();
+        byte[] bytes = Files.readAllBytes(damaged);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(damaged, bytes);
+        assertThat(ArchiveReplay.prove(second, ends::add)).isEmpty();
+        assertThat(ends).singleElement().asString().contains(damaged + " is damaged");
     }
 
     @Test
@@ -148,10 +232,10 @@ class ArchivedJournalIT {
 
     /** The list of snapshots is archived after the files. */
     private static long snapshots(Path archive) {
-        try (RecordingLog log = new RecordingLog(archive.resolve("cluster").toFile(), false)) {
-            return log.entries().stream()
-                    .filter(entry -> entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.serviceId == 0)
-                    .count();
+        try {
+            return ArchiveContents.read(archive).snapshots().size();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
         }
     }
 

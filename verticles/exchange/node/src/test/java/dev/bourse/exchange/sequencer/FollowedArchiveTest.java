@@ -8,13 +8,10 @@ import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.platform.process.FreePorts;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +34,7 @@ class FollowedArchiveTest {
                 TestClient client = new TestClient(node.driverDirectory(), ClientOptions.local(node.keys()))) {
             client.sendAll(market.opening());
             client.awaitAnswers();
-            client.await("the first archive", () -> Files.exists(archive.resolve("cluster/recording.log")));
+            client.await("the first archive", () -> Files.exists(archive.resolve("index")));
             FollowedArchive site = new FollowedArchive(archive, 0);
             try (FollowedOutputs outputs = site.open(1)) {
                 for (int i = 0; i < 3; i++) {
@@ -66,16 +63,14 @@ class FollowedArchiveTest {
             client.sendAll(market.opening());
             client.sendAll(market.orders(20_000));
             client.awaitAnswers();
-            client.await("three files", () -> file(archive, 2 << 20).isPresent());
         }
-        Files.delete(file(archive, 1 << 20).orElseThrow());
+        Path lost = file(archive, 1 << 20);
+        Files.delete(lost);
 
         assertThatThrownBy(() -> new FollowedArchive(directory, 0))
-                .hasMessage(directory + " is not the archive of a journal, it has no cluster/recording.log");
+                .hasMessage(directory + " is not the archive of a journal, it has no file index");
         try (FollowedOutputs outputs = new FollowedArchive(archive, 0).open(1)) {
-            assertThatThrownBy(() -> readAll(outputs))
-                    .hasMessage("the archive has a gap: 1048576 bytes are missing before "
-                            + file(archive, 2 << 20).orElseThrow());
+            assertThatThrownBy(() -> readAll(outputs)).hasMessageContaining(lost.toString());
         }
     }
 
@@ -87,13 +82,8 @@ class FollowedArchiveTest {
         }
     }
 
-    private static Optional<Path> file(Path archive, int position) {
-        try (Stream<Path> files = Files.list(archive.resolve("archive"))) {
-            return files.filter(file -> file.toString().endsWith("-" + position + ".rec"))
-                    .findFirst();
-        } catch (IOException absent) {
-            return Optional.empty();
-        }
+    private static Path file(Path archive, int position) {
+        return archive.resolve("journal/1-%016d".formatted(position));
     }
 
     private int follow(FollowedOutputs outputs) {

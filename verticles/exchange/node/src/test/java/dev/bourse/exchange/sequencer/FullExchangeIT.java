@@ -50,7 +50,7 @@ class FullExchangeIT {
 
             // One account without a limit stands for many accounts.
             client.send(market.allowOpenOrders(1, Integer.MAX_VALUE));
-            assertThat(sellUntilRefused(client, market)).endsWith("reason=CAPACITY");
+            assertThat(sellUntilRefused(client, market)).endsWith("reason=SHARE_USED");
             assertThat(trade(client, market)).anyMatch(output -> output.startsWith("Executed"));
 
             process.kill();

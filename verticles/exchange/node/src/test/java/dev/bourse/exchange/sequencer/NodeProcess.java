@@ -7,8 +7,10 @@ import dev.bourse.platform.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,8 +41,13 @@ final class NodeProcess {
         if (arguments.length > FAST_TIME) {
             FastTime time = FastTime.open(Path.of(arguments[FAST_TIME]));
             CalendarScheduler.start(
-                    SequencerNode.start(options, NodeProcess::end, time::micros),
-                    TradingCalendar.of(TradingCalendar.US_EQUITIES));
+                    SequencerNode.start(
+                            options,
+                            NodeProcess::end,
+                            () -> time.micros() * 1_000,
+                            new ClockOptions(Duration.ofDays(14), 5, Optional.empty(), true)),
+                    TradingCalendar.of(TradingCalendar.US_EQUITIES),
+                    () -> true);
         } else {
             SequencerNode.start(options, NodeProcess::end);
         }

@@ -3,6 +3,8 @@ package dev.bourse.exchange.sequencer;
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.access.SignedTransport;
+import dev.bourse.exchange.client.AeronContexts;
+import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.sequencer.NodeOptions.JournalOptions;
 import dev.bourse.exchange.sequencer.NodeOptions.NodeResources;
@@ -42,16 +44,8 @@ final class NodeUnderTest {
                 new NodePorts(Collections.nCopies(nodes, "127.0.0.1"), port),
                 directory.resolve("secrets"),
                 new NodeTimeouts(Duration.ofSeconds(1), Duration.ofMillis(200), Duration.ofSeconds(2)),
-                // A node that was offline needs the other nodes' journal of that time.
                 new JournalOptions(
-                        0,
-                        1 << 20,
-                        Duration.ZERO,
-                        nodes == 1 ? 2 : 100,
-                        outputBytes,
-                        1L << 20,
-                        archive,
-                        Duration.ofMillis(100)),
+                        0, 1 << 20, Duration.ZERO, 2, outputBytes, 1L << 20, archive, Duration.ofMillis(100)),
                 new NodeResources(1 << 20, 1 << 20, 1_000, 1_000),
                 new SessionOptions(Duration.ofMillis(200), Duration.ofSeconds(5), 20));
     }
@@ -61,10 +55,22 @@ final class NodeUnderTest {
         return options.keys().only(ProcessRole.GATEWAY);
     }
 
+    /** Returns the options of a client whose commands do not expire, because a busy machine may elect slowly. */
+    static ClientOptions patientClient(NodeOptions options) {
+        return new ClientOptions(
+                options.ingressEndpoints(),
+                gateway(options),
+                "127.0.0.1",
+                4_096,
+                1_344,
+                Duration.ofMinutes(2),
+                Duration.ofMillis(50));
+    }
+
     /** Starts the media driver of a client whose nodes run in other processes. */
     static MediaDriver clientDriver(Path directory, NodeOptions options) {
         return MediaDriver.launch(SignedTransport.ofClient(gateway(options))
-                .on(new MediaDriver.Context())
+                .on(AeronContexts.driver())
                 .aeronDirectoryName(directory.resolve("driver").toString())
                 .threadingMode(ThreadingMode.SHARED)
                 .sharedIdleStrategy(new BackoffIdleStrategy())

@@ -3,20 +3,28 @@ package dev.bourse.exchange.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.exchange.account.Assets;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.journal.JournalReplay;
 import dev.bourse.exchange.output.OutputSource;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.state.Timeline;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.time.Clock;
 import io.aeron.cluster.RecordingLog;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.assertj.core.util.introspection.FieldSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -51,7 +59,7 @@ class OneNodeTest {
             client.awaitAnswers();
 
             List<String> outputs = client.outputs(List.of(OutputSource.local(node.keys())), 1, client.lastOutput());
-            assertThat(outputs.stream().map(OneNodeTest::name).skip(13))
+            assertThat(outputs.stream().map(OneNodeTest::name).skip(14))
                     .containsExactly(
                             "OrderAccepted",
                             "OrderRested",
@@ -60,10 +68,82 @@ class OneNodeTest {
                             "Executed",
                             "Executed",
                             "OrderCancelled");
-            assertThat(client.answers.values().stream().flatMap(List::stream)).isEqualTo(outputs);
+            assertThat(client.answers.values().stream().flatMap(List::stream))
+                    .isEqualTo(outputs.subList(1, outputs.size()));
             assertThat(outputs).isEqualTo(ReplayedOutputs.outputs(sent, outputs));
             assertThat(client.outputs(List.of(OutputSource.local(node.keys())), 15, 16))
                     .isEqualTo(outputs.subList(14, 16));
+        }
+        assertThat(ends).isEmpty();
+    }
+
+    @Test
+    @DisplayName("A node with wrong money takes no snapshot and says so, and a restart repairs it from the journal")
+    void refusesSnapshotOfWrongState() {
+        List<SequencerService> services = new ArrayList<>();
+        try (SequencerNode node = SequencerNode.start(options, ends::add, started -> {
+                    services.add(new SequencerService(
+                            options,
+                            (cluster, next) -> OutputSink.none(),
+                            () -> {},
+                            () -> true,
+                            started.counts(),
+                            SequencerService.LogTime.IGNORED));
+                    return services.getFirst();
+                });
+                TestClient client = client(node)) {
+            send(client, market.opening());
+            client.awaitAnswers();
+            Assets assets = (Assets) field(services.getFirst(), "exchange", "core", "state", "assets");
+            assets.addToTotal(assets.assetId(0), 1);
+            node.requestSnapshot();
+            client.await("violation", () -> node.counts().isViolated() && node.errors() > 0);
+            assertThat(node.counts().snapshots()).isZero();
+        }
+        assertThat(ends).isEmpty();
+        try (SequencerNode node = start();
+                TestClient client = client(node)) {
+            client.await("snapshot", () -> {
+                node.requestSnapshot();
+                return node.counts().snapshots() > 0;
+            });
+            assertThat(node.counts().isViolated()).isFalse();
+            assertThat(node.counts().commandNumber()).isGreaterThanOrEqualTo(sent.size());
+        }
+    }
+
+    private static Object field(Object of, String... names) {
+        Object found = of;
+        for (String name : names) {
+            found = FieldSupport.EXTRACTION.fieldValue(name, Object.class, found);
+        }
+        return found;
+    }
+
+    @Test
+    @DisplayName("The node's timer runs the slices of a large order, and a restart repeats them")
+    void runsSlicesWithoutCommands() {
+        List<String> outputs;
+        try (SequencerNode node = start();
+                TestClient client = client(node)) {
+            send(client, market.opening());
+            send(
+                    client,
+                    IntStream.range(0, 2_100)
+                            .mapToObj(i -> market.order(1, Side.SELL, 100, 1))
+                            .toList());
+            send(client, List.of(market.order(2, Side.BUY, 100, 2_101)));
+            client.awaitAnswers();
+
+            long last = client.lastOutput() + 2 * 1_100 + 1;
+            outputs = client.outputs(List.of(OutputSource.local(node.keys())), 1, last);
+            assertThat(outputs.getLast()).startsWith("OrderRested").contains(" remaining=1 ");
+        }
+        try (SequencerNode node = start();
+                TestClient client = client(node)) {
+            send(client, List.of(market.markSnapshot(1)));
+            client.awaitAnswers();
+            assertThat(client.lastOutput()).isEqualTo(outputs.size() + 1);
         }
         assertThat(ends).isEmpty();
     }
@@ -163,6 +243,46 @@ class OneNodeTest {
     }
 
     @Test
+    @DisplayName("A marked node begins one new timeline before any other command, and its journal says so")
+    void beginsATimelineOnce() throws Exception {
+        Timelines first;
+        long fork;
+        try (SequencerNode node = start();
+                TestClient client = client(node)) {
+            send(client, market.opening());
+            client.awaitAnswers();
+            first = node.counts().timelines();
+            fork = client.lastOutput();
+        }
+        NextTimeline.mark(options.directory(), 3);
+        List<String> recorded = List.of();
+        for (int start = 0; start < 2; start++) {
+            try (SequencerNode node = start();
+                    TestClient client = client(node)) {
+                send(client, market.orders(1));
+                client.awaitAnswers();
+                recorded = client.bytes(List.of(OutputSource.local(node.keys())), 1, client.lastOutput());
+                Timelines now = node.counts().timelines();
+                assertThat(now)
+                        .isEqualTo(first.with(new Timeline(3, now.current().id(), fork)));
+            }
+        }
+
+        Path file = directory.resolve("exported.journal");
+        JournalExport.export(options.directory(), file);
+        List<String> replayed = new ArrayList<>();
+        JournalReplay.replay(
+                file,
+                Long.MAX_VALUE,
+                new ExchangeCore(100),
+                (buffer, offset, length) -> replayed.add(TestClient.hex(buffer, offset, length)));
+        assertThat(replayed).isEqualTo(recorded);
+
+        Files.writeString(options.directory().resolve(NextTimeline.FILE), "timeline 4");
+        assertThatThrownBy(this::start).isInstanceOf(StartFailure.class).hasMessageContaining("restore the node again");
+    }
+
+    @Test
     @DisplayName("A second node in the same directory is rejected, and the error has the first one's process")
     void rejectsADirectoryInUse() {
         try (SequencerNode node = start()) {
@@ -213,7 +333,7 @@ class OneNodeTest {
                             " is in use by process " + ProcessHandle.current().pid());
         }
 
-        assertThat(JournalExport.export(options.directory(), file)).isEqualTo(sent.size());
+        assertThat(JournalExport.export(options.directory(), file)).isEqualTo(1 + sent.size());
 
         List<String> replayed = new ArrayList<>();
         JournalReplay.replay(
@@ -225,8 +345,13 @@ class OneNodeTest {
     }
 
     @Test
-    @DisplayName("A changed byte in the journal ends the node, and the error has its position")
+    @DisplayName("The only node repairs its journal from its archive. Without one, it names the file and the cure")
     void rejectsADamagedJournal() throws Exception {
+        NodeOptions plain = options;
+        options = NodeUnderTest.archiving(
+                directory.resolve("archive").toString(),
+                directory,
+                plain.ports().base());
         try (SequencerNode node = start();
                 TestClient client = client(node)) {
             send(client, market.opening());
@@ -234,22 +359,60 @@ class OneNodeTest {
             client.awaitAnswers();
         }
         Path file = options.archiveDirectory().resolve(journal() + "-0.rec");
-        byte[] bytes = Files.readAllBytes(file);
-        bytes[100_000] ^= 1;
-        Files.write(file, bytes);
+        byte[] intact = Arrays.copyOf(Files.readAllBytes(file), 110_000);
+        flip(file, 100_000);
 
-        String why;
+        assertThatThrownBy(() -> SequencerNode.start(plain, ends::add))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageStartingWith(file + " is damaged")
+                .hasMessageContaining("Restore the node");
         try (SequencerNode node = start()) {
-            long deadline = System.nanoTime() + 20_000_000_000L;
-            while (node.ended() == null && System.nanoTime() - deadline < 0) {
-                Thread.onSpinWait();
-            }
-            why = String.valueOf(node.ended());
-            assertThat(node.counts().commandNumber()).isLessThan(2_000);
-        } catch (StartFailure refused) {
-            why = String.valueOf(refused.getMessage());
+            assertThat(node.repairs().repairs()).isOne();
+            assertThat(Files.readAllBytes(file)).startsWith(intact);
         }
-        assertThat(why).contains("the journal in").contains("is damaged").contains("Restore");
+    }
+
+    @Test
+    @DisplayName("The only node heals changed bytes in its snapshot, its outputs and all its lists")
+    void healsByItself() throws Exception {
+        try (SequencerNode node = start();
+                TestClient client = client(node)) {
+            send(client, market.opening());
+            for (int id = 1; id <= 2; id++) {
+                int taken = id;
+                send(client, market.orders(300));
+                send(client, List.of(market.markSnapshot(id)));
+                client.await("a snapshot", () -> node.counts().snapshots() == taken);
+            }
+            send(client, market.orders(300));
+            client.awaitAnswers();
+        }
+        try (RecordingLog log = new RecordingLog(options.clusterDirectory().toFile(), false)) {
+            flip(options.archiveDirectory().resolve(log.getLatestSnapshot(0).recordingId + "-0.rec"), 1_000);
+        }
+        flip(options.archiveDirectory().resolve("0-0.rec"), 50_000);
+        flip(options.archiveDirectory().resolve("archive.catalog"), 100);
+        flip(options.archiveDirectory().resolve("archive-mark.dat"), 0);
+        flip(options.clusterDirectory().resolve("recording.log"), 18);
+        flip(options.clusterDirectory().resolve("node-state.dat"), 29);
+
+        try (SequencerNode node = start();
+                TestClient client = client(node)) {
+            send(client, market.orders(10));
+            client.awaitAnswers();
+
+            List<String> outputs = client.outputs(List.of(OutputSource.local(node.keys())), 1, client.lastOutput());
+            assertThat(outputs).isEqualTo(ReplayedOutputs.outputs(sent, outputs));
+            assertThat(node.repairs().repairs()).isEqualTo(5);
+            assertThat(node.counts().snapshots()).isEqualTo(2);
+        }
+        assertThat(ends).isEmpty();
+    }
+
+    private static void flip(Path file, int offset) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[offset] ^= 1;
+        Files.write(file, bytes);
     }
 
     @Test
@@ -261,6 +424,50 @@ class OneNodeTest {
                         .contains("needs 256 MB")
                         .contains("Free some space"));
         assertThat(DiskSpace.shortage(Path.of("data"), 256L << 20, 256L << 20)).isEmpty();
+    }
+
+    @Test
+    @DisplayName("After a time that is three days ahead got into the log, the dead man's switch still fires")
+    void goesOnAfterAWrongTime() {
+        Clock ahead = () -> Clock.SYSTEM.nanos() + Duration.ofDays(3).toNanos();
+        try (SequencerNode node = SequencerNode.start(options, ends::add, ahead, ClockOptions.DEFAULT);
+                TestClient client = client(node)) {
+            send(client, market.opening());
+            client.awaitAnswers();
+        }
+        try (SequencerNode node = start();
+                TestClient client = client(node)) {
+            send(client, List.of(market.order(1, Side.SELL, 100, 10), market.cancelAfter(1, 100_000)));
+            client.awaitAnswers();
+            assertThat(client.answers.values().stream().flatMap(List::stream))
+                    .anyMatch(line -> line.contains("OrderRested"));
+            long answered = client.lastOutput();
+            client.await(
+                    "the timer",
+                    () -> node.counts().outputNumber() > answered
+                            && node.counts().openOrders() == 0);
+            assertThat(node.refusesClock()).isTrue();
+        }
+        assertThat(ends).isEmpty();
+    }
+
+    @Test
+    @DisplayName("A node whose service fails on its own thread at the start ends, and says why")
+    void endsIfAThreadFailsAtTheStart() {
+        OutputSink.Opening failing = (cluster, next) -> {
+            throw new IllegalStateException("Archive connect timeout");
+        };
+        try (SequencerNode node = SequencerNode.start(
+                options,
+                ends::add,
+                started -> new SequencerService(
+                        options, failing, () -> {}, () -> false, started.counts(), SequencerService.LogTime.IGNORED))) {
+            assertThatThrownBy(node::awaitStarted).hasMessageContaining("Archive connect timeout");
+            assertThat(ends).singleElement().asString().contains("Archive connect timeout");
+            // These read memory that the parts have unmapped by now.
+            assertThat(node.isServing()).isFalse();
+            node.requestSnapshot();
+        }
     }
 
     private SequencerNode start() {

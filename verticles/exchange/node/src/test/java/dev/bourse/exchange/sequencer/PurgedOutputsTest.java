@@ -58,6 +58,7 @@ class PurgedOutputsTest {
         try (SequencerNode node = SequencerNode.start(options, ends::add);
                 TestClient client = new TestClient(node.driverDirectory(), ClientOptions.local(node.keys()))) {
             FollowedOutputs.Source source = ConnectedOutputs.over(() -> connect(node));
+            applyToTwin(TestMarket.beginTimeline(1));
             send(client, market.opening());
             send(client, market.orders(1_000));
             client.awaitAnswers();
@@ -115,7 +116,7 @@ class PurgedOutputsTest {
                 long less = trade(node, 10);
                 assertThat(less).isLessThan(last);
                 try (FollowedDigest next =
-                        new FollowedDigest(source, directory.resolve("reader"), FollowedDigest.LAYOUT).readTo(less)) {
+                        new FollowedDigest(source, directory.resolve("reader"), Duration.ZERO).readTo(less)) {
                     assertThat(next.starts).containsExactly("FIRST 0 missed 0");
                     assertThat(next.snapshots.unusable()).isEqualTo(1);
                 }
@@ -178,8 +179,11 @@ class PurgedOutputsTest {
 
     private void send(TestClient client, List<byte[]> commands) {
         client.sendAll(commands);
-        commands.forEach(command -> twin.apply(
-                new UnsafeBuffer(command), 0, command.length, twin.commandNumber(), (buffer, offset, length) -> {}));
+        commands.forEach(this::applyToTwin);
+    }
+
+    private void applyToTwin(byte[] command) {
+        twin.apply(new UnsafeBuffer(command), 0, command.length, twin.commandNumber(), (buffer, offset, length) -> {});
     }
 
     private static List<String> linesOf(ExchangeState exchangeState) {

@@ -15,7 +15,10 @@ final class ReplayedOutputs {
         ExchangeCore core = new ExchangeCore(100);
         MessageText text = new MessageText();
         List<String> outputs = new ArrayList<>();
-        for (byte[] command : commands) {
+        List<byte[]> all = new ArrayList<>(commands);
+        all.addFirst(TestMarket.beginTimeline(
+                Long.parseLong(recorded.getFirst().replaceFirst(".* timelineId=(\\d+) .*", "$1"))));
+        for (byte[] command : all) {
             String recordedOutput = recorded.get(outputs.size());
             long time = Long.parseLong(recordedOutput.replaceFirst(".* timestamp=(\\d+) .*", "$1"));
             core.apply(

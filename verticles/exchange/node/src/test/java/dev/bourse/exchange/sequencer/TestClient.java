@@ -1,5 +1,6 @@
 package dev.bourse.exchange.sequencer;
 
+import dev.bourse.exchange.client.AeronContexts;
 import dev.bourse.exchange.client.AnswerListener;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.client.ExchangeAnswer;
@@ -36,7 +37,7 @@ final class TestClient implements AnswerListener, AutoCloseable {
     private long lastOutput;
 
     TestClient(String driverDirectory, ClientOptions options) {
-        aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driverDirectory));
+        aeron = Aeron.connect(AeronContexts.client(driverDirectory, Aeron.Configuration.DEFAULT_ERROR_HANDLER));
         session = new SequencerSession(aeron, options, this);
     }
 

@@ -25,6 +25,11 @@ final class TestMarket {
     private long correlationId;
     private final long[] clientOrderIds = new long[3];
 
+    /** Returns the command with which a node begins its journal. */
+    static byte[] beginTimeline(long exchangeId) {
+        return new TestMarket().command(w -> w.beginTimeline(0, 1, exchangeId));
+    }
+
     /** Returns the commands that open the market, with correlation ids from 1. */
     List<byte[]> opening() {
         List<byte[]> commands = new ArrayList<>();
@@ -94,14 +99,8 @@ final class TestMarket {
         return order;
     }
 
-    /** Lets the exchange approve transfers of USD up to an amount. */
-    byte[] approveUpTo(long amount) {
-        return command(w -> w.setApprovalLimit(next(), USD, amount));
-    }
-
-    /** Requests a withdrawal of USD. */
-    byte[] withdrawal(int account, long amount, String reference) {
-        return command(w -> w.withdraw(next(), account, USD, amount, reference));
+    byte[] cancelAfter(int account, long micros) {
+        return command(w -> w.setCancelTimer(next(), account, 0, micros));
     }
 
     byte[] tick() {

@@ -2,7 +2,6 @@ package dev.bourse.exchange.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.output.OutputReader;
@@ -12,7 +11,6 @@ import io.aeron.driver.MediaDriver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.IoUtil;
@@ -70,7 +68,7 @@ class ThreeNodesIT {
     void continuesAfterLeadersAreKilled() throws Exception {
         NodeOptions options = NodeUnderTest.options(directory, 0, NODES, port);
         try (MediaDriver driver = NodeUnderTest.clientDriver(directory, options);
-                TestClient client = new TestClient(driver.aeronDirectoryName(), clientOptions(options));
+                TestClient client = new TestClient(driver.aeronDirectoryName(), NodeUnderTest.patientClient(options));
                 OutputReader reader = new OutputReader(client.aeron, options.outputSources("127.0.0.1"), 1, 2_500)) {
             List<String> read = new ArrayList<>();
             send(client, reader, read, market.opening());
@@ -136,18 +134,6 @@ class ThreeNodesIT {
                 inFlight,
                 (System.nanoTime() - began) / 1_000_000);
         client.awaitAnswers();
-    }
-
-    /** A busy machine may need long to elect a leader, so commands must not expire. */
-    private static ClientOptions clientOptions(NodeOptions options) {
-        return new ClientOptions(
-                options.ingressEndpoints(),
-                NodeUnderTest.gateway(options),
-                "127.0.0.1",
-                4_096,
-                1_344,
-                Duration.ofMinutes(2),
-                Duration.ofMillis(50));
     }
 
     /** Restarts ended nodes, like a supervisor. A node that ended without being killed is an error. */

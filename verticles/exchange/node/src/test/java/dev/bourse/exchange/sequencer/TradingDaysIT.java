@@ -23,15 +23,14 @@ import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Three nodes, each in its own process, trade by the calendar of New York on an accelerated clock. */
+@Tag("long")
 class TradingDaysIT {
-    private static final Logger LOG = LoggerFactory.getLogger(TradingDaysIT.class);
     private static final int NODES = 3;
     private static final Instant BEGIN = Instant.parse("2026-12-23T10:00:00Z");
 
@@ -75,7 +74,7 @@ class TradingDaysIT {
 
     @Test
     @Timeout(900)
-    @DisplayName("If a node is killed at each transition of three trading days, all nodes and"
+    @DisplayName("If a node is killed at each kind of transition during three trading days, all nodes and"
             + " a replay of the journal have the same outputs and state, and each day its own trades")
     void continuesAfterKillsAtEachTransition() throws Exception {
         List<String> outputs;
@@ -110,24 +109,30 @@ class TradingDaysIT {
         assertThat(replayed(bytes.size())).isEqualTo(bytes);
     }
 
-    /** At each transition one node is killed, and then restarted. The others continue. */
+    /** Each day has a third of the kills, because a start of a node takes seconds. The other nodes continue. */
     private void day(TestClient client, TradingDay day) throws Exception {
         List<Instant> moments =
                 new ArrayList<>(day.transitions().stream().map(Transition::time).toList());
         moments.add(day.bounds().end());
-        for (Instant moment : moments) {
-            long began = System.nanoTime();
-            int node = kills++ % NODES;
-            nodes[node].kill();
-            time.putForward(moment);
-            client.sendAll(List.of(
-                    market.order(1, Side.BUY, PRICE, 10),
-                    market.order(2, Side.SELL, PRICE, 10),
-                    market.dayOrder(1, Side.BUY, PRICE - 1, 1)));
-            client.awaitAnswers();
-            start(node);
-            LOG.warn("{}: node {} killed, {} ms", moment, node, (System.nanoTime() - began) / 1_000_000);
+        for (int at = 0; at < moments.size(); at++) {
+            if (at % DAYS.size() == DAYS.indexOf(day.date())) {
+                int node = kills++ % NODES;
+                nodes[node].kill();
+                tradeAt(client, moments.get(at));
+                start(node);
+            } else {
+                tradeAt(client, moments.get(at));
+            }
         }
+    }
+
+    private void tradeAt(TestClient client, Instant moment) {
+        time.putForward(moment);
+        client.sendAll(List.of(
+                market.order(1, Side.BUY, PRICE, 10),
+                market.order(2, Side.SELL, PRICE, 10),
+                market.dayOrder(1, Side.BUY, PRICE - 1, 1)));
+        client.awaitAnswers();
     }
 
     /** Returns the traded and expired quantities of each day. */

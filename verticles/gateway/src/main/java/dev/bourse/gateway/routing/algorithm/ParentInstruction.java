@@ -1,5 +1,6 @@
 package dev.bourse.gateway.routing.algorithm;
 
+import dev.bourse.gateway.access.KeyLimits;
 import dev.bourse.gateway.routing.venue.RouteRequest;
 import java.math.BigDecimal;
 
@@ -24,8 +25,10 @@ public record ParentInstruction(
      * @param credential the session or key
      * @param clientOrderId empty if there is none
      * @param sequence the newest output of the exchange when the order arrived
+     * @param limits those of the key, which apply to each child order
      */
-    public record Owner(int account, String user, String credential, String clientOrderId, long sequence) {}
+    public record Owner(
+            int account, String user, String credential, String clientOrderId, long sequence, KeyLimits limits) {}
 
     /** How the child orders are executed. */
     public RouteRequest.Mode mode() {

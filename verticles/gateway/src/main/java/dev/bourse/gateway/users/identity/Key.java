@@ -1,5 +1,6 @@
 package dev.bourse.gateway.users.identity;
 
+import dev.bourse.gateway.access.KeyLimits;
 import dev.bourse.gateway.access.Scope;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Network;
@@ -15,12 +16,30 @@ import java.util.Set;
  * @param scopes what the key may be used for
  * @param networks where the key may be used from, empty for everywhere
  * @param expiresMillis time at which the key expires, 0 for never
+ * @param limits what the key may trade
  */
 public record Key(
-        String id, String label, long createdMillis, Set<Scope> scopes, List<Network> networks, long expiresMillis) {
+        String id,
+        String label,
+        long createdMillis,
+        Set<Scope> scopes,
+        List<Network> networks,
+        long expiresMillis,
+        KeyLimits limits) {
     public Key {
         scopes = Set.copyOf(scopes);
         networks = List.copyOf(networks);
+    }
+
+    /** A key without limits of its own. */
+    public Key(
+            String id,
+            String label,
+            long createdMillis,
+            Set<Scope> scopes,
+            List<Network> networks,
+            long expiresMillis) {
+        this(id, label, createdMillis, scopes, networks, expiresMillis, KeyLimits.NONE);
     }
 
     /** Returns true if the key has not expired. */

@@ -1,21 +1,26 @@
 package dev.bourse.gateway.users.identity;
 
+import dev.bourse.exchange.risk.Shares;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
  * The nonces of signed requests, for as long as their timestamps are accepted, so that no nonce is accepted twice. The
- * number of nonces is limited in total and per key. If there is no room, the request is rejected, because a nonce that
- * is not stored allows a replay. Not thread-safe.
+ * number of nonces is limited, and each user has a {@linkplain Shares share} for all keys together. If there is no
+ * room, the request is rejected, because a nonce that is not stored allows a replay. Not thread-safe.
  */
 public final class Nonces {
     private final long lifetimeMillis;
     private final int maxNonces;
-    private final int maxPerKey;
-    private final Map<String, LinkedHashMap<String, Long>> byKey = new HashMap<>();
-    private int size;
+    /** In the order in which they expire. */
+    private final LinkedHashMap<Nonce, Use> nonces = new LinkedHashMap<>();
+
+    private final Map<String, Integer> countByUser = new HashMap<>();
+
+    private record Nonce(String key, String text) {}
+
+    private record Use(String user, long expiresMillis) {}
 
     /** The result for a nonce. */
     public enum Verdict {
@@ -27,45 +32,32 @@ public final class Nonces {
     /**
      * @param lifetimeMillis how long a nonce is stored
      * @param maxNonces maximum number of nonces
-     * @param maxPerKey maximum number of nonces per key
      */
-    public Nonces(long lifetimeMillis, int maxNonces, int maxPerKey) {
+    public Nonces(long lifetimeMillis, int maxNonces) {
         this.lifetimeMillis = lifetimeMillis;
         this.maxNonces = maxNonces;
-        this.maxPerKey = maxPerKey;
     }
 
-    /** Stores a nonce of a key, unless it was used before or there is no room. */
-    public Verdict add(String key, String nonce, long nowMillis) {
-        LinkedHashMap<String, Long> ofKey = byKey.computeIfAbsent(key, added -> new LinkedHashMap<>());
-        removeExpired(ofKey, nowMillis);
-        if (ofKey.containsKey(nonce)) {
+    /** Stores a nonce of a user's key, unless it was used before or there is no room. */
+    public Verdict add(String user, String key, String text, long nowMillis) {
+        while (!nonces.isEmpty() && nonces.firstEntry().getValue().expiresMillis() <= nowMillis) {
+            countByUser.computeIfPresent(
+                    nonces.pollFirstEntry().getValue().user(), (name, count) -> count == 1 ? null : count - 1);
+        }
+        Nonce nonce = new Nonce(key, text);
+        if (nonces.containsKey(nonce)) {
             return Verdict.REPLAYED;
         }
-        if (size >= maxNonces) {
-            byKey.values().forEach(others -> removeExpired(others, nowMillis));
-            byKey.values().removeIf(Map::isEmpty);
-            byKey.put(key, ofKey);
-        }
-        if (size >= maxNonces || ofKey.size() >= maxPerKey) {
+        if (!Shares.admits(countByUser.getOrDefault(user, 0), nonces.size(), maxNonces, Shares.OF_ACCOUNT)) {
             return Verdict.NO_ROOM;
         }
-        ofKey.put(nonce, nowMillis + lifetimeMillis);
-        size++;
+        nonces.put(nonce, new Use(user, nowMillis + lifetimeMillis));
+        countByUser.merge(user, 1, Integer::sum);
         return Verdict.NEW;
     }
 
     /** The number of stored nonces. */
     public int size() {
-        return size;
-    }
-
-    /** The nonces of a key are stored in the order in which they expire. */
-    private void removeExpired(LinkedHashMap<String, Long> nonces, long nowMillis) {
-        Iterator<Long> expiries = nonces.values().iterator();
-        while (expiries.hasNext() && expiries.next() <= nowMillis) {
-            expiries.remove();
-            size--;
-        }
+        return nonces.size();
     }
 }

@@ -1,10 +1,12 @@
 package dev.bourse.gateway.users.identity;
 
+import com.nulabinc.zxcvbn.Zxcvbn;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
@@ -21,6 +23,11 @@ public final class Password {
     private static final int HASH = 32;
     private static final int MIN_LENGTH = 12;
     private static final int MAX_LENGTH = 128;
+    /** Three common parts in a row, as in {@code Summer2026!!}, take a tenth of this. */
+    private static final long MIN_GUESSES = 1_000_000_000;
+    /** The work of an estimate grows steeply with the length, so only the start of a long password counts. */
+    private static final int ESTIMATED_LENGTH = 24;
+
     private static final Pattern PHC = Pattern.compile("\\$argon2id\\$v=19\\$m=(\\d{1,7}),t=(\\d{1,2}),p=(\\d{1,2})"
             + "\\$([A-Za-z0-9+/]{1,64})\\$([A-Za-z0-9+/]{1,128})");
 
@@ -46,6 +53,29 @@ public final class Password {
                             "A password has " + MIN_LENGTH + " to " + MAX_LENGTH + " characters, not " + length)
                     .field(field);
         }
+    }
+
+    /**
+     * Rejects a password that an attacker would try early: a common one, a word, a name, a run on the keyboard, the
+     * name of its user, or a simple variation of these (NIST SP 800-63B, 5.1.1.2). It must not run on an event loop.
+     */
+    public static void checkUncommon(String field, String password, String user) {
+        // zxcvbn tries all combinations of signs that stand for the same letter, which can take seconds.
+        String estimated = password.substring(0, Math.min(password.length(), ESTIMATED_LENGTH))
+                .replaceAll("[{\\[<]", "(")
+                .replace('|', '!');
+        if (Estimator.ZXCVBN.measure(estimated, List.of(user, "bourse")).getGuesses() < MIN_GUESSES) {
+            throw Problem.of(
+                            ErrorCode.COMMON_PASSWORD,
+                            "The password is common, or is made of the user's name, a common word or a simple pattern."
+                                    + " Choose another one, such as four unrelated words")
+                    .field(field);
+        }
+    }
+
+    /** Loads the lists of passwords, words and names when the first password is set. */
+    private static final class Estimator {
+        static final Zxcvbn ZXCVBN = new Zxcvbn();
     }
 
     /** Hashes a password with a random salt. */

@@ -2,30 +2,39 @@ package dev.bourse.gateway.users.identity;
 
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.platform.access.AccessToken;
+import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.access.SigningKey;
 import dev.bourse.platform.access.VerifyingKey;
+import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The sessions of users. A session has a short-lived access token, and a refresh token for its next tokens. User and
  * role are those of the session, whatever a token contains. A refresh token is valid once. If it is used again, it was
- * copied, so the session ends. If there are too many sessions, the oldest one ends.
+ * copied, so the session ends. If there are too many sessions, the oldest one of the user with the most ends. Users
+ * that are not verified come first.
  *
  * <p>All gateways with the same secret accept the tokens. They share the changes of sessions, and a token is accepted
  * before its session is known here. The caller gives the time. Not thread-safe.
  */
 public final class Sessions {
     private static final int MAX_OF_USER = 20;
+    private static final int CHECKS_PER_SECOND = 10;
+    private static final int CHECK_BURST = 200;
+    private static final int MAX_CHECKED_USERS = 10_000;
 
     private final SigningKey access;
     private final Secret refresh;
@@ -38,6 +47,8 @@ public final class Sessions {
     private final LinkedHashMap<String, SessionState> sessions = new LinkedHashMap<>();
     /** Tokens with a valid signature. Checking a signature takes 100 us, and clients send the same token many times. */
     private final Map<String, AccessToken> verified;
+
+    private final TokenBuckets<String> checks = new TokenBuckets<>(CHECKS_PER_SECOND, CHECK_BURST, MAX_CHECKED_USERS);
 
     private long reused;
 
@@ -100,8 +111,7 @@ public final class Sessions {
      * the token. Otherwise {@link #reused} ends it.
      */
     public SessionState refresh(String token, long nowMillis) {
-        SessionState before = RefreshToken.read(token, refresh)
-                .or(() -> RefreshToken.read(token, reusable))
+        SessionState before = read(token)
                 .filter(read -> nowMillis < read.expiresMillis() && isLive(read.id(), read.user(), nowMillis))
                 .orElseThrow(() -> invalid("The refresh token is not valid, or its session has ended. Log in again"));
         SessionState known = sessions.getOrDefault(before.id(), before);
@@ -116,6 +126,15 @@ public final class Sessions {
                 false);
         sessions.put(next.id(), next);
         return next;
+    }
+
+    /** The id of the session to which a genuine refresh token belongs. */
+    public Optional<String> sessionOf(String refreshToken) {
+        return read(refreshToken).map(SessionState::id);
+    }
+
+    private Optional<SessionState> read(String refreshToken) {
+        return RefreshToken.read(refreshToken, refresh).or(() -> RefreshToken.read(refreshToken, reusable));
     }
 
     /** Makes a new refresh token work many times, for a cookie that all windows of a browser share. */
@@ -138,10 +157,14 @@ public final class Sessions {
     /** The next tokens of a session. */
     public Tokens tokens(SessionState session, long nowMillis) {
         long now = nowMillis / 1_000;
+        User user = users.user(session.user()).orElseThrow();
+        // Other groups believe the token. Staff without a second factor gets from them what anybody gets by
+        // registering.
+        boolean mustEnrol = users.mustEnrol(user);
         AccessToken token = new AccessToken(
                 session.user(),
-                users.user(session.user()).orElseThrow().role(),
-                users.isVerified(session.user()),
+                mustEnrol ? Role.TRADER : user.role(),
+                !mustEnrol && users.isVerified(session.user()),
                 session.id(),
                 issuer,
                 now,
@@ -241,6 +264,9 @@ public final class Sessions {
 
     private Optional<AccessToken> verified(String text, long nowMillis) {
         AccessToken known = verified.get(text);
+        if (known == null) {
+            admitCheck(text, nowMillis);
+        }
         Optional<AccessToken> read = known == null
                 ? AccessToken.read(text, access.verifying(), nowMillis / 1_000)
                 : Optional.of(known).filter(token -> nowMillis / 1_000 < token.expiresSeconds());
@@ -248,6 +274,19 @@ public final class Sessions {
             read.ifPresent(token -> verified.put(text, token));
         }
         return read.filter(token -> isLive(token.session(), token.user(), nowMillis));
+    }
+
+    /**
+     * Limits the checks of signatures, so that forged tokens cannot keep the thread busy. Only the owner knows the id
+     * of a session, so nobody else can use up a verified user's checks.
+     */
+    private void admitCheck(String text, long nowMillis) {
+        AccessToken.claimedSession(text)
+                .map(sessions::get)
+                .map(SessionState::user)
+                .filter(users::isVerified)
+                .or(() -> Optional.of("").filter(strangers -> AccessToken.isLike(text)))
+                .ifPresent(user -> checks.admit(user, nowMillis * 1_000_000));
     }
 
     private boolean isLive(String id, String user, long nowMillis) {
@@ -288,7 +327,12 @@ public final class Sessions {
         if (oldestOfUser != null && ofUser >= MAX_OF_USER) {
             end(oldestOfUser.id(), user, nowMillis);
         } else if (sessions.size() >= terms.maxSessions()) {
-            SessionState oldest = sessions.firstEntry().getValue();
+            Map<String, Long> counts = sessions.values().stream()
+                    .collect(Collectors.groupingBy(SessionState::user, Collectors.counting()));
+            SessionState oldest = Collections.min(
+                    sessions.values(),
+                    Comparator.comparing((SessionState session) -> users.isVerified(session.user()))
+                            .thenComparingLong(session -> -counts.getOrDefault(session.user(), 0L)));
             end(oldest.id(), oldest.user(), nowMillis);
         }
     }

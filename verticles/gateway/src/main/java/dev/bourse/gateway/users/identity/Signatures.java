@@ -50,7 +50,7 @@ public final class Signatures {
         this.secret = secret;
         windowMillis = window.toMillis();
         // A timestamp can be one window ahead of the clock, so the request is valid for two windows.
-        nonces = new Nonces(2 * windowMillis, maxNonces, Math.max(1, maxNonces / 4));
+        nonces = new Nonces(2 * windowMillis, maxNonces);
         this.seen = seen;
     }
 
@@ -89,7 +89,7 @@ public final class Signatures {
         String text = text(method, target, signed.timestamp(), signed.nonce(), body);
         boolean right = secretOf(signed.key()).verifies(text, signed.signature());
         Principal principal = owner(signed.key(), right, "signature", from, nowMillis);
-        rejectReplay(signed, signedMillis, nowMillis);
+        rejectReplay(principal.user(), signed, signedMillis, nowMillis);
         return principal;
     }
 
@@ -112,7 +112,8 @@ public final class Signatures {
             throw Problem.of(ErrorCode.ADDRESS_NOT_ALLOWED, "The key may not be used from " + from)
                     .field("Bourse-Key");
         }
-        return new Principal(user.name(), user.role(), "key:" + key.id(), key.scopes());
+        users.requireEnrolled(user);
+        return new Principal(user.name(), user.role(), "key:" + key.id(), key.scopes(), key.limits());
     }
 
     /** Returns false if the caller's API key has expired or was revoked. A caller without a key is always live. */
@@ -133,14 +134,14 @@ public final class Signatures {
         return nonces.size();
     }
 
-    private void rejectReplay(Signed signed, long signedMillis, long nowMillis) {
+    private void rejectReplay(String user, Signed signed, long signedMillis, long nowMillis) {
         ByteBuffer signature = ByteBuffer.wrap(Base64.getUrlDecoder().decode(signed.signature()));
         long high = signature.getLong();
         long low = signature.getLong();
         if (seen.contains(high, low)) {
             throw invalid("Bourse-Nonce", "Bourse-Nonce was used before with this key");
         }
-        switch (nonces.add(signed.key(), signed.nonce(), nowMillis)) {
+        switch (nonces.add(user, signed.key(), signed.nonce(), nowMillis)) {
             case NEW -> seen.add(high, low, signedMillis + windowMillis);
             case REPLAYED -> throw invalid("Bourse-Nonce", "Bourse-Nonce was used before with this key");
             case NO_ROOM ->

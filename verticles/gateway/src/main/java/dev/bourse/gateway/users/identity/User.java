@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param createdMillis time of creation
  * @param enabled whether the user may make calls
  * @param registered whether the user has registered without an operator and is not verified yet
- * @param credentials password, sessions and keys
+ * @param credentials password, second factor, sessions and keys
  * @param affiliation the own account or the firm
  */
 public record User(
@@ -30,19 +30,52 @@ public record User(
 
     /** A new user. */
     public static User created(String name, Role role, long createdMillis, String passwordHash, boolean registered) {
-        UserCredentials credentials = new UserCredentials(passwordHash, createdMillis, List.of(), List.of());
+        UserCredentials credentials =
+                new UserCredentials(passwordHash, createdMillis, List.of(), List.of(), Optional.empty());
         return new User(name, role, 1, createdMillis, true, registered, credentials, Optional.empty());
+    }
+
+    /** A trader who has registered from an address, as limits count it. */
+    public static User registered(String name, long createdMillis, String passwordHash, String address) {
+        User user = created(name, Role.TRADER, createdMillis, passwordHash, true);
+        return new User(
+                name, user.role, 1, createdMillis, true, true, user.credentials.withAddress(address), Optional.empty());
     }
 
     /** A new member of a firm. */
     public static User member(String name, long createdMillis, String passwordHash, FirmMembership membership) {
-        UserCredentials credentials = new UserCredentials(passwordHash, createdMillis, List.of(), List.of());
+        UserCredentials credentials =
+                new UserCredentials(passwordHash, createdMillis, List.of(), List.of(), Optional.empty());
         return new User(name, Role.TRADER, 1, createdMillis, true, false, credentials, Optional.of(membership));
     }
 
     /** Changes the password and ends all sessions. Also revokes the keys, unless they are to be kept. */
     public User withPassword(String hash, boolean keepKeys) {
         return with(credentials.withPassword(hash, keepKeys));
+    }
+
+    /**
+     * Enrols a second factor. Ends all sessions, because they began without it. Also revokes the keys, unless they are
+     * to be kept.
+     */
+    public User withSecondFactor(SecondFactor factor, boolean keepKeys) {
+        return with(
+                credentials.withPassword(credentials.passwordHash(), keepKeys).withSecondFactor(Optional.of(factor)));
+    }
+
+    /** Stores which codes of the second factor were used or guessed. */
+    public User withCodesUsed(SecondFactor factor) {
+        return with(credentials.withSecondFactor(Optional.of(factor)));
+    }
+
+    /** Removes the second factor. */
+    public User withoutSecondFactor() {
+        return with(credentials.withSecondFactor(Optional.empty()));
+    }
+
+    /** Leaves nothing but a password: no second factor, no session and no key, since a thief may have any of them. */
+    public User recovered(String passwordHash) {
+        return with(credentials.withPassword(passwordHash, false).withSecondFactor(Optional.empty()));
     }
 
     /** Enables or disables the user. Disabling ends all sessions. The keys work again once the user is enabled. */
@@ -71,17 +104,36 @@ public record User(
         return with(credentials.withoutKey(id));
     }
 
-    /** Assigns an account, or replaces the documents for it. */
-    public User withClaim(int account, long timeMillis, List<KycDocument> documents) {
-        AccountClaim claimed = new AccountClaim(account, timeMillis, documents, "", "", "");
+    /** Assigns an account, or replaces the name and the documents for it. Each claim is later than the one before. */
+    public User withClaim(int account, long timeMillis, String legalName, List<KycDocument> documents) {
+        long time = Math.max(
+                timeMillis, claim().map(earlier -> earlier.timeMillis() + 1).orElse(0L));
+        AccountClaim claimed = new AccountClaim(account, time, legalName, documents, "", "", "");
         return next(enabled, registered, credentials, Optional.of(claimed));
     }
 
-    /** Adds a decision on the account. */
-    public User withDecision(String decision, boolean verified, String operator, String reason) {
+    /** Adds a decision on the account, which can correct the legal name. */
+    public User withDecision(
+            String decision, boolean verified, String operator, String reason, Optional<String> legalName) {
         Optional<Affiliation> decided = claim().map(present -> new AccountClaim(
-                present.account(), present.timeMillis(), present.documents(), decision, operator, reason));
+                present.account(),
+                present.timeMillis(),
+                legalName.orElse(present.legalName()),
+                present.documents(),
+                decision,
+                operator,
+                reason));
         return next(enabled, registered && !verified, credentials, decided);
+    }
+
+    /** Gives the user an account that exists, so that a registration no longer expires. */
+    public User withAccount(AccountClaim claim) {
+        return next(enabled, false, credentials, Optional.of(claim));
+    }
+
+    /** Takes the account or the place in a firm away. */
+    public User withoutAffiliation() {
+        return next(enabled, registered, credentials, Optional.empty());
     }
 
     /** Sets the user's place in a firm. */

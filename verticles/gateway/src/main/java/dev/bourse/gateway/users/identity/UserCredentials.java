@@ -2,6 +2,7 @@ package dev.bourse.gateway.users.identity;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The credentials of a user.
@@ -10,9 +11,16 @@ import java.util.List;
  * @param generation increases whenever all sessions of the user end. It starts with the time of creation, so that a new
  *     user does not get the sessions of a removed one with the same name
  * @param keys keys that were not revoked, oldest first
- * @param addresses addresses from which the user has logged in, newest last, as limits count them
+ * @param addresses addresses from which the user has logged in, newest last, as limits count them. The first one stays,
+ *     because a registration counts for it
+ * @param secondFactor empty until the user has enrolled one
  */
-public record UserCredentials(String passwordHash, long generation, List<Key> keys, List<String> addresses) {
+public record UserCredentials(
+        String passwordHash,
+        long generation,
+        List<Key> keys,
+        List<String> addresses,
+        Optional<SecondFactor> secondFactor) {
     private static final int MAX_ADDRESSES = 20;
 
     public UserCredentials {
@@ -21,29 +29,41 @@ public record UserCredentials(String passwordHash, long generation, List<Key> ke
     }
 
     UserCredentials withPassword(String hash, boolean keepKeys) {
-        return new UserCredentials(hash, generation + 1, keepKeys ? keys : List.of(), addresses);
+        return new UserCredentials(
+                hash,
+                generation + 1,
+                keepKeys ? keys : List.of(),
+                addresses,
+                secondFactor.map(SecondFactor::withoutGuesses));
+    }
+
+    UserCredentials withSecondFactor(Optional<SecondFactor> factor) {
+        return new UserCredentials(passwordHash, generation, keys, addresses, factor);
     }
 
     UserCredentials withoutSessions() {
-        return new UserCredentials(passwordHash, generation + 1, keys, addresses);
+        return new UserCredentials(passwordHash, generation + 1, keys, addresses, secondFactor);
     }
 
     UserCredentials withKey(Key key) {
         List<Key> more = new ArrayList<>(keys);
         more.add(key);
-        return new UserCredentials(passwordHash, generation, more, addresses);
+        return new UserCredentials(passwordHash, generation, more, addresses, secondFactor);
     }
 
     UserCredentials withoutKey(String id) {
         List<Key> fewer = keys.stream().filter(key -> !key.id().equals(id)).toList();
-        return new UserCredentials(passwordHash, generation, fewer, addresses);
+        return new UserCredentials(passwordHash, generation, fewer, addresses, secondFactor);
     }
 
     UserCredentials withAddress(String address) {
         List<String> known = new ArrayList<>(addresses);
-        known.remove(address);
-        known.add(address);
-        List<String> newest = known.subList(Math.max(0, known.size() - MAX_ADDRESSES), known.size());
-        return new UserCredentials(passwordHash, generation, keys, newest);
+        if (!known.contains(address)) {
+            known.add(address);
+        }
+        if (known.size() > MAX_ADDRESSES) {
+            known.remove(1);
+        }
+        return new UserCredentials(passwordHash, generation, keys, known, secondFactor);
     }
 }

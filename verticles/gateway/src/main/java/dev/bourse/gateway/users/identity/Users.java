@@ -1,5 +1,11 @@
 package dev.bourse.gateway.users.identity;
 
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.Party;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,13 +19,51 @@ import org.jspecify.annotations.Nullable;
 
 /** All users in memory. Names, keys and accounts are unique. Not thread-safe. */
 public final class Users {
+    /** Begins the names of programs that run in the gateway's process. Nobody can register such a name. */
+    public static final String INTERNAL_PREFIX = "~";
+
     private final Map<String, User> users = new LinkedHashMap<>();
     private final Map<String, User> byKey = new HashMap<>();
     private final Map<Integer, User> byAccount = new HashMap<>();
     /** Users that have registered and are not verified yet, oldest first. */
     private final Set<String> registered = new LinkedHashSet<>();
 
+    private final boolean requiresSecondFactors;
     private int highestAccount;
+
+    /** @param requiresSecondFactors true in a real market */
+    public Users(boolean requiresSecondFactors) {
+        this.requiresSecondFactors = requiresSecondFactors;
+    }
+
+    /** Whether staff needs a second factor for everything, and traders for the calls that ask for a code. */
+    public boolean requiresSecondFactors() {
+        return requiresSecondFactors;
+    }
+
+    /**
+     * Whether the role of a user needs a second factor. Programs in the gateway's process have no password to add to.
+     */
+    public boolean needsSecondFactor(User user) {
+        return requiresSecondFactors
+                && user.role() != Role.TRADER
+                && !user.name().startsWith(INTERNAL_PREFIX);
+    }
+
+    /** Whether a user can do nothing until a second factor is enrolled. */
+    public boolean mustEnrol(User user) {
+        return needsSecondFactor(user) && user.credentials().secondFactor().isEmpty();
+    }
+
+    /** Rejects a user who {@link #mustEnrol}. */
+    public void requireEnrolled(User user) {
+        if (mustEnrol(user)) {
+            throw Problem.of(
+                    ErrorCode.SECOND_FACTOR_REQUIRED,
+                    "The role " + user.role().word()
+                            + " needs a second factor. Enrol one on the page, or at /v1/user/secondFactor");
+        }
+    }
 
     /**
      * Returns true if a change can be stored: it is the next version of its user, and its keys and account belong to no
@@ -91,6 +135,27 @@ public final class Users {
     /** Whether a user exists, and was verified or created by an operator. Such a user never expires. */
     public boolean isVerified(String name) {
         return user(name).filter(known -> !known.registered()).isPresent();
+    }
+
+    /** Whose share a caller uses: that of the user if it is verified, otherwise that of the address. */
+    public Party party(String name, Address from) {
+        // Nobody can register the name of a program or a service.
+        return isVerified(name) || name.startsWith("~") ? Party.of(name) : Party.of(from);
+    }
+
+    /** The same for a caller, who can also be a service. That has no user, but a share of its own. */
+    public Party party(Principal caller, Address from) {
+        return caller.role().isService() ? Party.of(caller.user()) : party(caller.user(), from);
+    }
+
+    /** The number of users that have registered from an address, and are not verified yet. */
+    public long registeredFrom(Address address) {
+        Optional<String> from = Optional.of(address.counted().toString());
+        return registered.stream()
+                .map(users::get)
+                .filter(user -> user != null
+                        && user.credentials().addresses().stream().findFirst().equals(from))
+                .count();
     }
 
     /** The number of users that have registered and are not verified yet. */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.platform.http.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Passwords are stored as Argon2id hashes in the PHC format. */
 class PasswordTest {
@@ -28,6 +30,39 @@ class PasswordTest {
         byte[] salt = "somesalt".getBytes(StandardCharsets.UTF_8);
         assertThat(Password.hash("password", salt, new Password.Cost(65_536, 2)))
                 .isEqualTo("$argon2id$v=19$m=65536,t=2,p=1$c29tZXNhbHQ$CTFhFdXPJO1aFaMaO6Mm5c8y7cJHAph8ArZWb2GRPPc");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "password1234",
+                "passwordpassword",
+                "P@ssw0rd12345",
+                "123456789012",
+                "qwertyuiop[]",
+                "!@#$%^&*()_+",
+                "1q2w3e4r5t6y7u8i",
+                "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa",
+                "iloveyou1234",
+                "administrator",
+                "Summer2026!!",
+                "thisisapassword",
+                "bourse123456",
+                "alexandra.k!",
+                "K.ardnaxela1",
+                "alexandra.k-is-me"
+            })
+    void aCommonPasswordOrTheNameOfItsUserIsRejected(String password) {
+        assertThatThrownBy(() -> Password.checkUncommon("password", password, "alexandra.k"))
+                .isInstanceOf(Problem.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"correct horse battery", "planning annual dinners", "x7#Lq9!vT2mw", "Grüezi wohl, Frau Stirnimaa"
+            })
+    void aPasswordNeedsNoSpecialKindsOfCharacters(String password) {
+        Password.checkUncommon("password", password, "ann");
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The tokens of sessions, and when they are rejected. */
@@ -25,7 +26,7 @@ class SessionsTest {
 
     private static final Sessions.Terms TERMS = new Sessions.Terms(Duration.ofMinutes(5), Duration.ofHours(1), 3);
 
-    private final Users users = new Users();
+    private final Users users = new Users(false);
     /** The changes that other gateways get. */
     private final List<SessionState> changes = new ArrayList<>();
 
@@ -37,6 +38,32 @@ class SessionsTest {
         String token = sessions.begin(ann, "s1", NOW).accessToken();
         assertThat(sessions.principal(token, NOW + 299_999)).contains(Principal.ofSession("ann", Role.TRADER, "s1-0"));
         assertThat(sessions.principal(token, NOW + 300_000)).isEmpty();
+    }
+
+    @Test
+    void aFullTableEndsASessionOfTheUserWithTheMost() {
+        String oldest = sessions.begin(ann, "s1", NOW).accessToken();
+        String eve = user("eve", Role.TRADER);
+        for (int session = 0; session < 10; session++) {
+            sessions.begin(eve, "e" + session, NOW);
+        }
+
+        assertThat(sessions.principal(oldest, NOW)).isPresent();
+        assertThat(sessions.size()).isEqualTo(3);
+    }
+
+    @Test
+    void forgedTokensUseUpTheChecksOfSignaturesButNotThoseOfOtherUsers() {
+        String token = sessions.begin(ann, "s1", NOW).accessToken();
+        Sessions other = new Sessions(SECRET, users, TERMS, change -> {});
+        other.apply(changes.getFirst(), 1);
+        String forged = token.substring(0, token.indexOf('.')) + ".AAAA.AAAA";
+
+        assertThatThrownBy(() -> IntStream.range(0, 1_000).forEach(attempt -> other.principal(forged, NOW)))
+                .isInstanceOfSatisfying(
+                        Problem.class,
+                        problem -> assertThat(problem.code().status()).isEqualTo(429));
+        assertThat(other.principal(token, NOW)).isPresent();
     }
 
     @Test

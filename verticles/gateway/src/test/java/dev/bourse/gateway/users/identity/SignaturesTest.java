@@ -26,7 +26,7 @@ class SignaturesTest {
 
     private static final Address HERE = Address.parse("192.0.2.1");
 
-    private final Users users = new Users();
+    private final Users users = new Users(false);
     private final Seen seen = new Seen();
     private final Signatures signatures = signatures();
 
@@ -146,12 +146,12 @@ class SignaturesTest {
 
     @Test
     void aRequestIsRejectedIfThereIsNoRoomForItsNonce() {
-        for (int i = 0; i < 25; i++) {
+        for (int i = 0; i < 10; i++) {
             send(signed("nonce-" + (100 + i), NOW), NOW);
         }
         Problem error = catchThrowableOfType(Problem.class, () -> send(signed("nonce-999", NOW), NOW));
         assertThat(error.code().status()).isEqualTo(429);
-        assertThat(signatures.remembered()).isEqualTo(25);
+        assertThat(signatures.remembered()).isEqualTo(10);
         assertThat(send(signed("nonce-999", NOW + 20_000), NOW + 20_000)).isNotNull();
         assertThat(signatures.remembered()).isEqualTo(1);
     }

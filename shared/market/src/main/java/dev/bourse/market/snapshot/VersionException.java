@@ -1,0 +1,31 @@
+package dev.bourse.market.snapshot;
+
+import java.util.Optional;
+
+/**
+ * Thrown if data has a {@link DataVersion} that this build does not read. The data is not damaged, so whoever catches
+ * this must not repair, replace or delete it.
+ */
+public final class VersionException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    VersionException(String what, long version) {
+        super(what + " has version " + version + ", and this build of Bourse reads "
+                + (DataVersion.OLDEST == DataVersion.ofBuild()
+                        ? "version " + DataVersion.ofBuild()
+                        : "versions " + DataVersion.OLDEST + " to " + DataVersion.ofBuild())
+                + (version > DataVersion.ofBuild()
+                        ? ". A newer release wrote it, start that release"
+                        : ". An older build wrote it, upgrade one release at a time"));
+    }
+
+    /** Returns the exception of this class among a failure and its causes. */
+    public static Optional<VersionException> in(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof VersionException found) {
+                return Optional.of(found);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.bourse.platform.config;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Decides what the configuration in Redis may contain. Whoever can change it has no account on the machines, so it has
+ * only the settings that are marked in {@code settings.properties}, and a new setting is local until it gets the mark.
+ */
+public final class SharedSettings {
+    /** An entry of {@code data.feed} that is the name of a feed, with or without markets, and therefore no path. */
+    public static final Pattern FEED = Pattern.compile("[a-z][a-z0-9-]*(:.*)?");
+
+    private static final String LOCALLY = "give it as an option, in the environment or in a file";
+
+    private SharedSettings() {}
+
+    /** Why Redis must not have this value, as a sentence that begins with the key. It never repeats the value. */
+    public static Optional<String> refusal(String key, String value) {
+        if (!Setting.isShared(key)) {
+            return Optional.of(key + " cannot be changed from afar, " + LOCALLY
+                    + ", allowed are the settings that docs/reference/settings.md marks as shared");
+        }
+        if (key.equals("data.feed") && !namesFeeds(value)) {
+            return Optional.of(key + " cannot name a file from afar, " + LOCALLY + ", allowed are names of feeds");
+        }
+        // The name of a logger can look like a password with its value.
+        boolean secret = !key.equals("log.levels") && !SecretMask.text(value).equals(value);
+        return secret
+                ? Optional.of(
+                        key + " has a secret, give it in the environment or in a file that only its user can read")
+                : Optional.empty();
+    }
+
+    private static boolean namesFeeds(String value) {
+        return value.isBlank() || Stream.of(value.split(",")).map(String::strip).allMatch(FEED.asMatchPredicate());
+    }
+}

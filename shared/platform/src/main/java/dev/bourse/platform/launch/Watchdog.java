@@ -1,0 +1,59 @@
+package dev.bourse.platform.launch;
+
+import dev.bourse.platform.telemetry.Health;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends a process that is not live. Kubernetes would do that too, but systemd, a container engine and a person at a
+ * terminal only see that it runs. Not thread-safe.
+ */
+final class Watchdog {
+    /** One a second. A process that stops in order may be not live for a moment. */
+    static final int FAILED_CHECKS = 10;
+
+    private final Health health;
+    private final Consumer<String> end;
+    private int failed;
+
+    Watchdog(Health health, Consumer<String> end) {
+        this.health = health;
+        this.end = end;
+    }
+
+    /** Starts to check on a thread of its own, on which {@code end} receives the reasons once. */
+    static void start(Health health, Consumer<String> end) {
+        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().name("watchdog").daemon().factory());
+        thread.scheduleWithFixedDelay(new Watchdog(health, end)::check, 1, 1, TimeUnit.SECONDS);
+        Runtime.getRuntime().addShutdownHook(new Thread(thread::shutdown));
+    }
+
+    /** Puts the death of any thread into the log. */
+    static void watchThreads(Health health) {
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> onDeath(health, thread.getName(), failure));
+    }
+
+    /** The loops of Bourse go on after an exception, and pools replace their threads. An error ends a loop for good. */
+    static void onDeath(Health health, String thread, Throwable failure) {
+        LoggerFactory.getLogger(Watchdog.class).error("the thread {} has ended", thread, failure);
+        if (failure instanceof Error) {
+            health.live("threads", () -> Health.Status.down(thread + " has ended with " + failure));
+        }
+    }
+
+    void check() {
+        String reasons = health.liveness().entrySet().stream()
+                .filter(check -> !check.getValue().up())
+                .map(check -> check.getKey() + ": " + check.getValue().reason())
+                .collect(Collectors.joining("; "));
+        failed = reasons.isEmpty() ? 0 : failed + 1;
+        if (failed == FAILED_CHECKS) {
+            end.accept(reasons);
+        }
+    }
+}

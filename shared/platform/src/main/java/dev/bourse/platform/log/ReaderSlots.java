@@ -1,0 +1,86 @@
+package dev.bourse.platform.log;
+
+import dev.bourse.market.snapshot.Snapshot;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * How far the readers of a log have come, like the replication slots of PostgreSQL. Nobody can tell a reader that
+ * stands still from a dead one, so a slot counts for less the longer its reader is silent. Only the writer's clock
+ * measures that time. Used by one thread at a time.
+ */
+final class ReaderSlots {
+    /** Silence after which a full log no longer waits for a reader. */
+    static final long WAIT_MILLIS = 60_000;
+
+    /** Silence after which nothing is kept for a reader. */
+    static final long FORGET_MILLIS = 300_000;
+
+    static final int MAX_SLOTS = 256;
+
+    /** The most that one append adds to a silence, because the writer may have paused, or be another one. */
+    private static final long MAX_STEP_MILLIS = 2_000;
+
+    /** What one report takes from a silence. So a reader that seldom catches up cannot slow the writer for ever. */
+    private static final long CREDIT_MILLIS = 5_000;
+
+    private final Map<String, Slot> slots = new TreeMap<>();
+    private long nowMillis;
+
+    /** @param after the last entry that the reader has */
+    private record Slot(long after, long silentMillis) {}
+
+    void hold(String reader, long after) {
+        Slot before = slots.get(reader);
+        long silent = before == null ? 0 : Math.min(before.silentMillis(), WAIT_MILLIS);
+        slots.put(reader, new Slot(after, Math.max(0, silent - CREDIT_MILLIS)));
+        if (slots.size() > MAX_SLOTS) {
+            slots.remove(Collections.max(
+                            slots.entrySet(), Map.Entry.comparingByValue(Comparator.comparingLong(Slot::silentMillis)))
+                    .getKey());
+        }
+    }
+
+    void release(String reader) {
+        slots.remove(reader);
+    }
+
+    /** Lets time pass for the readers that lack entries up to {@code last}. */
+    void elapse(long writersMillis, long last) {
+        long step = Math.clamp(writersMillis - nowMillis, 0, MAX_STEP_MILLIS);
+        nowMillis = writersMillis;
+        slots.replaceAll(
+                (reader, slot) -> slot.after() < last ? new Slot(slot.after(), slot.silentMillis() + step) : slot);
+        slots.values().removeIf(slot -> slot.silentMillis() >= FORGET_MILLIS);
+    }
+
+    /** Removes the slots of readers that lack entries before {@code first}, since these are gone. */
+    void dropBefore(long first) {
+        slots.values().removeIf(slot -> slot.after() < first - 1);
+    }
+
+    /** The last entry that all readers have. */
+    long read() {
+        return read(FORGET_MILLIS);
+    }
+
+    /** The last entry that all readers have which are worth waiting for. */
+    long readByAwaited() {
+        return read(WAIT_MILLIS);
+    }
+
+    void transfer(Snapshot snapshot) {
+        nowMillis = snapshot.number("the writer's time", nowMillis);
+        snapshot.values("slots", slots, String.class, Slot.class);
+    }
+
+    private long read(long maxSilentMillis) {
+        long least = Long.MAX_VALUE;
+        for (Slot slot : slots.values()) {
+            least = slot.silentMillis() < maxSilentMillis ? Math.min(least, slot.after()) : least;
+        }
+        return least;
+    }
+}

@@ -1,0 +1,160 @@
+package dev.bourse.chaos.analysis;
+
+import dev.bourse.chaos.seed.SimulatedDisk;
+import dev.bourse.chaos.seed.SimulatedProcess;
+import dev.bourse.chaos.seed.World;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Strikes a cluster at random times. Each seed uses only some kinds of faults, because a fault that is always there
+ * hides what needs its absence. The faults stay within what the cluster promises to survive: a majority is left, or all
+ * processes die and have their files.
+ */
+final class AnalysisFaults {
+    /** The longest pause and the longest partition. */
+    private static final long LONG_MILLIS = 25_000;
+
+    private final World world;
+    private final SimulatedCluster cluster;
+    private final List<Kind> kinds = new ArrayList<>();
+    private final long gapMillis;
+    private boolean partitioned;
+    private boolean ended;
+
+    private enum Kind {
+        KILL,
+        STOP,
+        PAUSE,
+        PARTITION,
+        LOST_MESSAGES,
+        CONGESTION,
+        FAILED_CHANGES,
+        CLOCK_STEP,
+        FULL_DISK,
+        TORN_WRITE,
+        KILL_ALL
+    }
+
+    AnalysisFaults(World world, SimulatedCluster cluster) {
+        this.world = world;
+        this.cluster = cluster;
+        for (Kind kind : Kind.values()) {
+            boolean possible =
+                    kind.compareTo(Kind.FULL_DISK) < 0 || cluster.layout().folders() != Deployment.Folders.NONE;
+            if (possible && world.chance(0.5)) {
+                kinds.add(kind);
+            }
+        }
+        gapMillis = world.oneOf(List.of(1_000L, 3_000L, 8_000L));
+        if (!kinds.isEmpty()) {
+            later();
+        }
+    }
+
+    /** Begins no further fault. Those that have begun end by themselves. */
+    void end() {
+        world.note("the faults end");
+        ended = true;
+    }
+
+    /** Some faults follow closely, so that they meet the failover after the one before. */
+    private void later() {
+        world.after(world.chance(0.3) ? world.millis(0, 50) : world.millis(0, gapMillis), () -> {
+            if (!ended) {
+                Kind kind = world.oneOf(kinds);
+                if (!cluster.instances().isEmpty() && strike(kind, world.oneOf(cluster.instances()))) {
+                    world.count("fault " + kind);
+                }
+                later();
+            }
+        });
+    }
+
+    private boolean strike(Kind kind, SimulatedCluster.Instance victim) {
+        SimulatedProcess process = victim.process;
+        SimulatedDisk disk = cluster.disk(process.name());
+        if (!isAllowed(kind, victim)) {
+            return false;
+        }
+        switch (kind) {
+            case KILL -> process.kill();
+            case STOP -> victim.stop();
+            case PAUSE -> process.pause(duration());
+            case PARTITION -> partition(process);
+            case LOST_MESSAGES ->
+                during(
+                        "messages are lost",
+                        () -> world.network().lose(world.oneOf(List.of(0.02, 0.3, 1.0))),
+                        () -> world.network().lose(0));
+            case CONGESTION ->
+                during(
+                        "the network is slow",
+                        () -> world.network().congest(0.2, world.millis(1, 400)),
+                        () -> world.network().congest(0, Duration.ZERO));
+            case FAILED_CHANGES ->
+                during(
+                        "changes of maps fail",
+                        () -> cluster.hazelcast().failChanges(world.oneOf(List.of(0.2, 0.9))),
+                        () -> cluster.hazelcast().failChanges(0));
+            case CLOCK_STEP -> stepClock(process);
+            case FULL_DISK ->
+                during("a disk is full", () -> disk.fill(world.random().nextLong(4_096)), disk::repair);
+            case TORN_WRITE ->
+                during("a write kills", () -> disk.killAtChange(world.random().nextInt(1, 20)), disk::repair);
+            case KILL_ALL -> killAll();
+        }
+        return true;
+    }
+
+    private boolean isAllowed(Kind kind, SimulatedCluster.Instance victim) {
+        return switch (kind) {
+            case KILL, PAUSE, TORN_WRITE -> canSpare(victim);
+            case STOP -> canSpare(victim) && victim.isUp();
+            case PARTITION -> canSpare(victim) && !partitioned;
+            case KILL_ALL -> !partitioned;
+            case LOST_MESSAGES, CONGESTION, FAILED_CHANGES, CLOCK_STEP, FULL_DISK -> true;
+        };
+    }
+
+    /** Whether more than half of the members with data work without this one. */
+    private boolean canSpare(SimulatedCluster.Instance victim) {
+        long others = cluster.instances().stream()
+                .filter(other -> !other.equals(victim) && other.works())
+                .count();
+        return 2 * others > cluster.layout().processes().size() - 1;
+    }
+
+    private Duration duration() {
+        return world.millis(1, world.oneOf(List.of(500L, 4_000L, 8_000L, LONG_MILLIS)));
+    }
+
+    private void during(String what, Runnable begin, Runnable end) {
+        Duration time = world.millis(1, 6_000);
+        world.note(what + " for " + time.toMillis() + " ms");
+        begin.run();
+        world.after(time, end);
+    }
+
+    private void partition(SimulatedProcess process) {
+        partitioned = true;
+        world.network().partition(List.of(process));
+        world.after(duration(), () -> {
+            partitioned = false;
+            world.network().heal();
+        });
+    }
+
+    private void stepClock(SimulatedProcess process) {
+        Duration step = world.millis(1, world.oneOf(List.of(1_000L, 30_000L, 3 * 86_400_000L)))
+                .multipliedBy(world.chance(0.5) ? 1 : -1);
+        world.note("the clock of " + process + " steps by " + step.toMillis() + " ms");
+        process.stepClock(step);
+    }
+
+    private void killAll() {
+        cluster.instances().forEach(instance -> instance.process.kill());
+        cluster.hazelcast().restart();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.bourse.chaos.analysis;
+
+import dev.bourse.chaos.seed.World;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The processes and the settings of a run. Logs and windows are often tiny, so that their limits are reached.
+ *
+ * @param processes the groups of each process, by its name
+ * @param ticksBytes size of each log of ticks
+ * @param signalsBytes size of each log of signals
+ */
+record Deployment(
+        Map<String, List<String>> processes,
+        Folders folders,
+        long ticksBytes,
+        long signalsBytes,
+        Map<String, String> settings) {
+    private static final List<String> STAGES = List.of("data", "state", "classification");
+
+    /** Where the logs are copied. */
+    enum Folders {
+        NONE,
+        SHARED,
+        ONE_FOR_EACH
+    }
+
+    /** One process with all groups, and room for everything. */
+    static Deployment roomy() {
+        return new Deployment(Map.of("all", STAGES), Folders.NONE, 1 << 22, 1 << 22, Map.of());
+    }
+
+    static Deployment of(World world) {
+        Map<String, List<String>> processes = new TreeMap<>();
+        if (world.chance(0.5)) {
+            STAGES.forEach(group -> List.of(1, 2).forEach(number -> processes.put(group + number, List.of(group))));
+        } else {
+            List.of("a", "b", "c").forEach(name -> processes.put(name, STAGES));
+        }
+        Map<String, String> settings = new TreeMap<>();
+        settings.put("cluster.minimum", String.valueOf(processes.size() / 2 + 1));
+        settings.put("cluster.size", String.valueOf(world.chance(0.5) ? processes.size() : 0));
+        settings.put("data.logged-batch", world.oneOf(List.of("8", "64", "2048")));
+        settings.put("data.window", world.oneOf(List.of("1", "4", "64")));
+        settings.put("state.window", world.oneOf(List.of("1", "4", "32")));
+        settings.put("state.checkpoint", world.oneOf(List.of("100ms", "1s", "5s")));
+        processes.put("web", List.of("web"));
+        return new Deployment(
+                processes,
+                world.oneOf(List.of(Folders.values())),
+                world.oneOf(List.of(4_096L, 16_384L, 1L << 22)),
+                world.oneOf(List.of(4_096L, 16_384L, 1L << 20)),
+                settings);
+    }
+
+    /** Readers are lite members, as in Kubernetes. */
+    boolean hasData(String process) {
+        return !process.equals("web");
+    }
+}

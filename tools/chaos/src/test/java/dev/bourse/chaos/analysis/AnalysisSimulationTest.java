@@ -1,0 +1,54 @@
+package dev.bourse.chaos.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.chaos.seed.Outcome;
+import dev.bourse.chaos.seed.SeededSimulation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class AnalysisSimulationTest {
+    private static final int SEEDS = 200;
+    private static final SeededSimulation ANALYSIS = new AnalysisSimulation();
+
+    @Test
+    void underAllFaultsTheStatesAndSignalsAreThoseOfAnUndisturbedRun() {
+        Set<String> reached = new TreeSet<>();
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            reached.addAll(Outcome.of(ANALYSIS, seed).orThrow().counts().keySet());
+        }
+
+        assertThat(reached)
+                .as("the seeds prove nothing about what they no longer reach")
+                .contains(
+                        "fault KILL_ALL",
+                        "death during a write",
+                        "write to a full disk",
+                        "silent member removed",
+                        "change of a lease lost",
+                        "batch of a former owner",
+                        "gap in the ticks",
+                        "gap in the states",
+                        "gap in the signals",
+                        "data.log.full",
+                        "classification.log.full",
+                        "classification.signals.known",
+                        "state.rewinds");
+    }
+
+    @Test
+    void aSeedRepeatsItsTraceAndAnotherSeedHasAnother() {
+        List<String> first = new ArrayList<>();
+        List<String> again = new ArrayList<>();
+
+        Outcome outcome = Outcome.of(ANALYSIS, 3, first::add);
+
+        assertThat(Outcome.of(ANALYSIS, 3, again::add)).isEqualTo(outcome);
+        assertThat(again).isEqualTo(first).isNotEmpty();
+        assertThat(Outcome.of(ANALYSIS, 3)).as("without a trace").isEqualTo(outcome);
+        assertThat(Outcome.of(ANALYSIS, 4).digest()).isNotEqualTo(outcome.digest());
+    }
+}

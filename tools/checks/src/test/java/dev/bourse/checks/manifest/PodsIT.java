@@ -1,0 +1,166 @@
+package dev.bourse.checks.manifest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.bourse.checks.Repository;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.process.Program;
+import dev.bourse.programs.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Starts each workload of an overlay with its own command, settings and mounts, follows the tutorial of a real market
+ * to its first trade, and runs the jobs that back up and restore. Needs root. After a failure, the pods' logs stay in
+ * the folder.
+ */
+@Tag("long")
+class PodsIT {
+    private static final String FIRST_STEP = "umask 077";
+    /** The customers of the tutorial sign in and trade again, and the report has both trades. */
+    private static final String AFTER_THE_RESTORE = """
+        TESSA=$(login tessa 'seven bulbs under glass')
+        NOAH=$(login noah 'a barge full of onions')
+        OPERATOR=$(curl -s $API/session -H "$(code operator 1)" -H 'Content-Type: application/json' \
+          -d '{"user":"operator","password":"'$(cat .bourse/gateway/operator-password)'"}' | jq -r .accessToken)
+        ORDER='"symbol":"TULIP","orderType":"limit","price":"16.50","quantity":"10"'
+        as $TESSA $API/order -d '{"side":"sell",'$ORDER'}'
+        as $NOAH $API/order -d '{"side":"buy",'$ORDER'}'
+        awaitReport 16.50
+        as $OPERATOR "$API/reports/trades?format=json" | jq -c '[.rows[].account]'
+        """;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"complete", "production"})
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void thePodsOfAnOverlayTakeAnOrderAndBackItUp(String overlay) throws Exception {
+        assumeTrue(PodNetwork.isPossible(), "pods need network namespaces, which only root can create");
+        Optional<Path> image = image();
+        assumeTrue(image.isPresent(), "there is no image: ./bourse release makes it");
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        List<Map<String, Object>> documents = withServersSecretsAndAMarket(overlay);
+
+        try (OverlayCluster cluster = new OverlayCluster(folder, image.get(), documents)) {
+            cluster.apply();
+            cluster.startPods();
+            String api = "http://" + cluster.address("bourse-web") + "/v1";
+
+            assertThat(followTheTutorial(api, documents)).contains("{\"status\":\"filled\",\"value\":\"1640.00\"");
+            awaitTheTradeAt(api + "/marketdata/trades?symbol=TULIP");
+            awaitTheTradeAt(api + "/analysis/states/TULIP");
+
+            Map<String, Object> backup = Manifests.named(documents, "CronJob", "bourse-backup");
+            assertThat(cluster.run("backup", YamlValues.map(backup, "spec", "jobTemplate")))
+                    .doesNotContain("lacks");
+            if (overlay.equals("complete")) {
+                cluster.loseAllBut("bourse-backup", "bourse-archive");
+                for (Map<String, Object> job :
+                        Manifests.ofKind(Manifests.render("restore"), "Job").toList()) {
+                    cluster.run(YamlValues.text(job, "metadata", "name"), job);
+                }
+                cluster.startPods();
+
+                assertThat(run(api, AFTER_THE_RESTORE)).contains("\"status\":\"filled\"", "[1,2,1,2]");
+            }
+        }
+    }
+
+    /** An overlay that expects servers of one's own gets those of the overlay {@code complete}. */
+    private static List<Map<String, Object>> withServersSecretsAndAMarket(String overlay) throws IOException {
+        List<Map<String, Object>> documents = new ArrayList<>(Manifests.render(overlay));
+        if (!overlay.equals("complete")) {
+            for (Map<String, Object> document : Manifests.render("complete")) {
+                Map<String, Object> metadata = YamlValues.map(document, "metadata");
+                if (YamlValues.text(metadata, "name").matches("bourse-(postgres|redis|servers-.*)")
+                        && !document.containsValue("NetworkPolicy")) {
+                    metadata.remove("namespace");
+                    document.put("metadata", metadata);
+                    documents.add(document);
+                }
+            }
+        }
+        documents.addAll(Manifests.documents(Program.runOrThrow(
+                "sh", Manifests.folder().resolve("servers/secrets.sh").toString())));
+        Manifests.ofKind(Manifests.render("restore"), "ConfigMap")
+                .filter(map -> overlay.equals("complete")
+                        && YamlValues.map(map, "data").containsKey("TIMELINE"))
+                .forEach(documents::add);
+        Map<String, String> market = Map.of("market.yaml", blocksOfTheTutorial("yaml"));
+        Manifests.ofKind(documents, "ConfigMap")
+                .filter(map -> YamlValues.map(map, "data").containsKey("market.yaml"))
+                .forEach(map -> map.put("data", market));
+        return documents;
+    }
+
+    private String followTheTutorial(String api, List<Map<String, Object>> documents) throws IOException {
+        Files.writeString(
+                Files.createDirectories(folder.resolve(".bourse/gateway")).resolve("operator-password"),
+                YamlValues.text(Manifests.named(documents, "Secret", "bourse-operator"), "stringData", "password"));
+        String steps = blocksOfTheTutorial("bash");
+        return run(api, steps.substring(steps.indexOf(FIRST_STEP)) + "awaitReport 16.40");
+    }
+
+    /** Runs commands with the functions of the tutorial. */
+    private String run(String api, String commands) throws IOException {
+        String steps = blocksOfTheTutorial("bash");
+        String script = steps.substring(0, steps.indexOf(FIRST_STEP)) + """
+            awaitReport() {
+              for _ in {1..99}; do as $OPERATOR "$API/reports/trades?format=json" | grep -F $1 && return; sleep 1; done
+              exit 1
+            }
+            """ + "API=" + api + "\n" + commands;
+        ProcessBuilder bash = new ProcessBuilder("bash", "-c", script).directory(folder.toFile());
+        bash.environment().put("no_proxy", "*");
+        for (Path program : List.of(ApiServer.provide(Programs.JQ), ApiServer.provide(Programs.OATHTOOL))) {
+            bash.environment().merge("PATH", ":" + program.getParent(), String::concat);
+        }
+        Program.Result result = Program.run(bash);
+        assertThat(result.code()).as(result.text()).isZero();
+        return result.text();
+    }
+
+    private static void awaitTheTradeAt(String url) {
+        Eventually.equalSlowly("the trade", () -> {
+            String answer = Program.run("curl", "-sS", "--noproxy", "*", url).text();
+            return answer.contains("16.4") ? "the trade" : answer;
+        });
+    }
+
+    private static String blocksOfTheTutorial(String language) throws IOException {
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(Files.readString(Repository.root().resolve("docs/start/market.md")))
+                .results()
+                .map(block -> block.group(1))
+                .collect(Collectors.joining());
+    }
+
+    private static Optional<Path> image() throws IOException {
+        Path release = Repository.root().resolve("target/release");
+        if (!Files.isDirectory(release)) {
+            return Optional.empty();
+        }
+        try (Stream<Path> files = Files.list(release)) {
+            return files.filter(file -> file.toString().endsWith("-image.tar")).findFirst();
+        }
+    }
+}

@@ -1,0 +1,229 @@
+package dev.bourse.cli.backup;
+
+import dev.bourse.market.csv.Csv;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.FileFailures;
+import dev.bourse.platform.file.PrivateFiles;
+import java.io.BufferedWriter;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes what a restore loses: each change into {@code changes.csv}, and their sums into {@code accounts.csv}. It takes
+ * lots, ticks and smallest units, and writes decimals. Not thread-safe. Methods block.
+ */
+final class LossLists implements Closeable {
+    static final String CHANGES = "changes.csv";
+    static final String ACCOUNTS = "accounts.csv";
+
+    private static final int SHOWN = 20;
+
+    private final Map<Integer, Asset> assets = new HashMap<>();
+    private final Map<Integer, Instrument> instruments = new HashMap<>();
+    private final SortedMap<Integer, Sums> accounts = new TreeMap<>();
+    private final Path folder;
+    private @Nullable PrintWriter changes;
+    private long count;
+
+    /** The output of a change, and its account, which is negative if it has none. */
+    record Change(long sequence, long time, int account) {}
+
+    /** A quantity in lots at a price in ticks, which is 0 for none. */
+    record Deal(int instrument, boolean buy, long lots, long ticks) {}
+
+    private record Asset(String symbol, int decimals) {
+        BigDecimal amount(long units) {
+            return BigDecimal.valueOf(units, decimals);
+        }
+    }
+
+    private record Instrument(String symbol, Asset base, Asset quote, BigDecimal lot, BigDecimal tick) {}
+
+    /** What an account has lost. */
+    private static final class Sums {
+        final SortedMap<String, BigDecimal> balances = new TreeMap<>();
+        long orders;
+        long executions;
+        long transfers;
+        long others;
+    }
+
+    LossLists(Path folder) throws IOException {
+        this.folder = folder;
+        Files.deleteIfExists(folder.resolve(CHANGES));
+        Files.deleteIfExists(folder.resolve(ACCOUNTS));
+    }
+
+    void asset(int id, String symbol, int decimals) {
+        assets.put(id, new Asset(symbol, decimals));
+    }
+
+    /** @param lotAndTick smallest units of the base asset in a lot, and those of the quote asset in a tick */
+    void instrument(int id, String symbol, int baseId, int quoteId, long[] lotAndTick) {
+        Asset base = asset(baseId);
+        Asset quote = asset(quoteId);
+        BigDecimal lot = base.amount(lotAndTick[0]);
+        BigDecimal tick = quote.amount(lotAndTick[1]).divide(lot, MathContext.DECIMAL128);
+        instruments.put(id, new Instrument(symbol, base, quote, lot, tick));
+    }
+
+    void order(Change change, long id, Deal deal) {
+        sums(change).orders++;
+        write(change, "order", id, deal, "");
+    }
+
+    /** An order that is open again after the restore, unless it was lost itself. */
+    void cancel(Change change, long id, Deal deal) {
+        sums(change).others++;
+        write(change, "cancel", id, deal, "");
+    }
+
+    /** Value and fee are in smallest units of the quote asset. */
+    void execution(Change change, long id, Deal deal, long value, long fee) {
+        Instrument instrument = instrument(deal);
+        BigDecimal quantity = instrument.lot().multiply(BigDecimal.valueOf(deal.lots()));
+        Asset quote = instrument.quote();
+        Sums sums = sums(change);
+        sums.executions++;
+        sums.balances.merge(instrument.base().symbol(), deal.buy() ? quantity : quantity.negate(), BigDecimal::add);
+        sums.balances.merge(quote.symbol(), quote.amount((deal.buy() ? -value : value) - fee), BigDecimal::add);
+        write(change, "execution", id, deal, "value=" + text(quote.amount(value)) + " fee=" + text(quote.amount(fee)));
+    }
+
+    /** @param units negative for a withdrawal. The balance changes with the state {@code paid} */
+    void transfer(Change change, long id, int assetId, long units, String state, String reference) {
+        Asset asset = asset(assetId);
+        Sums sums = sums(change);
+        sums.transfers++;
+        if (state.equals("paid")) {
+            sums.balances.merge(asset.symbol(), asset.amount(units), BigDecimal::add);
+        }
+        String kind = units < 0 ? "withdrawal" : "deposit";
+        String details = "state=" + state + " reference=" + reference;
+        write(
+                change,
+                Stream.of(kind, id, asset.symbol(), "", text(asset.amount(units).abs()), "", details));
+    }
+
+    /** Any other change, with the name and the fields of its output. */
+    void other(Change change, String kind, String details) {
+        if (change.account() >= 0) {
+            sums(change).others++;
+        }
+        write(change, Stream.of(kind, "", "", "", "", "", details));
+    }
+
+    long count() {
+        return count;
+    }
+
+    /** Writes the sums, and prints those of the first accounts. */
+    void finish(PrintWriter out) throws IOException {
+        if (count == 0) {
+            return;
+        }
+        try (PrintWriter file = open(ACCOUNTS)) {
+            file.println("account,orders,executions,transfers,others,balances");
+            accounts.forEach((account, sums) -> file.println(Csv.row(
+                    Stream.of(account, sums.orders, sums.executions, sums.transfers, sums.others, balances(sums)))));
+            if (file.checkError() || changes().checkError()) {
+                throw new IOException("cannot write the lists of losses to " + folder + ", name another with --losses");
+            }
+        }
+        String row = "%9s %8s %11s %10s %7s  %s%n";
+        if (!accounts.isEmpty()) {
+            out.printf(row, "account", "orders", "executions", "transfers", "others", "lost change of the balances");
+        }
+        accounts.entrySet().stream().limit(SHOWN).forEach(entry -> {
+            Sums sums = entry.getValue();
+            out.printf(row, entry.getKey(), sums.orders, sums.executions, sums.transfers, sums.others, balances(sums));
+        });
+        out.println("All " + accounts.size() + " accounts are in " + folder.resolve(ACCOUNTS) + ", and all " + count
+                + " changes in " + folder.resolve(CHANGES) + ".");
+    }
+
+    @Override
+    public void close() {
+        if (changes != null) {
+            changes.close();
+        }
+    }
+
+    /** There are no files unless something is lost. */
+    private PrintWriter changes() {
+        if (changes == null) {
+            try {
+                changes = open(CHANGES);
+            } catch (IOException unwritable) {
+                throw new StartFailure(
+                        FileFailures.message(unwritable) + ", name another folder with --losses", unwritable);
+            }
+            changes.println("account,sequence,time,kind,id,symbol,side,quantity,price,details");
+        }
+        return changes;
+    }
+
+    private static String balances(Sums sums) {
+        return sums.balances.entrySet().stream()
+                .filter(change -> change.getValue().signum() != 0)
+                .map(change ->
+                        change.getKey() + (change.getValue().signum() > 0 ? " +" : " ") + text(change.getValue()))
+                .collect(Collectors.joining("; "));
+    }
+
+    private void write(Change change, String kind, long id, Deal deal, String details) {
+        Instrument of = instrument(deal);
+        String quantity = text(of.lot().multiply(BigDecimal.valueOf(deal.lots())));
+        String price = deal.ticks() == 0 ? "" : text(of.tick().multiply(BigDecimal.valueOf(deal.ticks())));
+        write(change, Stream.of(kind, id, of.symbol(), deal.buy() ? "buy" : "sell", quantity, price, details));
+    }
+
+    private void write(Change change, Stream<Object> cells) {
+        Instant time = Instant.EPOCH.plus(change.time(), ChronoUnit.MICROS);
+        Stream<Object> first = Stream.of(change.account() < 0 ? "" : change.account(), change.sequence(), time);
+        changes().println(Csv.row(Stream.concat(first, cells)));
+        count++;
+    }
+
+    private Sums sums(Change change) {
+        return accounts.computeIfAbsent(change.account(), account -> new Sums());
+    }
+
+    private Asset asset(int id) {
+        return Objects.requireNonNull(assets.get(id), "an output names an asset that was never added");
+    }
+
+    private Instrument instrument(Deal deal) {
+        return Objects.requireNonNull(instruments.get(deal.instrument()), "an output names an unknown instrument");
+    }
+
+    private static String text(BigDecimal number) {
+        return number.stripTrailingZeros().toPlainString();
+    }
+
+    private PrintWriter open(String name) throws IOException {
+        Path file = PrivateCopy.parentOf(folder.resolve(name)).resolve(name);
+        FileChannel channel = PrivateFiles.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
+        return new PrintWriter(new BufferedWriter(Channels.newWriter(channel, StandardCharsets.UTF_8)));
+    }
+}

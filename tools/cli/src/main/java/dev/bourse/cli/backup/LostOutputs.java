@@ -1,0 +1,141 @@
+package dev.bourse.cli.backup;
+
+import dev.bourse.cli.backup.LossLists.Change;
+import dev.bourse.cli.backup.LossLists.Deal;
+import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.MessageText;
+import dev.bourse.exchange.protocol.AllocatedDecoder;
+import dev.bourse.exchange.protocol.AssetAddedDecoder;
+import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
+import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
+import dev.bourse.exchange.protocol.OrderRestedDecoder;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TransferChangedDecoder;
+import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.exchange.state.ExchangeInstrument;
+import dev.bourse.exchange.state.ExchangeStateVisitor;
+import dev.bourse.exchange.state.OutputDecoder;
+import dev.bourse.exchange.state.OutputListener;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.agrona.DirectBuffer;
+
+/** Lists the outputs that a journal has after a fork. Not thread-safe. */
+final class LostOutputs implements OutputListener, OutputConsumer, ExchangeStateVisitor {
+    private static final Pattern ACCOUNT = Pattern.compile(" accountId=(\\d+)");
+
+    /** Outputs that change nothing, or only repeat what another one says. */
+    private static final Pattern UNLISTED = Pattern.compile("(Rejected|\\w+Previewed|BookHashed|SnapshotMarked) .*");
+
+    private final OutputDecoder decoder = new OutputDecoder(this);
+    private final MessageText text = new MessageText();
+    private final LossLists lists;
+    private long sequence;
+    private long time;
+    private boolean listed;
+
+    LostOutputs(LossLists lists) {
+        this.lists = lists;
+    }
+
+    @Override
+    public void asset(int id, String symbol, int decimals) {
+        lists.asset(id, symbol, decimals);
+    }
+
+    @Override
+    public void instrument(ExchangeInstrument of) {
+        lists.instrument(
+                of.id(), of.symbol(), of.base(), of.quote(), new long[] {of.lotBaseUnits(), of.tickQuoteUnits()});
+    }
+
+    @Override
+    public void onOutput(DirectBuffer buffer, int offset, int length) {
+        listed = false;
+        decoder.decode(buffer, offset);
+        String line = listed ? "" : text.text(buffer, offset);
+        if (!listed && !UNLISTED.matcher(line).matches()) {
+            Matcher account = ACCOUNT.matcher(line);
+            lists.other(
+                    change(account.find() ? Integer.parseInt(account.group(1)) : -1),
+                    line.substring(0, line.indexOf(' ')),
+                    line.replaceFirst("^.*? correlationId=\\S+ ?", ""));
+        }
+    }
+
+    @Override
+    public long number() {
+        return sequence;
+    }
+
+    @Override
+    public void onHeader(long number, long timeMicros) {
+        sequence = number;
+        time = timeMicros;
+    }
+
+    @Override
+    public void onAssetAdded(AssetAddedDecoder event) {
+        lists.asset(event.assetId(), event.symbol(), event.decimals());
+    }
+
+    @Override
+    public void onInstrumentAdded(InstrumentAddedDecoder event) {
+        long[] units = {event.lotBaseUnits(), event.tickQuoteUnits()};
+        lists.instrument(event.instrumentId(), event.symbol(), event.baseAssetId(), event.quoteAssetId(), units);
+    }
+
+    @Override
+    public void onOrderAccepted(OrderAcceptedDecoder event) {
+        Deal deal = new Deal(event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price());
+        lists.order(change(event.accountId()), event.orderId(), deal);
+    }
+
+    @Override
+    public void onOrderRested(OrderRestedDecoder event) {
+        listed = true;
+    }
+
+    @Override
+    public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
+        listed = true;
+    }
+
+    @Override
+    public void onOrderCancelled(OrderCancelledDecoder event) {
+        Deal deal = new Deal(event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price());
+        lists.cancel(change(event.accountId()), event.orderId(), deal);
+    }
+
+    @Override
+    public void onExecuted(ExecutedDecoder event) {
+        Deal deal = new Deal(event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price());
+        lists.execution(change(event.accountId()), event.matchId(), deal, event.value(), event.fee());
+    }
+
+    @Override
+    public void onAllocated(AllocatedDecoder event) {
+        Deal deal = new Deal(event.instrumentId(), event.side() == Side.BUY, event.quantity(), 0);
+        lists.execution(change(event.accountId()), event.allocationId(), deal, event.value(), event.fee());
+    }
+
+    @Override
+    public void onTransferChanged(TransferChangedDecoder event) {
+        lists.transfer(
+                change(event.accountId()),
+                event.transferId(),
+                event.assetId(),
+                event.transferType() == TransferType.DEPOSIT ? event.amount() : -event.amount(),
+                event.state().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                event.reference());
+    }
+
+    private Change change(int account) {
+        listed = true;
+        return new Change(sequence, time, account);
+    }
+}

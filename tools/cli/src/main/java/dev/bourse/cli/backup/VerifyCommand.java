@@ -1,0 +1,149 @@
+package dev.bourse.cli.backup;
+
+import dev.bourse.database.SchemaDump;
+import dev.bourse.exchange.archive.ArchiveContents;
+import dev.bourse.exchange.archive.ArchiveReplay;
+import dev.bourse.exchange.archive.JournalPoint;
+import dev.bourse.platform.file.FileFailures;
+import dev.bourse.platform.redis.RedisDump;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code bourse verify}: proves that a backup or an archive can be restored. */
+@Command(
+        name = "verify",
+        exitCodeOnInvalidInput = 1,
+        description = {
+            "Proves that a backup can be restored, or names what is damaged.",
+            "It reads every file, replays the whole journal, and checks that the stores belong together. It needs no"
+                    + " server and no setting. The exit code is 2 if it finds a fault."
+        })
+public final class VerifyCommand implements Callable<Integer> {
+    private final Set<String> faults = new LinkedHashSet<>();
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Parameters(
+            paramLabel = "FOLDER",
+            description = "A backup, a folder of backups for its newest one, or the archive of a journal.")
+    private Path folder = Path.of("");
+
+    @Override
+    public Integer call() throws IOException {
+        boolean archive = !Backup.exists(folder) && ArchiveContents.exists(folder);
+        Path checked = archive || Backup.isOne(folder) || !Backup.exists(folder)
+                ? folder
+                : Backup.all(folder).getLast();
+        for (Path entry : Backup.entries(folder)) {
+            if (Backup.isIncomplete(entry)) {
+                out().println("WARNING: " + entry + " is still being written, or has failed");
+            }
+        }
+        attempt(() -> {
+            if (archive) {
+                journal(folder);
+            } else {
+                backup(Backup.open(checked));
+            }
+        });
+        faults.forEach(fault -> out().println("FAULT: " + fault));
+        out().println(checked + (faults.isEmpty() ? " is intact." : " is NOT intact."));
+        return faults.isEmpty() ? 0 : 2;
+    }
+
+    private void backup(Backup backup) throws IOException {
+        Map<String, String> damage = new TreeMap<>();
+        for (Store store : Store.values()) {
+            Map<String, String> ofStore = backup.damage(store);
+            damage.putAll(ofStore);
+            faults.addAll(ofStore.values());
+            if (backup.has(store) && (ofStore.isEmpty() || store == Store.EXCHANGE)) {
+                attempt(() -> read(backup, store));
+            } else if (!backup.has(store) && store != Store.FILES && store != Store.CHECKPOINTS) {
+                out().println("WARNING: the backup has no " + store);
+            }
+        }
+        if (damage.isEmpty()) {
+            faults.addAll(backup.mismatches());
+        } else if (!backup.noteDamaged(damage.keySet())) {
+            out().println("WARNING: the next backup in this folder would share the damaged files, so use a new one");
+        }
+    }
+
+    private void read(Backup backup, Store store) throws IOException {
+        switch (store) {
+            case EXCHANGE -> {
+                List<ArchiveReplay.Stretch> proven = journal(backup.archive());
+                long output = backup.manifest().number("output");
+                if (proven.isEmpty() || proven.getLast().last().output() != output) {
+                    faults.add("the journal does not end at sequence " + output + ", as it did in the backup");
+                }
+            }
+            case DATABASE -> {
+                for (Map.Entry<String, SchemaDump> dump : backup.dumps().entrySet()) {
+                    dump.getValue().check();
+                    say(store, dump.getValue().rows() + " rows of " + dump.getKey());
+                }
+            }
+            case REDIS -> say(store, RedisDump.check(backup.of(store)) + " keys");
+            case HISTORY, CHECKPOINTS, SECRETS, FILES ->
+                say(store, backup.names(store).size() + " files");
+        }
+    }
+
+    private List<ArchiveReplay.Stretch> journal(Path archive) throws IOException {
+        ArchiveContents contents = ArchiveContents.read(archive);
+        ArchiveContents intact = contents.intact(List.of(), faults::add);
+        List<ArchiveReplay.Stretch> proven = ArchiveReplay.prove(intact, faults::add);
+        for (ArchiveReplay.Stretch stretch : proven) {
+            JournalPoint first = stretch.first();
+            say(
+                    Store.EXCHANGE,
+                    "journal of " + stretch.last().timelines().describe() + ", replayed from "
+                            + (first.position() == 0 ? "the beginning" : first.describe()) + " to "
+                            + stretch.last().describe());
+        }
+        if (!Journals.hasEnd(intact)) {
+            faults.add("the journal of " + archive + " cannot be replayed to its end");
+        } else if (!contents.stretches().getLast().hasBeginning()) {
+            out().println("WARNING: nodes had deleted parts of the journal. Set exchange.archive to keep all of it");
+        }
+        return proven;
+    }
+
+    /** A check that reads files. */
+    @FunctionalInterface
+    private interface Check {
+        void run() throws IOException;
+    }
+
+    private void attempt(Check check) {
+        try {
+            check.run();
+        } catch (IOException failed) {
+            faults.add(FileFailures.message(failed));
+        }
+    }
+
+    private void say(Store store, String what) {
+        out().printf("%-12s %s%n", store, what);
+    }
+
+    private PrintWriter out() {
+        return Objects.requireNonNull(spec).commandLine().getOut();
+    }
+}

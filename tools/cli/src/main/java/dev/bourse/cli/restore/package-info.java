@@ -1,8 +1,0 @@
-/**
- * Shows the exchange of an archive as it was at a moment, for {@code ./bourse restore --at}. The archived journal flows
- * in. Order books, trades, accounts and the analysis of that moment flow out, on loopback only.
- */
-@NullMarked
-package dev.bourse.cli.restore;
-
-import org.jspecify.annotations.NullMarked;

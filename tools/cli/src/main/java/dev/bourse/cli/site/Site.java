@@ -1,0 +1,184 @@
+package dev.bourse.cli.site;
+
+import dev.bourse.database.DatabaseOptions;
+import dev.bourse.exchange.access.Keyring;
+import dev.bourse.exchange.access.ProcessRole;
+import dev.bourse.exchange.archive.JournalArchive;
+import dev.bourse.gateway.users.FirstPassword;
+import dev.bourse.platform.config.CommandSettings;
+import dev.bourse.platform.config.MarketFile;
+import dev.bourse.platform.config.MarketOptions;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.servers.EmbeddedPostgres;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The places of all stores of a market, from the settings with which it is started. They need not exist.
+ *
+ * @param members the number of the exchange's nodes
+ * @param nodes the directories of those that the settings name
+ * @param archive {@code exchange.archive}, if it is a folder
+ * @param secrets the files of secrets, by their names in a backup
+ * @param databases the logins that the settings have, by schema. If there is none, the server is in {@code postgres}
+ * @param redis the server that the settings name. If there is none, it is in {@code redisFolder}
+ * @param checkpoints the folders with the snapshots of models, by group
+ * @param files the files that settings name, by their names in a backup
+ */
+public record Site(
+        SiteLayout layout,
+        int members,
+        List<Path> nodes,
+        Optional<Path> archive,
+        Map<String, Path> secrets,
+        Map<String, DatabaseOptions> databases,
+        Path postgres,
+        Optional<RedisAddress> redis,
+        Path redisFolder,
+        Path history,
+        Map<String, Path> checkpoints,
+        Map<String, Path> files) {
+    /** The name of the gateways' secret. */
+    public static final String GATEWAY_SECRET = "gateway/secret";
+
+    /** The name of the password that the first operator has not changed yet. */
+    public static final String FIRST_PASSWORD = "gateway/" + FirstPassword.FILE;
+
+    /** The settings that name a file. */
+    private static final List<String> FILES = List.of(
+            MarketOptions.FILE,
+            "calendar",
+            "data.universe",
+            "cluster.config",
+            "classification.range-payload",
+            "classification.crossover-payload",
+            "classification.reversion-payload",
+            "gateway.tls-certificate",
+            "gateway.tls-key");
+
+    /** The settings of this record that are no secrets. */
+    static final List<String> KEYS = Stream.concat(
+                    FILES.stream(),
+                    Stream.of(
+                            "exchange.directory",
+                            "exchange.secrets",
+                            "exchange.archive",
+                            "gateway.folder",
+                            "gateway.secret-file",
+                            "gateway.snapshot-folder",
+                            "marketdata.folder",
+                            "marketdata.snapshot-folder",
+                            "reporting.snapshot-folder",
+                            "history.folder",
+                            "history.snapshot-folder",
+                            "database.folder",
+                            "redis.folder"))
+            .toList();
+
+    /**
+     * Reads the settings.
+     *
+     * @throws StartFailure with all their faults
+     */
+    public static Site of(SiteLayout layout, Settings settings) {
+        layout.folders()
+                .forEach((key, folder) ->
+                        settings.provide(key, settings.text(key).orElse(folder)));
+        int members = layout == SiteLayout.TRADING ? SiteLayout.TRADING_NODES : settings.integer("exchange.members", 1, 1, 9);
+        List<Path> nodes = nodes(layout, members, settings);
+        Path ofExchange = settings.text("exchange.secrets")
+                .map(Path::of)
+                .orElseGet(() -> Keyring.folderOf(nodes.getFirst(), members));
+        Path gateway = settings.path("gateway.folder", Path.of(".bourse", "gateway"));
+        Map<String, Path> secrets = new TreeMap<>();
+        Stream.of(ProcessRole.values())
+                .forEach(role -> secrets.put("exchange/" + role.file(), ofExchange.resolve(role.file())));
+        secrets.put(GATEWAY_SECRET, settings.path("gateway.secret-file", gateway.resolve("secret")));
+        secrets.put(FIRST_PASSWORD, gateway.resolve(FirstPassword.FILE));
+        Map<String, DatabaseOptions> databases = new TreeMap<>();
+        EmbeddedPostgres.GROUPS.forEach(
+                group -> DatabaseOptions.ifSet(settings, group).ifPresent(login -> databases.put(group, login)));
+        Path history = settings.path("history.folder", Path.of("data", "history"));
+        Site site = new Site(
+                layout,
+                members,
+                nodes,
+                settings.text("exchange.archive")
+                        .filter(value -> !JournalArchive.isCommand(value))
+                        .map(Path::of),
+                secrets,
+                databases,
+                settings.path("database.folder", layout.postgres()),
+                RedisAddress.from(settings),
+                settings.path("redis.folder", Path.of("data", "redis")),
+                history,
+                checkpoints(settings, gateway, history),
+                files(settings));
+        CommandSettings.requireValid(settings);
+        return site;
+    }
+
+    private static List<Path> nodes(SiteLayout layout, int members, Settings settings) {
+        Optional<Path> directory = settings.text("exchange.directory").map(Path::of);
+        if (layout == SiteLayout.TRADING) {
+            return IntStream.rangeClosed(1, members)
+                    .mapToObj(number -> directory.orElseThrow().resolve("exchange-" + number))
+                    .toList();
+        }
+        int only = settings.integer("exchange.node", -1, -1, members - 1);
+        return directory
+                .map(List::of)
+                .orElseGet(() -> IntStream.range(0, members)
+                        .filter(number -> only < 0 || number == only)
+                        .mapToObj(number -> Path.of("data", "exchange", "node-" + number))
+                        .toList());
+    }
+
+    private static Map<String, Path> checkpoints(Settings settings, Path gateway, Path history) {
+        Map<String, Path> folders = new TreeMap<>(Map.of(
+                "gateway",
+                gateway,
+                "history",
+                history,
+                "marketdata",
+                settings.path("marketdata.folder", Path.of("data", "marketdata")),
+                "reporting",
+                Path.of("data", "reporting")));
+        folders.replaceAll((group, folder) -> settings.path(group + ".snapshot-folder", folder.resolve("snapshots")));
+        return folders;
+    }
+
+    private static Map<String, Path> files(Settings settings) {
+        Map<String, Path> files = new TreeMap<>();
+        BiConsumer<String, Path> add = (key, file) -> files.put(key + "/" + file.getFileName(), file);
+        settings.configFile().map(Path::of).ifPresent(file -> add.accept("config", file));
+        FILES.forEach(key -> settings.text(key)
+                .map(Path::of)
+                .filter(file -> !key.equals("calendar") || Files.isRegularFile(file))
+                .ifPresent(file -> add.accept(key, file)));
+        settings.text(MarketOptions.FILE)
+                .map(Path::of)
+                .filter(Files::isRegularFile)
+                .ifPresent(market -> {
+                    // Its calendar can be a file beside it.
+                    Object calendar = MarketFile.from(settings)
+                            .map(file -> file.sections().get("calendar"))
+                            .map(MarketFile.Entry::value)
+                            .orElse(null);
+                    if (calendar instanceof String name
+                            && !name.contains("\n")
+                            && Files.isRegularFile(market.resolveSibling(name))) {
+                        add.accept("market-calendar", market.resolveSibling(name));
+                    }
+                });
+        return files;
+    }
+}

@@ -1,0 +1,162 @@
+package dev.bourse.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.cli.backup.VerifyCommand;
+import dev.bourse.cli.release.StoredRelease;
+import dev.bourse.database.Database;
+import dev.bourse.database.DatabaseOptions;
+import dev.bourse.database.SchemaDump;
+import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.history.query.CsvRows;
+import dev.bourse.history.query.HistoryDatabase;
+import dev.bourse.history.query.QueryLimits;
+import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.launch.CommandLines;
+import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.servers.EmbeddedPostgres;
+import io.vertx.core.Vertx;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * This build reads the backup of a market that each release has run: its archive, its databases and its history. The
+ * backup has no secrets.
+ */
+class StoredBackupIT {
+    private static final String RELEASES = "dev.bourse.cli.release.StoredRelease#all";
+    private static final String BACKUP = "backup.zip";
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void writeANewRelease(@TempDir Path site) throws IOException, InterruptedException {
+        if (StoredRelease.toWrite().isEmpty()) {
+            return;
+        }
+        StandaloneProcess running = StandaloneProcess.start(
+                site,
+                FreePorts.firstOf(NodePorts.OF_A_NODE),
+                "--participants.stocks=2",
+                "--participants.rate=5",
+                "--exchange.snapshot-interval=10s",
+                "--history.flush=1s");
+        try {
+            Eventually.equalSlowly(true, () -> hasParquet(site, "trades") && hasParquet(site, "ticks"));
+        } finally {
+            running.stop();
+        }
+        List<String> backup = JavaCommand.of(Bourse.class, JavaCommand.quick());
+        backup.addAll(List.of("backup", "backups", "--skip=secrets"));
+        Path log = site.resolve("backup.log");
+        int code = ChildProcess.withoutLog(Command.prepare(Map.of(), backup.toArray(String[]::new))
+                        .directory(site.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile()))
+                .waitFor();
+        assertThat(code).as(Files.readString(log)).isZero();
+        Path zip =
+                Files.createDirectories(StoredRelease.toWrite().get().folder()).resolve(BACKUP);
+        Files.deleteIfExists(zip);
+        try (FileSystem packed = FileSystems.newFileSystem(zip, Map.of("create", true));
+                Stream<Path> backups = Files.list(site.resolve("backups"))) {
+            copy(backups.filter(Files::isDirectory).findFirst().orElseThrow(), packed.getPath("/"));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void itsArchiveIsReplayedWithTheSameOutputsAndItsHistoryIsRead(StoredRelease release) throws IOException {
+        Path backup = unpack(release);
+
+        assertThat(run(new VerifyCommand(), backup.toString())).contains(" is intact.");
+        String query = "SELECT (SELECT count(*) FROM trades) > 0 AND (SELECT count(*) FROM bars) > 0 AS found";
+        ByteArrayOutputStream rows = new ByteArrayOutputStream();
+        new HistoryDatabase(new HistoryFolder(backup.resolve("history")))
+                .query(
+                        query,
+                        new QueryLimits(Duration.ofMinutes(5), 256, 1, 10),
+                        new CsvRows(new PrintStream(rows, true, UTF_8)));
+        assertThat(rows.toString(UTF_8)).contains("true");
+    }
+
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void itsDatabasesAreLoadedAndMigrated(StoredRelease release) throws IOException, SQLException {
+        Path dumps = unpack(release).resolve("database");
+        Vertx vertx = Vertx.vertx();
+        try (EmbeddedPostgres server = EmbeddedPostgres.at(folder.resolve("postgres"), FreePorts.tcp())
+                        .start();
+                Stream<Path> schemas = Files.list(dumps)) {
+            assertThat(SchemaDump.read(dumps.resolve("gateway")).rows()).isPositive();
+            assertThat(SchemaDump.read(dumps.resolve("reporting")).rows()).isPositive();
+            for (Path dump : schemas.toList()) {
+                String schema = String.valueOf(dump.getFileName());
+                DatabaseOptions login = new DatabaseOptions(server.url(schema), 1);
+                SchemaDump.read(dump).load(login);
+                Database.of(vertx, login).migrate(schema).await();
+            }
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    private Path unpack(StoredRelease release) throws IOException {
+        try (FileSystem packed = FileSystems.newFileSystem(release.folder().resolve(BACKUP))) {
+            return copy(packed.getPath("/"), folder.resolve("backup"));
+        }
+    }
+
+    private static Path copy(Path from, Path to) throws IOException {
+        try (Stream<Path> all = Files.walk(from)) {
+            for (Path each : all.toList()) {
+                Path target = to.resolve(from.relativize(each).toString());
+                if (Files.isDirectory(each)) {
+                    Files.createDirectories(target);
+                } else {
+                    Files.write(target, Files.readAllBytes(each));
+                }
+            }
+        }
+        return to;
+    }
+
+    private static boolean hasParquet(Path site, String table) {
+        try (Stream<Path> files = Files.walk(site.resolve("data/history").resolve(table))) {
+            return files.anyMatch(file -> file.toString().endsWith(".parquet"));
+        } catch (IOException | UncheckedIOException notYet) {
+            return false;
+        }
+    }
+
+    private static String run(Object command, String... arguments) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text, true);
+        assertThat(CommandLines.of(command).setOut(out).setErr(out).execute(arguments))
+                .as(text::toString)
+                .isZero();
+        return text.toString();
+    }
+}

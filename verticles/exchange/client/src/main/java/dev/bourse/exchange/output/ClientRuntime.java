@@ -1,0 +1,59 @@
+package dev.bourse.exchange.output;
+
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.BackoffIdleStrategy;
+
+/**
+ * The monotonic time, the random numbers and the threads of a client of the exchange. Clients take them from here only,
+ * so that a simulation can run many clients in one thread and repeat the run.
+ */
+public interface ClientRuntime {
+    /** Those of the machine. Safe for all threads. */
+    ClientRuntime SYSTEM = new ClientRuntime() {
+        @Override
+        public long nanoTime() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public RandomGenerator random() {
+            return ThreadLocalRandom.current();
+        }
+
+        @Override
+        public void runOnce(String name, Runnable task) {
+            Thread.ofPlatform().daemon().name(name).start(task);
+        }
+
+        @Override
+        public Runnable repeat(Agent agent, Duration maxPause, ErrorHandler errors) {
+            BackoffIdleStrategy idle =
+                    new BackoffIdleStrategy(0, 0, TimeUnit.MICROSECONDS.toNanos(1), maxPause.toNanos());
+            AgentRunner runner = new AgentRunner(idle, errors, null, agent);
+            AgentRunner.startOnThread(runner);
+            return runner::close;
+        }
+    };
+
+    /** Returns a time in nanoseconds that never goes back. Only differences have a meaning. */
+    long nanoTime();
+
+    /** Returns random numbers, which need not be secret. */
+    RandomGenerator random();
+
+    /** Runs a task on a thread of its own. */
+    void runOnce(String name, Runnable task);
+
+    /**
+     * Lets an agent work on a thread of its own, with pauses while it has nothing to do.
+     *
+     * @return stops the agent, and waits until it has closed
+     */
+    Runnable repeat(Agent agent, Duration maxPause, ErrorHandler errors);
+}

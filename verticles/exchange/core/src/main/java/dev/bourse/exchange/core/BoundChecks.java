@@ -1,0 +1,88 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.matching.OrderTerms;
+import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.risk.Bounds;
+
+/**
+ * Checks new and changed orders against the {@link Bounds} of their instrument. Each check returns the reason for a
+ * rejection, or NULL_VAL. Not thread-safe.
+ */
+final class BoundChecks {
+    private final CoreState state;
+    private long minPeak;
+
+    BoundChecks(CoreState state) {
+        this.state = state;
+    }
+
+    /** @param value value of the order in quote units. For a market order, this is what the book has for it */
+    RejectReason checkNew(OrderIntent order, int account, CoreInstrument instrument, long value) {
+        if (value < instrument.bounds().minOrderValue()
+                && !(order.isMarket() && isEnoughAtMarket(instrument, order.quantity))
+                && !isWholeHolding(account, instrument, order.buy, order.quantity)) {
+            return RejectReason.MIN_ORDER_VALUE;
+        }
+        if (order.hasOptions && order.options.isTrailing()) {
+            int open = instrument.hasTriggers()
+                    ? instrument.triggers().trailingStops.get(order.accountId)
+                    : 0;
+            if (open >= instrument.bounds().maxTrailingStops()) {
+                return RejectReason.MAX_TRAILING_STOPS;
+            }
+        }
+        return checkPeak(instrument, order.displayQuantity, order.price, order.quantity);
+    }
+
+    /**
+     * What stays open after a change must be allowed as a new order. An iceberg order can always be reduced, though.
+     *
+     * @param price the price at which the order is valued after the change, or 0 if it has none
+     * @param lots open quantity after the change
+     */
+    RejectReason checkChange(int order, OrderTerms before, CoreInstrument instrument, long price, long lots) {
+        long minValue = instrument.bounds().minOrderValue();
+        if (minValue != 0
+                && price != 0
+                && instrument.value(price, lots) < minValue
+                && !isWholeHolding(state.orders.account(order), instrument, state.orders.isBuy(order), lots)) {
+            return RejectReason.MIN_ORDER_VALUE;
+        }
+        boolean reduces = price == before.price && lots <= before.remaining;
+        return reduces ? RejectReason.NULL_VAL : checkPeak(instrument, before.displayQuantity, price, lots);
+    }
+
+    /** Returns the bound that caused the last rejection, or {@code otherwise} for other reasons. */
+    long allowed(RejectReason reason, CoreInstrument instrument, long otherwise) {
+        return switch (reason) {
+            case MIN_ORDER_VALUE -> instrument.bounds().minOrderValue();
+            case MIN_DISPLAY_QUANTITY -> minPeak;
+            case MAX_TRAILING_STOPS -> instrument.bounds().maxTrailingStops();
+            case MAX_TRADES -> instrument.bounds().maxTrades();
+            default -> otherwise;
+        };
+    }
+
+    private RejectReason checkPeak(CoreInstrument instrument, long peak, long price, long lots) {
+        if (peak == 0) {
+            return RejectReason.NULL_VAL;
+        }
+        minPeak = instrument.bounds().minPeak(lots, instrument.value(price, 1));
+        return peak < minPeak ? RejectReason.MIN_DISPLAY_QUANTITY : RejectReason.NULL_VAL;
+    }
+
+    /** A market order is not too small only because the book is thin. */
+    private static boolean isEnoughAtMarket(CoreInstrument instrument, long lots) {
+        long market = instrument.book.guard().market();
+        long value = market < 1 ? Money.OVERFLOW : instrument.value(market, lots);
+        return value == Money.OVERFLOW || value >= instrument.bounds().minOrderValue();
+    }
+
+    /** Nobody is left with a remainder that cannot be sold. An account can have only one such order. */
+    private boolean isWholeHolding(int account, CoreInstrument instrument, boolean buy, long lots) {
+        return !buy
+                && lots == instrument.lots(state.balances.total(state.balances.find(account, instrument.baseAssetId)));
+    }
+}

@@ -1,0 +1,149 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.OrderRequest;
+import dev.bourse.exchange.matching.OrderTerms;
+import dev.bourse.exchange.matching.OrderType;
+import dev.bourse.exchange.matching.SweepEstimate;
+import dev.bourse.exchange.order.MutableOptions;
+import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.exchange.protocol.RejectReason;
+
+/**
+ * Checks an order or a change against the limits of the API key that sent it. The limits bound what a thief of the key
+ * can lose to an accomplice. Each check returns the reason for a rejection, or NULL_VAL. Not thread-safe.
+ *
+ * <p>A buy can lose what it pays. A sell can lose the shares, however low its limit is, so it is worth at least its
+ * quantity at the market price and at the reference price. The exit of a bracket only sells what was counted when it
+ * was bought.
+ */
+final class KeyAdmission {
+    private final CoreState state;
+    private final SweepEstimate estimate = new SweepEstimate();
+    private final OrderOptions noOptions = new MutableOptions();
+    private long keyId;
+    private long maxOrderValue;
+    private long maxDayValue;
+    private long collarBps;
+    private long allowed;
+
+    KeyAdmission(CoreState state) {
+        this.state = state;
+    }
+
+    /** Sets the limits for the next check. Returns false if one is out of range. */
+    boolean set(long key, long orderValue, long dayValue, long collar) {
+        keyId = key;
+        maxOrderValue = orderValue;
+        maxDayValue = dayValue;
+        collarBps = collar;
+        return (orderValue | dayValue | collar) >= 0
+                && Math.max(orderValue, dayValue) <= Money.MAX
+                && collar <= Money.FULL_BPS;
+    }
+
+    /** Returns the price or value that the limit allows, after a rejection. */
+    long allowed() {
+        return allowed;
+    }
+
+    /** Checks a new order that has passed all other checks. */
+    RejectReason checkNew(int account, CoreInstrument instrument, OrderIntent order, OrderRequest request) {
+        allowed = 0;
+        long swept = 0;
+        RejectReason reason = RejectReason.NULL_VAL;
+        if (order.isMarket() || order.isBudget()) {
+            instrument.book.preview().estimate(request, estimate);
+            swept = Money.multiply(estimate.value, instrument.tickQuoteUnits);
+            if (estimate.quantity != 0) {
+                reason = checkPrice(instrument, order.buy, estimate.worstPrice, 0);
+            }
+        } else {
+            reason = checkPrice(instrument, order.buy, order.price, order.stopPrice);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkLegs(instrument, order.buy, order.options, order.options.ocoStopPrice());
+        }
+        long ofLot = valueOfLot(instrument, order.buy, order.highestPrice());
+        long value = swept < 0 ? swept : times(ofLot, order.quantity);
+        return reason == RejectReason.NULL_VAL
+                ? checkValue(account, -1, value < 0 ? value : Math.max(value, swept), ofLot)
+                : reason;
+    }
+
+    /** Checks a change that has passed all other checks. Whoever placed the order, it now counts for this key. */
+    RejectReason checkChange(CoreInstrument instrument, int order, OrderTerms before, ReplaceAdmission after) {
+        allowed = 0;
+        long lots = after.quantity() - before.filled;
+        boolean samePrices = after.price() == before.price && after.stopPrice() == before.stopPrice;
+        if (lots <= 0 || (samePrices && lots <= before.remaining)) {
+            return RejectReason.NULL_VAL;
+        }
+        boolean buy = state.orders.isBuy(order);
+        OrderOptions options = state.orders.hasOptions(order) ? state.contingent.get(order).options : noOptions;
+        RejectReason reason =
+                checkPrice(instrument, buy, after.price(), before.type == OrderType.LIMIT ? 0 : after.stopPrice());
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkLegs(instrument, buy, options, after.stopPrice());
+        }
+        long ofLot = valueOfLot(instrument, buy, Math.max(after.price(), options.ocoLimitAt(after.stopPrice())));
+        return reason == RejectReason.NULL_VAL
+                ? checkValue(state.orders.account(order), order, times(ofLot, lots), ofLot)
+                : reason;
+    }
+
+    private RejectReason checkLegs(CoreInstrument instrument, boolean buy, OrderOptions options, long ocoStopPrice) {
+        if (options.isOco()) {
+            return checkPrice(instrument, buy, options.ocoLimitAt(ocoStopPrice), ocoStopPrice);
+        }
+        return options.stopLossPrice() == 0
+                ? RejectReason.NULL_VAL
+                : checkPrice(instrument, /* buy= */ false, options.stopLossLimitPrice(), options.stopLossPrice());
+    }
+
+    /** The collar lies around the last trade, because anybody can move a quote. For a stop, that is its stop price. */
+    private RejectReason checkPrice(CoreInstrument instrument, boolean buy, long limit, long stopPrice) {
+        if (collarBps == 0) {
+            return RejectReason.NULL_VAL;
+        }
+        long around = stopPrice != 0 ? stopPrice : instrument.book.guard().market();
+        if (limit == 0 || around == OrderBook.NO_PRICE) {
+            return RejectReason.KEY_NEEDS_PRICE;
+        }
+        long distance = Money.fee(around, (int) collarBps);
+        if ((buy ? limit - around : around - limit) <= distance) {
+            return RejectReason.NULL_VAL;
+        }
+        allowed = buy ? around + distance : around - distance;
+        return RejectReason.KEY_PRICE_COLLAR;
+    }
+
+    /** @param order the open order that is changed, or -1 */
+    private RejectReason checkValue(int account, int order, long value, long ofLot) {
+        if (maxOrderValue != 0 && (value < 0 || value > maxOrderValue)) {
+            allowed = maxOrderValue;
+            return RejectReason.KEY_MAX_ORDER_VALUE;
+        }
+        if (maxDayValue == 0) {
+            return RejectReason.NULL_VAL;
+        }
+        long left = maxDayValue - state.keyRisk.used(keyId, order);
+        if (value < 0 || value > left) {
+            allowed = Math.max(0, left);
+            return RejectReason.KEY_MAX_DAY_VALUE;
+        }
+        return state.keyRisk.announce(keyId, account, value, ofLot);
+    }
+
+    private static long valueOfLot(CoreInstrument instrument, boolean buy, long limit) {
+        long known = Math.max(
+                instrument.book.guard().market(), instrument.book.guard().reference());
+        return instrument.value(buy || known == OrderBook.NO_PRICE ? limit : Math.max(limit, known), 1);
+    }
+
+    private static long times(long ofLot, long lots) {
+        return ofLot < 0 ? Money.OVERFLOW : Money.multiply(ofLot, lots);
+    }
+}

@@ -1,0 +1,191 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.account.Ledger;
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.market.snapshot.Snapshot;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.Objects;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * What API keys with a limit for the day have used: the value of their trades in this day of UTC, and of their open
+ * orders. Open orders count, so that those of many days cannot trade on one. A key has a record only while it has used
+ * something. Values are in quote units. Not thread-safe.
+ */
+final class KeyRisk {
+    private static final long DAY_MICROS = 86_400_000_000L;
+
+    private static final class Usage {
+        int holder;
+        int orders;
+        long open;
+        long traded;
+    }
+
+    /** What an open order takes from its key. */
+    private static final class Charge {
+        long keyId;
+        long open;
+        long ofLot;
+    }
+
+    private final CoreState state;
+    private final Long2ObjectHashMap<Usage> byKey = new Long2ObjectHashMap<>();
+    private final Int2ObjectHashMap<Charge> byOrder = new Int2ObjectHashMap<>();
+    private final ArrayDeque<Usage> unusedUsages = new ArrayDeque<>();
+    private final ArrayDeque<Charge> unusedCharges = new ArrayDeque<>();
+    /** The charge for the order of the current command. Its key is 0 if there is none. */
+    private final Charge announced = new Charge();
+
+    private long day;
+
+    KeyRisk(CoreState state) {
+        this.state = state;
+    }
+
+    /** Returns what a key has used, without one of its open orders. The order is -1 for none. */
+    long used(long keyId, int without) {
+        passDay();
+        Usage usage = byKey.get(keyId);
+        if (usage == null) {
+            return 0;
+        }
+        Charge charge = byOrder.get(without);
+        long open = usage.open - (charge != null && charge.keyId == keyId ? charge.open : 0);
+        return sum(usage.traded, open);
+    }
+
+    /** Notes the charge for the order that the book accepts or replaces next. Returns why there is no room for it. */
+    RejectReason announce(long keyId, int account, long value, long ofLot) {
+        RejectReason reason = byKey.containsKey(keyId)
+                ? RejectReason.NULL_VAL
+                : state.checkShare(account, Ledger.KEYS, byKey.size(), state.capacities.accounts());
+        announced.keyId = reason == RejectReason.NULL_VAL ? keyId : 0;
+        announced.open = value;
+        announced.ofLot = ofLot;
+        return reason;
+    }
+
+    /** Drops the announced charge, if the book has not taken the order. */
+    void withdraw() {
+        announced.keyId = 0;
+    }
+
+    void accepted(int order) {
+        if (announced.keyId != 0) {
+            charge(order);
+        }
+    }
+
+    void replaced(int order, long remaining) {
+        if (announced.keyId != 0) {
+            ended(order);
+            charge(order);
+            return;
+        }
+        Charge charge = byOrder.isEmpty() ? null : byOrder.get(order);
+        if (charge != null) {
+            release(charge, Math.max(0, charge.open - valueOf(charge, remaining)));
+        }
+    }
+
+    void traded(int order, long lots, long value) {
+        Charge charge = byOrder.isEmpty() ? null : byOrder.get(order);
+        if (charge != null) {
+            passDay();
+            long charged = valueOf(charge, lots);
+            Usage usage = release(charge, Math.min(charge.open, charged));
+            usage.traded = sum(usage.traded, state.orders.isBuy(order) ? value : Math.max(value, charged));
+        }
+    }
+
+    void ended(int order) {
+        Charge charge = byOrder.isEmpty() ? null : byOrder.remove(order);
+        if (charge != null) {
+            Usage usage = release(charge, charge.open);
+            if (--usage.orders == 0 && usage.traded == 0) {
+                byKey.remove(charge.keyId);
+                recycle(usage);
+            }
+            unusedCharges.push(charge);
+        }
+    }
+
+    void transfer(Snapshot snapshot) {
+        if (snapshot.isLoading()) {
+            byKey.clear();
+            byOrder.clear();
+        }
+        day = snapshot.number("day of the keys", day);
+        snapshot.objects("keys", byKey.keySet().stream().sorted().toList(), long.class, id -> id, id -> id, id -> {
+            Usage usage = byKey.computeIfAbsent(id.longValue(), added -> new Usage());
+            usage.holder = snapshot.integer("holder of a key", usage.holder);
+            usage.orders = snapshot.integer("orders of a key", usage.orders);
+            usage.open = snapshot.number("open value of a key", usage.open);
+            usage.traded = snapshot.number("traded value of a key", usage.traded);
+        });
+        snapshot.objects("charges", byOrder.keySet().stream().sorted().toList(), int.class, id -> id, id -> id, id -> {
+            Charge charge = byOrder.computeIfAbsent(id.intValue(), added -> new Charge());
+            charge.keyId = snapshot.number("key of an order", charge.keyId);
+            charge.open = snapshot.number("open value of an order", charge.open);
+            charge.ofLot = snapshot.number("value of a lot", charge.ofLot);
+        });
+    }
+
+    private void charge(int order) {
+        Usage usage = byKey.get(announced.keyId);
+        if (usage == null) {
+            usage = unusedUsages.isEmpty() ? new Usage() : unusedUsages.pop();
+            usage.holder = state.accounts.holder(state.orders.account(order));
+            state.accounts.ledger().add(usage.holder + Ledger.KEYS, 1);
+            byKey.put(announced.keyId, usage);
+        }
+        usage.orders++;
+        usage.open += announced.open;
+        Charge charge = unusedCharges.isEmpty() ? new Charge() : unusedCharges.pop();
+        charge.keyId = announced.keyId;
+        charge.open = announced.open;
+        charge.ofLot = announced.ofLot;
+        byOrder.put(order, charge);
+        withdraw();
+    }
+
+    private Usage release(Charge charge, long value) {
+        Usage usage = Objects.requireNonNull(byKey.get(charge.keyId));
+        charge.open -= value;
+        usage.open -= value;
+        return usage;
+    }
+
+    private void passDay() {
+        long today = state.numbering.timestamp / DAY_MICROS;
+        if (today != day) {
+            day = today;
+            for (Iterator<Usage> all = byKey.values().iterator(); all.hasNext(); ) {
+                Usage usage = all.next();
+                usage.traded = 0;
+                if (usage.orders == 0) {
+                    all.remove();
+                    recycle(usage);
+                }
+            }
+        }
+    }
+
+    private void recycle(Usage usage) {
+        state.accounts.ledger().add(usage.holder + Ledger.KEYS, -1);
+        unusedUsages.push(usage);
+    }
+
+    private static long valueOf(Charge charge, long lots) {
+        long value = Money.multiply(charge.ofLot, lots);
+        return value < 0 ? Money.MAX : value;
+    }
+
+    private static long sum(long one, long other) {
+        return one + Math.min(other, Money.MAX - one);
+    }
+}

@@ -1,0 +1,44 @@
+package dev.bourse.exchange.matching;
+
+/**
+ * Limits the work of one call of a book in the continuous phase. A new book has no limit. Not thread-safe.
+ *
+ * <p>Each resting order that an incoming order meets costs one, each part of an iceberg order again, and so does each
+ * stop order that triggers. A round that has begun is finished, so the last one may overdraw the budget.
+ *
+ * <p>Once the budget is spent, an order that could trade further is <em>paused</em> outside the book, so that the book
+ * is never crossed. It goes on with {@link OrderBook#resume}. A new order that must trade at once cannot wait, and is
+ * cancelled instead.
+ */
+public final class Budget {
+    long maxTrades = Long.MAX_VALUE;
+    int maxRoundOrders = Integer.MAX_VALUE;
+    private long left = Long.MAX_VALUE;
+
+    Budget() {}
+
+    /**
+     * Sets the limits for all further calls.
+     *
+     * @param trades the budget of a call, at least 1
+     * @param roundOrders how many of the oldest orders at a price share an incoming order, at least 1
+     */
+    public void set(long trades, int roundOrders) {
+        maxTrades = trades;
+        maxRoundOrders = roundOrders;
+    }
+
+    /** Returns whether the last call has used its whole budget, so that work may be left. */
+    public boolean isSpent() {
+        return left <= 0;
+    }
+
+    /** Pays for work of the present call. */
+    public void spend(int cost) {
+        left -= cost;
+    }
+
+    void renew() {
+        left = maxTrades;
+    }
+}

@@ -1,0 +1,50 @@
+package dev.bourse.exchange.risk;
+
+import dev.bourse.exchange.protocol.RejectReason;
+
+/**
+ * Divides a table among those who fill it, so that none of them can take the room of the others. A <em>holder</em> is a
+ * firm with all its accounts, or an account without a firm.
+ *
+ * <p>Fixed shares would be tiny, because most accounts use nothing. So a holder may have a fraction of what is still
+ * free, as the ports of a network switch do with its buffer. The fuller the table, the smaller the share. The last
+ * eighth is a reserve for holders with fewer than {@value #FEW} entries.
+ */
+public final class Shares {
+    /** A holder with fewer entries may use the reserve. */
+    public static final int FEW = 16;
+
+    /** An account may have an eighth of what is free, which is a tenth of an empty table. */
+    public static final int OF_ACCOUNT = 8;
+    /** A firm may have half of what is free, which is 29 percent of an empty table. */
+    public static final int OF_FIRM = 2;
+    /** Where entries expire within seconds, a holder may have as much as is free, which is 44 percent. */
+    public static final int OF_RATE = 1;
+    /** A limit that an operator has set replaces the share, but does not open the reserve. */
+    public static final int GRANTED = 0;
+
+    private static final int RESERVE_SHIFT = 3;
+    private static final int FEW_SHIFT = 6;
+
+    private Shares() {}
+
+    /**
+     * Returns whether a holder may add an entry to a table.
+     *
+     * @param held entries of the holder
+     * @param used entries of all holders
+     * @param divisor one of the constants, such as {@link #OF_ACCOUNT}
+     */
+    public static boolean admits(long held, long used, long capacity, int divisor) {
+        return held * divisor < capacity - (capacity >> RESERVE_SHIFT) - used
+                || (used < capacity && held < Math.clamp(capacity >> FEW_SHIFT, 2, FEW));
+    }
+
+    /** Returns CAPACITY if the table is full, SHARE_USED if it has no room for this holder, otherwise NULL_VAL. */
+    public static RejectReason check(long held, long used, long capacity, int divisor) {
+        if (admits(held, used, capacity, divisor)) {
+            return RejectReason.NULL_VAL;
+        }
+        return used >= capacity ? RejectReason.CAPACITY : RejectReason.SHARE_USED;
+    }
+}

@@ -1,0 +1,15 @@
+package dev.bourse.exchange.session;
+
+/**
+ * Thrown if a journal gives another output than when it was written. The journal is not damaged: the code that applies
+ * it has changed. The exchange is then unusable.
+ */
+public final class DivergenceException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** @param how says what differs */
+    public DivergenceException(long command, long output, String how) {
+        super("output " + output + " of command " + command + " differs from the recorded one: " + how
+                + ". This build of Bourse applies other rules than the one that wrote the journal, start that build");
+    }
+}

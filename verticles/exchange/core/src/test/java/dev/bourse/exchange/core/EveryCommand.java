@@ -1,0 +1,136 @@
+package dev.bourse.exchange.core;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.message.TransferKey;
+import dev.bourse.exchange.order.OrderKey;
+import dev.bourse.exchange.protocol.AllocationState;
+import dev.bourse.exchange.protocol.DayOverride;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.Store;
+import dev.bourse.exchange.protocol.TransferState;
+import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.exchange.risk.Bounds;
+import dev.bourse.market.snapshot.DataVersion;
+import java.util.Arrays;
+import java.util.OptionalInt;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The commands of the journal that is stored with each release. A script has the rare kinds, and random commands have
+ * the many cases of the frequent ones. A new kind of command needs a line in the script.
+ */
+public final class EveryCommand {
+    private static final int RANDOM_COMMANDS = 3_000;
+    private static final int MONEY = 20;
+    private static final int SHARES = 21;
+    private static final int INSTRUMENT = 20;
+    private static final int TRADER = 100;
+    private static final int FIRM = Accounts.FIRST_OF_FIRMS;
+    private static final int BLOCK = FIRM + 1;
+    private static final int CLIENT = FIRM + 2;
+    private static final int OTHER_FIRM = FIRM + 3;
+    private static final int OTHER_CLIENT = FIRM + 4;
+
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
+    private final CommandWriter writer = new CommandWriter(buffer);
+    private final Exchange exchange;
+    private long output;
+
+    /** Applies the commands. */
+    public interface Exchange {
+        /** Applies a command at a time in microseconds, and returns the number of the last output. */
+        long apply(byte[] command, long time);
+    }
+
+    private EveryCommand(Exchange exchange) {
+        this.exchange = exchange;
+    }
+
+    /** Sends all commands to an exchange that has just begun its first timeline. */
+    public static void sendTo(Exchange exchange) {
+        EveryCommand script = new EveryCommand(exchange);
+        script.market();
+        script.transfers();
+        script.firms();
+        script.orders();
+        RandomCommands random = new RandomCommands(1);
+        for (int i = 0; i < RANDOM_COMMANDS; i++) {
+            int length = random.next();
+            exchange.apply(Arrays.copyOf(random.buffer.byteArray(), length), random.now);
+        }
+    }
+
+    private void market() {
+        send(writer.declareMarket(1, Flag.YES));
+        send(writer.declareStore(1, Store.USERS, 7, 0, 0, Flag.NO));
+        send(writer.offerVersion(1, 0, 3, DataVersion.NEWEST));
+        send(writer.setCapacities(1, 10_000, 0, 0, 0, 0));
+        send(writer.setCalendar(1, 0, 99, "stored"));
+        send(writer.setCalendar(1, 1, 98, "other"));
+        send(writer.scheduleTransition(1, 1, 5_000_000, Phase.CONTINUOUS, 1, false));
+        send(writer.scheduleTransition(1, 1, 9_000_000, Phase.CLOSED, 1, true));
+        send(writer.overrideDay(1, 1, DayOverride.HOLIDAY, 1, 0, "a day of mourning"));
+        send(writer.addAsset(1, MONEY, 2, "MONEY"));
+        send(writer.addAsset(1, SHARES, 0, "SHARES"));
+        for (int instrument = INSTRUMENT; instrument <= INSTRUMENT + 1; instrument++) {
+            send(writer.addInstrument(1, instrument, SHARES, MONEY, 13, 27, 1, 1, "S" + instrument));
+        }
+        send(writer.delistInstrument(1, INSTRUMENT + 1));
+        send(writer.setBounds(1, INSTRUMENT, new Bounds(1, 50, 10, 500, 50)));
+        send(writer.changePhase(1, INSTRUMENT, Phase.CONTINUOUS));
+        send(writer.openAccount(1, TRADER + 1));
+        send(writer.closeAccount(1, TRADER + 1));
+        send(writer.openAccount(1, TRADER));
+        send(writer.changeKyc(1, TRADER, Kyc.VERIFIED));
+        send(writer.deposit(1, TRADER, SHARES, 10_000, "shares"));
+    }
+
+    private void transfers() {
+        send(writer.announceDeposit(1, TRADER, MONEY, 1_000_000, "announced"));
+        TransferKey announced = new TransferKey(TRADER, output, "announced");
+        for (TransferState state :
+                new TransferState[] {TransferState.APPROVED, TransferState.SENT, TransferState.PAID}) {
+            send(writer.changeTransfer(1, announced, state, ""));
+        }
+        send(writer.correctTransfer(1, announced, TransferType.WITHDRAWAL, 900, "too much"));
+        send(writer.setWithdrawalFreeze(1, OptionalInt.of(TRADER), true));
+    }
+
+    private void firms() {
+        send(writer.setFirm(1, "broker", 5));
+        send(writer.openFirmAccount(1, FIRM, "block", true));
+        send(writer.openFirmAccount(1, FIRM, "client", false));
+        send(writer.setFirm(1, "clearer", 5));
+        send(writer.openFirmAccount(1, OTHER_FIRM, "client", false));
+        for (int account : new int[] {BLOCK, CLIENT, OTHER_CLIENT}) {
+            send(writer.deposit(1, account, MONEY, 10_000_000, "money"));
+        }
+        order(TRADER, 1, Side.SELL, 10_003, 40);
+        order(BLOCK, 1, Side.BUY, 10_003, 30);
+        send(writer.allocate(1, BLOCK, "own", INSTRUMENT, Side.BUY, 10, CLIENT));
+        send(writer.allocate(1, BLOCK, "given", INSTRUMENT, Side.BUY, 10, OTHER_FIRM));
+        send(writer.endGiveUp(1, new TransferKey(BLOCK, output, "given"), AllocationState.BOOKED, OTHER_CLIENT));
+        send(writer.allocate(1, BLOCK, "pending", INSTRUMENT, Side.BUY, 5, OTHER_FIRM));
+    }
+
+    private void orders() {
+        writer.replace(1, TRADER, "1").price(10_010);
+        byte[] replace = Arrays.copyOf(buffer.byteArray(), CommandWriter.REPLACE);
+        exchange.apply(new OrderKey(5, 0, 100_000_000, 0).limit(replace), 0);
+        send(writer.hashBook(1, INSTRUMENT));
+        send(writer.markSnapshot(1, 1));
+    }
+
+    private void order(int account, long id, Side side, long price, long quantity) {
+        writer.place(1, account, INSTRUMENT, id).side(side).price(price).quantity(quantity);
+        send(CommandWriter.PLACE);
+    }
+
+    private void send(int length) {
+        output = exchange.apply(Arrays.copyOf(buffer.byteArray(), length), 0);
+    }
+}

@@ -1,0 +1,219 @@
+package dev.bourse.exchange.repair;
+
+import dev.bourse.exchange.archive.CatalogEntry;
+import dev.bourse.exchange.archive.Damage;
+import dev.bourse.platform.config.StartFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds damage while a node runs, and repairs what can be repaired without stopping it. What remains is tried again
+ * every ten seconds, until the file is deleted. One thread calls {@link #tick}, and any may call {@link #suspect}.
+ */
+final class DamageWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(DamageWatch.class);
+    private static final int REVIEW_TICKS = 10 * Healer.TICKS_A_SECOND;
+
+    private final Member self;
+    private final RunningFolder lists;
+    private final Parts parts;
+    private final RepairCounts counts;
+    private final Consumer<String> repaired;
+    private final NodeFolder folder;
+    private final Scrubber scrubber;
+    private final Map<Long, Long> suspects = new ConcurrentHashMap<>();
+    private final Map<Path, Damage> damaged = new LinkedHashMap<>();
+    private final Set<Path> logged = new HashSet<>();
+    private @Nullable Damage ofList;
+    private @Nullable Damage damagedOutputs;
+    private long pausedTicks;
+    private int ticksToReview;
+
+    DamageWatch(Member self, RunningFolder lists, Parts parts, RepairCounts counts, Consumer<String> repaired) {
+        this.self = self;
+        this.lists = lists;
+        this.parts = parts;
+        this.counts = counts;
+        this.repaired = repaired;
+        folder = new NodeFolder(self.directory());
+        scrubber = new Scrubber(folder);
+    }
+
+    /** Takes note of a position that somebody could not read. It is checked with the next tick. */
+    void suspect(long recording, long position) {
+        suspects.put(recording, position);
+    }
+
+    /**
+     * Does the work of one tick. Every ten seconds it returns damage that only a new start repairs, if there is any.
+     */
+    @Nullable
+    Damage tick(Parts.Progress progress, ScrubOptions options) throws IOException {
+        boolean due = --ticksToReview <= 0;
+        try {
+            boolean begins = scrubber.isDone()
+                    && ++pausedTicks * 1_000 >= options.interval().toMillis() * Healer.TICKS_A_SECOND;
+            lists.protect(progress, begins);
+            if (begins && progress.isElected()) {
+                begin(progress);
+            }
+            int known = damaged.size();
+            scrub(options.bytesPerSecond() / Healer.TICKS_A_SECOND);
+            due |= damaged.size() > known;
+            if (!suspects.isEmpty() || (due && (ofList != null || !damaged.isEmpty()))) {
+                review(progress, due);
+            }
+        } catch (Damage list) {
+            ofList = list;
+            pausedTicks = 0;
+            report(list, "A new start of the node repairs it");
+        }
+        counts.damagedFiles.set(damaged.size() + (ofList == null ? 0L : 1L));
+        if (!due) {
+            return null;
+        }
+        ticksToReview = REVIEW_TICKS;
+        return ofList != null ? ofList : damagedOutputs;
+    }
+
+    private void begin(Parts.Progress progress) throws IOException {
+        Inventory inventory = lists.inventory();
+        pausedTicks = 0;
+        if (inventory != null) {
+            List<CatalogEntry> recordings = new ArrayList<>(List.of(committed(inventory.journal(), progress)));
+            for (Inventory.Snapshot snapshot : inventory.snapshots()) {
+                snapshot.parts()
+                        .forEach(part -> inventory.recording(part.recording()).ifPresent(recordings::add));
+            }
+            recordings.addAll(inventory.outputs());
+            scrubber.begin(recordings);
+        }
+    }
+
+    private void scrub(long bytes) throws IOException {
+        if (!scrubber.isDone()) {
+            counts.scrubbedBytes.addAndGet(scrubber.step(bytes, found -> damaged.putIfAbsent(found.file(), found)));
+            if (scrubber.isDone()) {
+                counts.passes.incrementAndGet();
+            }
+        }
+    }
+
+    private void review(Parts.Progress progress, boolean all) throws IOException {
+        Inventory inventory = lists.inventory();
+        ofList = null;
+        if (inventory == null) {
+            return;
+        }
+        int known = damaged.size();
+        for (Map.Entry<Long, Long> suspect : Map.copyOf(suspects).entrySet()) {
+            suspects.remove(suspect.getKey());
+            Damage found = confirm(inventory, progress, suspect.getKey(), suspect.getValue());
+            if (found != null) {
+                damaged.putIfAbsent(found.file(), found);
+                endIfReadersAreStuck(inventory, found);
+            }
+        }
+        if (all || damaged.size() > known) {
+            damagedOutputs = null;
+            for (Damage each : List.copyOf(damaged.values())) {
+                Damage left = repair(inventory, progress, each);
+                damaged.compute(each.file(), (file, before) -> left);
+            }
+            logged.retainAll(damaged.keySet());
+        }
+    }
+
+    /** Returns the damage that is left in the file. */
+    private @Nullable Damage repair(Inventory inventory, Parts.Progress progress, Damage suspected) throws IOException {
+        Damage damage = confirm(inventory, progress, suspected.recording(), suspected.position());
+        while (damage != null) {
+            CatalogEntry recording = inventory.recording(damage.recording()).orElseThrow();
+            Optional<String> done = Patch.apply(self, inventory, damage);
+            if (done.isEmpty()) {
+                keep(inventory, recording, damage);
+                return damage;
+            }
+            repaired.accept(done.get());
+            damage = confirm(inventory, progress, damage.recording(), damage.position());
+        }
+        return null;
+    }
+
+    private void keep(Inventory inventory, CatalogEntry recording, Damage damage) throws IOException {
+        if (recording.isOutputs()) {
+            lists.note(damage);
+            damagedOutputs = damage;
+            report(
+                    damage,
+                    self.members() == 1
+                            ? "A new start of the node records the outputs again"
+                            : "The node fetches a copy as soon as the others can trade without it");
+            return;
+        }
+        List<Inventory.Snapshot> snapshots = inventory.snapshots();
+        boolean needed = snapshots.isEmpty()
+                || (recording.isJournal()
+                        ? damage.position() >= snapshots.getLast().position()
+                        : snapshots.getLast().parts().stream().anyMatch(part -> part.recording() == recording.id()));
+        if (needed) {
+            parts.requestSnapshot();
+        }
+        report(damage, "There is no good copy. After the next snapshot, a start does not need the file");
+    }
+
+    /** The readers of a single node have no other one to turn to. */
+    private void endIfReadersAreStuck(Inventory inventory, Damage damage) throws IOException {
+        if (self.members() == 1
+                && inventory.recording(damage.recording()).orElseThrow().isOutputs()) {
+            lists.note(damage);
+            parts.end(
+                    new StartFailure(damage.getMessage() + ". Start the node again, and it records the outputs anew"));
+        }
+    }
+
+    /** Checks a file from the term of a position on. Returns null if it is intact, or was deleted on purpose. */
+    private @Nullable Damage confirm(Inventory inventory, Parts.Progress progress, long id, long position)
+            throws IOException {
+        CatalogEntry recording =
+                inventory.recording(id).map(each -> committed(each, progress)).orElse(null);
+        if (recording == null || position < recording.start() || position >= recording.stop()) {
+            return null;
+        }
+        long from = Math.max(recording.start(), position - position % recording.termLength());
+        Damage damage =
+                Frames.check(folder, recording, from, Math.min(recording.stop(), recording.nextSegment(position)));
+        Inventory now = damage == null ? null : lists.inventory();
+        return now != null
+                        && now.recording(id)
+                                .filter(kept -> kept.start() <= position)
+                                .isPresent()
+                ? damage
+                : null;
+    }
+
+    /** A new leader can replace the journal behind the committed position. */
+    private static CatalogEntry committed(CatalogEntry recording, Parts.Progress progress) {
+        return recording.isJournal()
+                ? recording.between(recording.start(), Math.min(recording.stop(), progress.committed()))
+                : recording;
+    }
+
+    private void report(Damage damage, String cure) {
+        if (logged.add(damage.file())) {
+            LOG.error("node {}: {}. {}", self.node(), damage.getMessage(), cure);
+        }
+    }
+}

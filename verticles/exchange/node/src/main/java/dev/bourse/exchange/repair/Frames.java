@@ -1,0 +1,209 @@
+package dev.bourse.exchange.repair;
+
+import static io.aeron.logbuffer.FrameDescriptor.BEGIN_FRAG_FLAG;
+import static io.aeron.logbuffer.FrameDescriptor.END_FRAG_FLAG;
+import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
+import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
+
+import dev.bourse.exchange.archive.CatalogEntry;
+import dev.bourse.exchange.archive.Damage;
+import dev.bourse.exchange.envelope.MessageHeaderDecoder;
+import dev.bourse.exchange.envelope.OutputBatchDecoder;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+import org.agrona.BitUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the frames of a recording and verifies each. Aeron's checksum covers only the payload, and a changed flag in
+ * a header would drop a command in silence, so each field of the header is compared with what it must be. Not
+ * thread-safe.
+ */
+final class Frames {
+    /** The most bytes that are read at once. Aeron writes no more in one step either. */
+    static final int CHUNK = 1 << 20;
+
+    private static final int MAX_FRAME = 1 << 16;
+    private static final int BOTH_FLAGS = (BEGIN_FRAG_FLAG | END_FRAG_FLAG) & 0xFF;
+    private static final int TIME =
+            HEADER_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH + OutputBatchDecoder.timestampEncodingOffset();
+
+    private final NodeFolder folder;
+    private final CatalogEntry recording;
+    private final DataHeaderFlyweight header = new DataHeaderFlyweight();
+    private final CRC32C checksum = new CRC32C();
+    private byte[] bytes = new byte[0];
+    private long position;
+    private long message;
+    private long time;
+    private long timeBefore;
+    private boolean begun;
+    private boolean inMessage;
+
+    /** Begins at a frame. */
+    Frames(NodeFolder folder, CatalogEntry recording, long from) {
+        this.folder = folder;
+        this.recording = recording;
+        position = from;
+        message = from;
+    }
+
+    /** Returns the first damage between two frames of a recording, or null if there is none. */
+    static @Nullable Damage check(NodeFolder folder, CatalogEntry recording, long from, long to) throws IOException {
+        Frames frames = new Frames(folder, recording, from);
+        try {
+            while (frames.position < to) {
+                frames.read(to);
+            }
+            return null;
+        } catch (Damage found) {
+            return found;
+        }
+    }
+
+    /** Returns the position of the next frame. */
+    long position() {
+        return position;
+    }
+
+    /**
+     * Reads the next frames from the disk, at least one. They are valid until the next call.
+     *
+     * @throws Damage if the next frame is invalid or cannot be read
+     */
+    ByteBuffer read(long to) throws IOException {
+        int length = (int) Math.min(CHUNK, Math.min(to - position, restOfTerm()));
+        if (bytes.length < length) {
+            bytes = new byte[length];
+        }
+        try {
+            folder.read(recording, position, bytes, length);
+        } catch (IOException unreadable) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw unreadable;
+            }
+            throw damage(Files.exists(file()) ? "it cannot be read (" + unreadable + ")" : "it is missing");
+        }
+        return ByteBuffer.wrap(bytes, 0, accept(bytes, length));
+    }
+
+    /**
+     * Moves past the valid frames with which these bytes begin, and returns their length.
+     *
+     * @throws Damage if there is none
+     */
+    int accept(byte[] frames, int length) throws Damage {
+        int at = 0;
+        int size = sizeAt(frames, at, length);
+        if (size == 0) {
+            throw damage("the frame at byte " + (position - recording.segment(position)) + " is invalid");
+        }
+        while (size > 0) {
+            advance(frames, at, size);
+            // Of a long padding there is only the header.
+            at += size > CHUNK ? HEADER_LENGTH : size;
+            size = size > CHUNK ? 0 : sizeAt(frames, at, length);
+        }
+        return at;
+    }
+
+    /** Returns whether a valid frame of this position begins at an offset, whatever came before. */
+    static boolean isFrame(NodeFolder folder, CatalogEntry recording, long position, byte[] bytes, int at) {
+        return new Frames(folder, recording, position).sizeAt(bytes, at, bytes.length) > 0;
+    }
+
+    /** Gives verified frames the headers of another recording, whose frames begin at the same positions. */
+    static void adopt(CatalogEntry recording, long position, byte[] frames) {
+        DataHeaderFlyweight header = new DataHeaderFlyweight();
+        for (int at = 0; at < frames.length; at += BitUtil.align(header.frameLength(), FRAME_ALIGNMENT)) {
+            header.wrap(frames, at, HEADER_LENGTH);
+            header.termId(recording.termId(position + at)).streamId(recording.stream());
+        }
+    }
+
+    private void advance(byte[] frames, int at, int size) {
+        if (header.headerType() == HeaderFlyweight.HDR_TYPE_DATA) {
+            if ((header.flags() & BEGIN_FRAG_FLAG & 0xFF) != 0) {
+                message = position;
+                timeBefore = time;
+                if (recording.isOutputs() && size >= TIME + Long.BYTES) {
+                    time = Long.reverseBytes(ByteBuffer.wrap(frames).getLong(at + TIME));
+                }
+            }
+            inMessage = (header.flags() & END_FRAG_FLAG) == 0;
+            begun = true;
+        }
+        position += size;
+    }
+
+    /** Returns the length of the frame with its alignment, or 0 if it is invalid or incomplete. */
+    private int sizeAt(byte[] frames, int at, int end) {
+        if (end - at < HEADER_LENGTH) {
+            return 0;
+        }
+        header.wrap(frames, at, HEADER_LENGTH);
+        int length = header.frameLength();
+        if (length < HEADER_LENGTH
+                || length > restOfTerm()
+                || header.version() != HeaderFlyweight.CURRENT_VERSION
+                || header.termOffset() != recording.termLength() - restOfTerm()
+                || header.termId() != recording.termId(position)
+                || header.streamId() != recording.stream()) {
+            return 0;
+        }
+        int size = BitUtil.align(length, FRAME_ALIGNMENT);
+        boolean padding = header.headerType() == HeaderFlyweight.HDR_TYPE_PAD;
+        if (size > CHUNK || size > end - at) {
+            return padding && size > CHUNK && size == restOfTerm() ? size : 0;
+        }
+        // The archive keeps the checksum in the field of the session id.
+        checksum.reset();
+        checksum.update(frames, at + HEADER_LENGTH, size - HEADER_LENGTH);
+        boolean hasChecksum = (int) checksum.getValue() == header.sessionId();
+        boolean valid = padding
+                ? (size == HEADER_LENGTH || !hasChecksum)
+                        && (size == restOfTerm() || isZero(frames, at + HEADER_LENGTH, at + size))
+                : hasChecksum && isData(length, size) && isZero(frames, at + length, at + size);
+        return valid ? size : 0;
+    }
+
+    private boolean isData(int length, int size) {
+        int flags = header.flags();
+        return header.headerType() == HeaderFlyweight.HDR_TYPE_DATA
+                && size <= MAX_FRAME
+                && (flags & ~BOTH_FLAGS) == 0
+                && ((flags & END_FRAG_FLAG) != 0 || length == size)
+                && ((flags & BEGIN_FRAG_FLAG & 0xFF) != 0 ? !inMessage : inMessage || mayBeInMessage());
+    }
+
+    /** The first frame that is read may continue a message, unless a term or the recording begins with it. */
+    private boolean mayBeInMessage() {
+        return !begun && position != recording.start() && restOfTerm() != recording.termLength();
+    }
+
+    private int restOfTerm() {
+        return recording.termLength() - (int) (position & (recording.termLength() - 1));
+    }
+
+    private Path file() {
+        return folder.segment(recording, position);
+    }
+
+    private Damage damage(String what) {
+        return new Damage(file(), what, recording.id(), position, message, timeBefore);
+    }
+
+    static boolean isZero(byte[] bytes, int from, int to) {
+        for (int at = from; at < to; at++) {
+            if (bytes[at] != 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,518 @@
+package dev.bourse.exchange.repair;
+
+import dev.bourse.exchange.access.ProcessRole;
+import dev.bourse.exchange.archive.Damage;
+import dev.bourse.platform.config.StartFailure;
+import io.aeron.cluster.ElectionState;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when the {@link Parts} of a node run. Before they start, it checks the node's files and asks the other nodes.
+ * If the node lacks something, it fetches that first, and until then the node neither votes nor counts for a majority.
+ * While the parts run, it checks the files in the background, and stops the parts if the node needs a copy after all.
+ *
+ * <p>It works on one thread, twice a second. It counts these ticks and not time, so a pause of the process is no
+ * timeout. Thread-safe.
+ */
+public final class Healer implements AutoCloseable {
+    static final int TICKS_A_SECOND = 2;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Healer.class);
+    /** For so long, a damaged node stays to let others repair their files from it, and waits for a leader. */
+    private static final int PATIENCE_TICKS = 15 * TICKS_A_SECOND;
+
+    private static final int RETRY_TICKS = 3 * TICKS_A_SECOND;
+    /** A node that applies nothing for so long, although there is a leader, fetches a copy. */
+    private static final int STUCK_TICKS = 60 * TICKS_A_SECOND;
+
+    private static final long CLOSE_SECONDS = 30;
+    private static final String RESTORE = "Restore the node from a backup (docs/operate/repair.md)";
+
+    private final Member self;
+    private final Parts parts;
+    private final NodeFolder folder;
+    private final RepairCounts counts = new RepairCounts();
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("bourse-repair").daemon(true).factory());
+    private volatile ScrubOptions scrub = ScrubOptions.DEFAULT;
+    private volatile @Nullable PeerServer server;
+    private volatile @Nullable Peer source;
+    private volatile @Nullable Running running;
+    /** Null while the parts run, and while the files are checked or replaced. */
+    private volatile @Nullable Checked checked;
+
+    private volatile String activity = "checking its files";
+    private volatile boolean closed;
+    private String lastFailure = "";
+    private boolean hasComparedSecrets;
+    private boolean wasStuck;
+    private int waitedTicks;
+    private int ticksToRetry;
+
+    private record Checked(FolderCheck check, FolderCheck.Finding finding) {}
+
+    /** Creates a healer that has not started. */
+    public Healer(Member self, Parts parts) {
+        this.self = self;
+        this.parts = parts;
+        folder = new NodeFolder(self.directory());
+    }
+
+    /**
+     * Checks the directory of a node that does not run, and makes the repairs that need no other node. Blocks.
+     *
+     * @throws StartFailure if the journal cannot be replayed
+     */
+    public static void check(Path directory) throws IOException {
+        Damage damage =
+                new FolderCheck(new NodeFolder(directory), LOG::warn).run().damage();
+        if (damage != null) {
+            throw new StartFailure(damage.getMessage() + ". " + RESTORE);
+        }
+    }
+
+    /**
+     * Launches the parts if the node can start with what it has. Otherwise that happens later, on the healer's thread.
+     *
+     * @throws StartFailure if the only node is damaged, or a secret differs from that of the other nodes
+     */
+    public void start() {
+        open();
+        long millis = 1_000 / TICKS_A_SECOND;
+        thread.scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Starts without the thread. */
+    void open() {
+        try {
+            if (self.members() > 1) {
+                PeerServer bound = new PeerServer(self, new Answers());
+                server = bound;
+                bound.start();
+            }
+            prepare(false);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Changes how the files are checked in the background. */
+    public void change(ScrubOptions options) {
+        scrub = options;
+    }
+
+    /** Returns the counters. */
+    public RepairCounts counts() {
+        return counts;
+    }
+
+    /** Returns whether the parts run. If not, the node waits for the others or fetches from them. */
+    public boolean isRunning() {
+        return running != null;
+    }
+
+    /** Returns why the node does not follow a leader, or nothing if it does or leads. */
+    public Optional<String> hindrance() {
+        Running now = running;
+        return now == null ? Optional.of(activity) : now.hindrance();
+    }
+
+    /** Returns whether another node copies from this one, so that old files should be kept for now. */
+    public boolean isCopied() {
+        PeerServer serving = server;
+        return serving != null && serving.isRead();
+    }
+
+    /** Returns how many connections were rejected because they lacked the secret of a node. */
+    public long refused() {
+        PeerServer serving = server;
+        return serving == null ? 0 : serving.refused();
+    }
+
+    /** Takes note of a position in a recording that could not be read, to check and repair it at once. */
+    public void suspect(long recording, long position) {
+        Running now = running;
+        if (now != null) {
+            now.damage.suspect(recording, position);
+        }
+    }
+
+    /** Ends the healer's work. The parts go on, and are not launched again. */
+    @Override
+    public void close() {
+        closed = true;
+        thread.shutdownNow();
+        CloseHelper.quietCloseAll(server, source);
+        try {
+            if (!thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn("node {}: the thread of repairs did not end within {} s", self.node(), CLOSE_SECONDS);
+            }
+            Running now = running;
+            if (now != null) {
+                now.close();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    void tick() {
+        try {
+            Running now = running;
+            if (now == null) {
+                prepare(true);
+            } else {
+                now.tick();
+            }
+        } catch (IOException | RuntimeException | Error failed) {
+            if (!closed) {
+                thread.shutdown();
+                parts.end(failed);
+            }
+        }
+    }
+
+    /** @param patient whether it may take long. If not, it launches the parts or does nothing */
+    private void prepare(boolean patient) throws IOException {
+        Checked state = checked == null ? check() : checked;
+        if (self.members() == 1) {
+            startAlone(state);
+            return;
+        }
+        FolderCheck.Finding found = state.finding();
+        PeerSurvey survey = PeerSurvey.take(self);
+        requireSameSecrets(survey);
+        if (patient && patch(found)) {
+            checked = null;
+            return;
+        }
+        Report own = report(found);
+        switch (survey.plan(own)) {
+            case PeerSurvey.Start _ -> {
+                if (!awaitsBetterFiles(survey, own, patient)) {
+                    launch(state);
+                }
+            }
+            case PeerSurvey.Copy copy -> {
+                if (patient) {
+                    fetch(copy, need(found), true);
+                }
+            }
+            case PeerSurvey.Wait wait -> await(found, wait);
+        }
+    }
+
+    private void startAlone(Checked first) throws IOException {
+        Checked state = first;
+        while (patch(state.finding())) {
+            state = check();
+        }
+        Damage damage = state.finding().damage();
+        if (damage != null) {
+            throw new StartFailure(damage.getMessage() + ". There is no good copy. " + RESTORE);
+        }
+        launch(state);
+    }
+
+    /** A node that can start prefers a sound copy if its outputs are damaged, or if it could not catch up before. */
+    private boolean awaitsBetterFiles(PeerSurvey survey, Report own, boolean patient) throws IOException {
+        if ((own.condition() != Report.Condition.FLAWED && !wasStuck)
+                || survey.reports().stream().noneMatch(report -> report.condition() == Report.Condition.SOUND)
+                || waitedTicks++ > PATIENCE_TICKS) {
+            return false;
+        }
+        PeerSurvey.Copy copy = survey.soundCopy(own);
+        if (patient && !copy.sources().isEmpty()) {
+            fetch(copy, wasStuck ? "it could not catch up" : "its outputs are damaged", false);
+        }
+        return true;
+    }
+
+    private Checked check() throws IOException {
+        FolderCheck check = new FolderCheck(folder, this::repaired);
+        Checked state = new Checked(check, check.run());
+        checked = state;
+        counts.damagedFiles.set(
+                state.finding().damage() == null && state.finding().outputs() == null ? 0 : 1);
+        return state;
+    }
+
+    private boolean patch(FolderCheck.Finding found) {
+        Optional<String> done = found.damage() == null || found.inventory() == null
+                ? Optional.empty()
+                : Patch.apply(self, found.inventory(), found.damage());
+        done.ifPresent(this::repaired);
+        return done.isPresent();
+    }
+
+    private void await(FolderCheck.Finding found, PeerSurvey.Wait wait) {
+        String why = need(found) + ", and " + wait.why();
+        waitedTicks = wait.hopeless() ? waitedTicks + 1 : 0;
+        if (!activity.equals("waiting: " + why)) {
+            activity = "waiting: " + why;
+            LOG.info("node {} is {}", self.node(), activity);
+        }
+        if (waitedTicks == PATIENCE_TICKS) {
+            if (found.damage() != null) {
+                throw new StartFailure(why + ". " + RESTORE);
+            }
+            LOG.error("node {} needs an operator (docs/operate/repair.md): {}", self.node(), why);
+        }
+    }
+
+    private static String need(FolderCheck.Finding found) {
+        return found.damage() != null
+                ? String.valueOf(found.damage().getMessage())
+                : found.isEmpty() ? "it has no journal" : "the others have deleted the journal that it lacks";
+    }
+
+    /** @param needed whether a copy with damaged files left out is better than none */
+    private void fetch(PeerSurvey.Copy copy, String why, boolean needed) throws IOException {
+        if (--ticksToRetry > 0) {
+            return;
+        }
+        String failure = "";
+        for (boolean complete : needed ? new boolean[] {true, false} : new boolean[] {true}) {
+            for (int node : copy.sources()) {
+                String before = activity;
+                activity = "fetching a copy from node " + node + ", because " + why;
+                if (!before.contains(why + ", but")) {
+                    LOG.info("node {} is {}", self.node(), activity);
+                }
+                long bytes = counts.fetchedBytes();
+                try (Peer peer = Peer.connect(self, node)) {
+                    source = peer;
+                    new FolderCopy(self, peer, complete, counts.fetchedBytes::addAndGet).fetch(copy);
+                } catch (IOException failed) {
+                    failure =
+                            "waiting: " + why + ", but the copy from node " + node + " failed: " + failed.getMessage();
+                    if (closed) {
+                        return;
+                    }
+                    activity = failure;
+                    continue;
+                }
+                replaceFiles(node, counts.fetchedBytes() - bytes, why);
+                return;
+            }
+        }
+        ticksToRetry = RETRY_TICKS;
+        if (!failure.equals(lastFailure)) {
+            lastFailure = failure;
+            LOG.warn("node {} is {}", self.node(), failure);
+        }
+    }
+
+    private void replaceFiles(int node, long bytes, String why) throws IOException {
+        withdraw();
+        Checked state = check();
+        counts.copies.incrementAndGet();
+        wasStuck = false;
+        LOG.warn(
+                "node {} has replaced its files by {} kB from node {}, because {}",
+                self.node(),
+                bytes >> 10,
+                node,
+                why);
+        if (state.finding().damage() == null) {
+            launch(state);
+        }
+    }
+
+    private void launch(Checked checkedBefore) throws IOException {
+        Checked state = checkedBefore;
+        withdraw();
+        while (state.finding().outputs() != null && state.finding().inventory() != null) {
+            state.check()
+                    .remakeOutputs(state.finding().inventory(), state.finding().outputs());
+            state = check();
+            withdraw();
+        }
+        waitedTicks = 0;
+        wasStuck = false;
+        activity = "starting";
+        parts.launch();
+        running = new Running(new RunningFolder(folder, state.check().seal(), parts));
+    }
+
+    /** Stops to tell the others about files that are about to change. */
+    private void withdraw() {
+        checked = null;
+        PeerServer serving = server;
+        if (serving != null) {
+            serving.disconnect();
+        }
+    }
+
+    /** It ends once all nodes were compared, so that a stranger at their addresses cannot end a node later. */
+    private void requireSameSecrets(PeerSurvey survey) {
+        Optional<ProcessRole> wrong = survey.wrongSecret();
+        if (wrong.isPresent() && !hasComparedSecrets) {
+            throw new StartFailure(
+                    self.secrets().resolve(wrong.get().file()) + " is damaged or was replaced: the other nodes"
+                            + " have another secret. Copy the file from one of them, and start this node again");
+        }
+        hasComparedSecrets |= survey.otherSecrets().size() == self.members() - 1;
+    }
+
+    private void repaired(String sentence) {
+        counts.repairs.incrementAndGet();
+        LOG.warn("node {}: {}", self.node(), sentence);
+    }
+
+    private Report report(FolderCheck.Finding found) {
+        Report.Condition condition = found.damage() != null
+                ? Report.Condition.DAMAGED
+                : found.isEmpty()
+                        ? Report.Condition.EMPTY
+                        : found.outputs() != null ? Report.Condition.FLAWED : Report.Condition.SOUND;
+        return new Report(self.node(), condition, Report.Role.NONE, 0, found.inventory());
+    }
+
+    /** One run of the parts. */
+    private final class Running {
+        private final RunningFolder lists;
+        private final DamageWatch damage;
+        private volatile boolean caughtUp;
+        private volatile long behind = -1;
+        private long leaderCommitted = Long.MAX_VALUE;
+        private long committed;
+        private int electedTicks;
+        private int unelectedTicks;
+        private int stuckTicks;
+
+        Running(RunningFolder lists) {
+            this.lists = lists;
+            damage = new DamageWatch(self, lists, parts, counts, Healer.this::repaired);
+        }
+
+        void tick() {
+            Parts.Progress progress = parts.progress();
+            try {
+                Damage lasting = damage.tick(progress, scrub);
+                if (lasting != null && self.members() > 1 && PeerSurvey.take(self).canSpare(self.node())) {
+                    restart(String.valueOf(lasting.getMessage()));
+                } else if (progress.isElected()) {
+                    if (!hasComparedSecrets && self.members() > 1 && electedTicks++ % PATIENCE_TICKS == 0) {
+                        requireSameSecrets(PeerSurvey.take(self));
+                    }
+                    caughtUp = false;
+                    behind = -1;
+                    leaderCommitted = Long.MAX_VALUE;
+                    unelectedTicks = 0;
+                    stuckTicks = 0;
+                } else if (self.members() > 1 && ++unelectedTicks % TICKS_A_SECOND == 0) {
+                    rejoin();
+                }
+            } catch (IOException | UncheckedIOException passing) {
+                // A full or broken disk ends the node through its other parts.
+                LOG.debug("node {} cannot look at its files", self.node(), passing);
+            }
+        }
+
+        /** Finds out why the node follows no leader. */
+        private void rejoin() throws IOException {
+            PeerSurvey survey = PeerSurvey.take(self);
+            requireSameSecrets(survey);
+            Report own = report();
+            caughtUp = own.committed() >= leaderCommitted;
+            leaderCommitted = survey.leader().map(Report::committed).orElse(Long.MAX_VALUE);
+            behind = survey.leader().isEmpty() ? -1 : Math.max(0, leaderCommitted - own.committed());
+            // A node that is loading its snapshot has not committed anything.
+            boolean stands = behind >= 0
+                    && own.committed() == committed
+                    && !parts.progress().equals(Parts.Progress.NONE);
+            stuckTicks = stands ? stuckTicks + TICKS_A_SECOND : 0;
+            committed = own.committed();
+            if (survey.hasLeftBehind(own)) {
+                restart("the others have deleted the journal that it lacks");
+            } else if (stuckTicks >= STUCK_TICKS) {
+                wasStuck = true;
+                restart("it has not caught up for " + STUCK_TICKS / TICKS_A_SECOND + " s");
+            }
+        }
+
+        private void restart(String why) {
+            LOG.warn("node {} stops to repair itself: {}", self.node(), why);
+            activity = "checking its files, because " + why;
+            running = null;
+            withdraw();
+            close();
+            parts.stop();
+        }
+
+        void close() {
+            try {
+                lists.protect(parts.progress(), false);
+            } catch (IOException unreadable) {
+                LOG.debug("node {} cannot seal its lists", self.node(), unreadable);
+            }
+            lists.close();
+        }
+
+        /**
+         * Aeron ends a catch-up only at a moment when the follower has all that the leader has sent. Under steady load
+         * that can take long, while the follower already stores, acknowledges and applies each command.
+         */
+        Report.Role role(Parts.Progress progress) {
+            if (progress.isElected()) {
+                return progress.leader() ? Report.Role.LEADER : Report.Role.FOLLOWER;
+            }
+            return caughtUp && progress.election() == ElectionState.FOLLOWER_CATCHUP
+                    ? Report.Role.FOLLOWER
+                    : Report.Role.NONE;
+        }
+
+        Optional<String> hindrance() {
+            Parts.Progress progress = parts.progress();
+            if (role(progress) != Report.Role.NONE) {
+                return Optional.empty();
+            }
+            String what = switch (progress.election()) {
+                case INIT -> "loading its snapshot";
+                case LEADER_REPLAY, FOLLOWER_REPLAY -> "applying its journal, at position " + progress.committed();
+                default -> behind < 0 ? "no leader is elected" : "catching up, " + behind + " bytes behind the leader";
+            };
+            return Optional.of(what + " (" + progress.election() + ")");
+        }
+
+        Report report() throws IOException {
+            Parts.Progress progress = parts.progress();
+            Inventory inventory = lists.inventory();
+            Report.Condition condition = inventory == null
+                    ? Report.Condition.EMPTY
+                    : counts.damagedFiles() > 0 ? Report.Condition.FLAWED : Report.Condition.SOUND;
+            return new Report(self.node(), condition, role(progress), progress.committed(), inventory);
+        }
+    }
+
+    private final class Answers implements PeerServer.Served {
+        @Override
+        public Report report() throws IOException {
+            Running now = running;
+            Checked state = checked;
+            if (now != null) {
+                return now.report();
+            }
+            if (state == null) {
+                throw new IOException("the node is checking its files");
+            }
+            return Healer.this.report(state.finding());
+        }
+
+        @Override
+        public void suspect(long recording, long position) {
+            Healer.this.suspect(recording, position);
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package dev.bourse.exchange.repair;
+
+import dev.bourse.exchange.access.ProcessRole;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What the other nodes have answered, and what follows from it for this one. The rules keep Raft's promise that a
+ * leader has all acknowledged commands, which rests on nodes that never forget.
+ *
+ * @param members number of all nodes
+ * @param reports reports of those that answered
+ * @param otherSecrets for each node that was reached, the roles for which it has another secret
+ */
+record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRole>> otherSecrets) {
+
+    /** What a node that does not run must do. */
+    sealed interface Plan {}
+
+    /** It may start with what it has. */
+    record Start() implements Plan {}
+
+    /**
+     * It must first replace its files by a copy.
+     *
+     * @param sources the nodes to try, in this order
+     * @param least the copy must reach at least this end
+     * @param vote the node must not vote again in this term or before
+     */
+    record Copy(List<Integer> sources, Inventory.End least, long vote) implements Plan {}
+
+    /** @param hopeless whether all nodes have answered, so that waiting for them does not help */
+    record Wait(String why, boolean hopeless) implements Plan {}
+
+    /** Asks all other nodes. Blocks for some seconds if one is frozen or cut off. */
+    static PeerSurvey take(Member self) {
+        List<Report> reports = new ArrayList<>();
+        Map<Integer, Set<ProcessRole>> secrets = new TreeMap<>();
+        for (int node = 0; node < self.members(); node++) {
+            if (node != self.node()) {
+                ask(self, node, secrets).ifPresent(reports::add);
+            }
+        }
+        return new PeerSurvey(self.members(), reports, secrets);
+    }
+
+    private static Optional<Report> ask(Member self, int node, Map<Integer, Set<ProcessRole>> secrets) {
+        try (PeerLink link = PeerLink.connect(self, node)) {
+            secrets.put(node, link.otherSecrets());
+            return Optional.of(new Peer(link).report());
+        } catch (IOException silent) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns a role for which a majority of all nodes has another secret than this node. */
+    Optional<ProcessRole> wrongSecret() {
+        return otherSecrets.values().stream()
+                .flatMap(Set::stream)
+                .filter(role -> otherSecrets.values().stream()
+                                .filter(roles -> roles.contains(role))
+                                .count()
+                        >= majority())
+                .findFirst();
+    }
+
+    Optional<Report> leader() {
+        return reports.stream()
+                .filter(report -> report.role() == Report.Role.LEADER)
+                .max(Comparator.comparing(Report::end));
+    }
+
+    /** Returns whether the node that leads, or else would lead, has deleted the journal that this node needs next. */
+    boolean hasLeftBehind(Report own) {
+        return leader().or(() -> reports.stream().filter(Report::canRun).max(Comparator.comparing(Report::end)))
+                .filter(ahead -> ahead.end().compareTo(own.end()) > 0)
+                .map(Report::inventory)
+                .filter(ahead -> ahead.journal().start()
+                        > Optional.ofNullable(own.inventory())
+                                .map(ahead::agreed)
+                                .orElse(0L))
+                .isPresent();
+    }
+
+    /**
+     * Returns whether the exchange goes on if this node stops to fetch a copy. Of two nodes that want to, the one with
+     * the lower number goes first.
+     */
+    boolean canSpare(int node) {
+        return reports.size() == members - 1
+                && reports.size() >= majority()
+                && reports.stream()
+                        .allMatch(report -> report.role() != Report.Role.NONE
+                                && (report.condition() == Report.Condition.SOUND || report.node() > node));
+    }
+
+    /** Returns the nodes without known damage that have all that this node has. */
+    Copy soundCopy(Report own) {
+        List<Report> sound = reports.stream()
+                .filter(report -> report.condition() == Report.Condition.SOUND)
+                .toList();
+        return copy(sound, own.end(), own);
+    }
+
+    Plan plan(Report own) {
+        if (own.inventory() == null) {
+            return planWithoutMemory(own);
+        }
+        if (own.canRun() && !hasLeftBehind(own)) {
+            return new Start();
+        }
+        // It knows how far its journal went, so any journal that goes as far has all that it has acknowledged.
+        Copy copy = copy(reports, own.end(), own);
+        return copy.sources().isEmpty()
+                ? new Wait("no other node that answers has all of its journal" + describe(), isStuck())
+                : copy;
+    }
+
+    /**
+     * A command that this node has acknowledged may be on a bare majority, of which it was one. So it must hear from
+     * enough nodes to meet another one of each such majority: with three nodes, from both others. An empty node cannot
+     * tell a new exchange from a lost disk, so a new exchange needs the word of all.
+     */
+    private Plan planWithoutMemory(Report own) {
+        if (own.hasNothing() && allAnswered() && reports.stream().allMatch(Report::hasNothing)) {
+            return new Start();
+        }
+        List<Report> witnesses =
+                reports.stream().filter(report -> report.inventory() != null).toList();
+        int needed = members - majority() + 1;
+        if (own.hasNothing() && reports.stream().allMatch(Report::hasNothing)) {
+            return new Wait("a new exchange begins when all " + members + " nodes answer" + describe(), false);
+        }
+        if (witnesses.size() < needed) {
+            return new Wait(
+                    "it needs " + needed + " other nodes with a journal to be sure that no answered order is lost"
+                            + describe(),
+                    allAnswered());
+        }
+        if (leader().isEmpty() && witnesses.stream().filter(Report::canRun).count() >= majority()) {
+            return new Wait("the other nodes are electing a leader", false);
+        }
+        Inventory.End newest = witnesses.stream()
+                .map(Report::end)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        Copy copy = copy(reports, newest, own);
+        return copy.sources().isEmpty()
+                ? new Wait("the node with the newest journal is damaged" + describe(), isStuck())
+                : copy;
+    }
+
+    /** A node that serves will reach any end that was seen a moment ago, unless that was never committed. */
+    private Copy copy(List<Report> candidates, Inventory.End least, Report own) {
+        List<Integer> sources = candidates.stream()
+                .filter(report -> report.canRun()
+                        && (report.role() != Report.Role.NONE || report.end().compareTo(least) >= 0))
+                .sorted(Comparator.comparing(Report::condition)
+                        .thenComparing(Report::role)
+                        .thenComparing(Report::end)
+                        .reversed())
+                .map(Report::node)
+                .toList();
+        return new Copy(
+                sources,
+                least,
+                Math.max(
+                        term(own),
+                        reports.stream().mapToLong(PeerSurvey::term).max().orElse(-1)));
+    }
+
+    private static long term(Report report) {
+        Inventory inventory = report.inventory();
+        return inventory == null
+                ? -1
+                : Math.max(inventory.vote(), inventory.end().term());
+    }
+
+    /** Returns whether all nodes have answered, and too few of them can run to elect a leader. */
+    private boolean isStuck() {
+        return allAnswered() && reports.stream().filter(Report::canRun).count() < majority();
+    }
+
+    private boolean allAnswered() {
+        return reports.size() == members - 1;
+    }
+
+    private int majority() {
+        return members / 2 + 1;
+    }
+
+    private String describe() {
+        Map<Integer, String> nodes = new TreeMap<>();
+        otherSecrets.forEach((node, roles) -> {
+            if (roles.contains(ProcessRole.NODE)) {
+                nodes.put(node, "has another secret");
+            }
+        });
+        for (Report report : reports) {
+            nodes.put(
+                    report.node(), report.hasNothing() ? "is empty" : report.canRun() ? "has a journal" : "is damaged");
+        }
+        String known = nodes.entrySet().stream()
+                .map(each -> "node " + each.getKey() + " " + each.getValue() + ", ")
+                .collect(Collectors.joining());
+        return " (" + known + (members - 1 - nodes.size()) + " silent)";
+    }
+}

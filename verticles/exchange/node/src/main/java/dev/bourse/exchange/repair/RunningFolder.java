@@ -1,0 +1,126 @@
+package dev.bourse.exchange.repair;
+
+import dev.bourse.exchange.archive.Catalog;
+import dev.bourse.exchange.archive.CatalogEntry;
+import dev.bourse.exchange.archive.Damage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lists of a node while Aeron changes them. It reads them, and keeps their seal and the catalog's copy up to date.
+ * Thread-safe. Methods block.
+ */
+final class RunningFolder {
+    /** Aeron may be in the middle of a change. */
+    private static final int TRIES = 5;
+
+    private final NodeFolder folder;
+    private final Seal seal;
+    private final Parts parts;
+    private List<RecordingLogEntry> entries = List.of();
+    private String logVersion = "";
+    private boolean copyIsOld = true;
+    private boolean closed;
+
+    RunningFolder(NodeFolder folder, Seal seal, Parts parts) {
+        this.folder = folder;
+        this.seal = seal;
+        this.parts = parts;
+    }
+
+    /** Returns what the node has at this moment, or null if it has no journal yet. */
+    synchronized @Nullable Inventory inventory() throws IOException {
+        readLog(false);
+        long term = lastTerm();
+        if (term < 0) {
+            return null;
+        }
+        seal.protectVote(term, false);
+        for (int tries = 1; tries <= TRIES; tries++) {
+            List<CatalogEntry> recordings = new ArrayList<>(catalog().recordings());
+            // The journal is measured last, so that it has the commands of all outputs.
+            recordings.sort(Comparator.comparing(CatalogEntry::isJournal));
+            recordings.replaceAll(each ->
+                    each.stop() == CatalogEntry.OPEN ? each.between(each.start(), parts.recorded(each.id())) : each);
+            recordings.sort(Comparator.comparingLong(CatalogEntry::id));
+            if (recordings.stream().allMatch(each -> each.stop() >= each.start())) {
+                return new Inventory(entries, recordings, seal.vote());
+            }
+        }
+        throw new IOException("a recording is just beginning or ending");
+    }
+
+    /**
+     * Seals what has changed.
+     *
+     * @param thorough whether to read the lists even if they seem unchanged
+     */
+    synchronized void protect(Parts.Progress progress, boolean thorough) throws IOException {
+        boolean changed = readLog(thorough);
+        if (changed || !progress.isElected()) {
+            seal.protectVote(lastTerm(), false);
+        }
+        seal.commit(progress.committed());
+        // The recording of outputs has begun by the time of the election.
+        copyIsOld |= !progress.isElected();
+        if (copyIsOld && progress.isElected()) {
+            catalog().write(folder.catalogCopy());
+            copyIsOld = false;
+        }
+    }
+
+    /** Makes the next start look at a file of outputs. */
+    synchronized void note(Damage damage) throws IOException {
+        seal.note(damage.recording(), damage.position());
+    }
+
+    /** From now on it touches no file, because the node has stopped and they may be replaced. */
+    synchronized void close() {
+        closed = true;
+    }
+
+    private boolean readLog(boolean thorough) throws IOException {
+        if (closed) {
+            throw new IOException("the node has stopped");
+        }
+        String version = "";
+        if (Files.exists(folder.recordingLog())) {
+            BasicFileAttributes file = Files.readAttributes(folder.recordingLog(), BasicFileAttributes.class);
+            version = file.size() + " " + file.lastModifiedTime();
+        }
+        boolean changed = thorough || !version.equals(logVersion);
+        if (changed) {
+            entries = seal.protectLog(false);
+            logVersion = version;
+            copyIsOld = true;
+        }
+        return changed;
+    }
+
+    private long lastTerm() {
+        return entries.stream()
+                .filter(RecordingLogEntry::isTerm)
+                .mapToLong(RecordingLogEntry::term)
+                .max()
+                .orElse(-1);
+    }
+
+    private Catalog catalog() throws IOException {
+        for (int tries = 1; ; tries++) {
+            try {
+                Set<Long> files = folder.segments().keySet();
+                return Catalog.read(folder.catalog()).requireAll(folder.catalog(), RecordingLogEntry.journals(entries), files);
+            } catch (Damage found) {
+                if (tries == TRIES) {
+                    throw found;
+                }
+            }
+        }
+    }
+}

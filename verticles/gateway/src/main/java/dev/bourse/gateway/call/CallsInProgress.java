@@ -1,0 +1,80 @@
+package dev.bourse.gateway.call;
+
+import dev.bourse.exchange.client.ExchangeClient;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.platform.http.Places;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.FairPool;
+import dev.bourse.platform.http.limit.Party;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Gives each {@link Party} a share of the calls that are not answered yet. A rate limit cannot do that: while the
+ * exchange or the database is slow, even a small rate fills their queues. Cancels have a pool of their own. Runs on the
+ * gateway's context.
+ */
+public final class CallsInProgress {
+    /** Parties that it takes to fill a pool. */
+    private static final int PARTS = 8;
+
+    private static final int MAX_OF_DATABASE = 512;
+
+    private static final Set<Call> OF_DATABASE = EnumSet.of(
+            Call.PREFERENCES,
+            Call.PREFERENCE,
+            Call.SAVE_PREFERENCE,
+            Call.DELETE_PREFERENCE,
+            Call.PLACE_PARENT,
+            Call.CHANGE_PARENT,
+            Call.PARENT,
+            Call.PARENTS,
+            Call.DECISIONS,
+            Call.TRANSFERS,
+            Call.DESTINATIONS,
+            Call.ADD_DESTINATION,
+            Call.REMOVE_DESTINATION,
+            Call.OPEN_ACCOUNT,
+            Call.SEND_DOCUMENT);
+
+    private final Users users;
+    private final FairPool calls;
+    private final FairPool cancels;
+    private final FairPool database =
+            new FairPool("calls of the database", FairPool.Shares.inParts(MAX_OF_DATABASE, PARTS));
+    private final int share;
+
+    /** @param maxCommands {@code gateway.max-commands}: calls of all parties, and as many cancels */
+    public CallsInProgress(Users users, int maxCommands) {
+        this.users = users;
+        FairPool.Shares shares = FairPool.Shares.inParts(maxCommands, PARTS);
+        share = shares.ofUser();
+        calls = new FairPool("calls and commands", shares);
+        cancels = new FairPool("cancels", shares);
+    }
+
+    /** Executes a call if its party has room for it. Each command of a batch takes a place. */
+    Future<Reply> execute(Call call, Request request, Supplier<Future<Reply>> answer) {
+        if (call.limitsItself()) {
+            return answer.get();
+        }
+        FairPool pool = call.cancels(request.body().all()) ? cancels : OF_DATABASE.contains(call) ? database : calls;
+        int places = call == Call.ORDER_BATCH && request.body().all().get("commands") instanceof List<?> commands
+                ? Math.clamp(commands.size(), 1, Math.min(share, ExchangeClient.MAX_TOGETHER))
+                : 1;
+        try {
+            return during(pool, users.party(request.principal(), request.address()), places, answer);
+        } catch (Problem refused) {
+            return Future.failedFuture(refused);
+        }
+    }
+
+    private static Future<Reply> during(FairPool pool, Party party, int places, Supplier<Future<Reply>> answer) {
+        return Places.during(pool, party, places == 1 ? answer : () -> during(pool, party, places - 1, answer));
+    }
+}

@@ -1,0 +1,150 @@
+package dev.bourse.gateway.call;
+
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.RateLimitHeaders;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.Party;
+import dev.bourse.platform.http.limit.TokenBuckets;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.function.Supplier;
+
+/**
+ * Limits the rate of calls per address and per caller. A caller is an API key, or a user with all sessions. Each
+ * verified user has the limit of an address for itself, so that nobody else at that address can use it up. Its cancels
+ * have a reserve beyond both limits. Runs on the gateway's context.
+ */
+public final class RateLimiter {
+    /** A large answer takes the time of many orders, so it counts as a further call for each of these. */
+    private static final int BYTES_OF_CALL = 8 * 1024;
+
+    private final Clock clock;
+    private final Users users;
+    private final TokenBuckets<Source> byAddress;
+    private final TokenBuckets<String> byCaller;
+    private final TokenBuckets<String> reserves;
+    private final Counter limitedAddress;
+    private final Counter limitedCaller;
+
+    /**
+     * The limits of calls. Bursts of twice the calls per second are allowed.
+     *
+     * @param ofAddress calls per second of an address
+     * @param ofCaller calls per second of a caller, and as many further cancels
+     * @param maxRemembered maximum number of addresses, and of callers, in the tables
+     */
+    public record Limits(double ofAddress, double ofCaller, int maxRemembered) {}
+
+    private record Source(Address address, Party party) {}
+
+    public RateLimiter(Clock clock, Limits limits, Users users, Telemetry telemetry) {
+        this.clock = clock;
+        this.users = users;
+        byAddress = new TokenBuckets<>(limits.ofAddress(), 2 * limits.ofAddress(), limits.maxRemembered());
+        byCaller = new TokenBuckets<>(limits.ofCaller(), 2 * limits.ofCaller(), limits.maxRemembered());
+        reserves = new TokenBuckets<>(limits.ofCaller(), 2 * limits.ofCaller(), limits.maxRemembered());
+        limitedAddress = telemetry.counter("gateway.limited", "calls rejected by the rate limits", "by", "address");
+        limitedCaller = telemetry.counter("gateway.limited", "calls rejected by the rate limits", "by", "caller");
+        telemetry.gauge(
+                "gateway.limit.remembered",
+                "addresses in the table of the rate limits",
+                byAddress::size,
+                "of",
+                "address");
+        telemetry.gauge(
+                "gateway.limit.remembered", "callers in the table of the rate limits", byCaller::size, "of", "caller");
+    }
+
+    /** Changes the limits while the gateway runs. */
+    public void change(Limits limits) {
+        byAddress.change(limits.ofAddress(), 2 * limits.ofAddress(), limits.maxRemembered());
+        byCaller.change(limits.ofCaller(), 2 * limits.ofCaller(), limits.maxRemembered());
+        reserves.change(limits.ofCaller(), 2 * limits.ofCaller(), limits.maxRemembered());
+    }
+
+    /** Whose share a caller uses. */
+    public Party party(Principal principal, Address from) {
+        return users.party(principal, from);
+    }
+
+    /**
+     * Counts a call for its address and its caller, and rejects it if there are too many.
+     *
+     * @param cancels whether the call may use the reserve
+     */
+    public void admit(Principal principal, Address from, boolean cancels) {
+        long wait = byAddress.take(source(principal, from), clock.monotonicNanos());
+        if (wait > 0) {
+            refuseUnlessReserved(principal, cancels, wait, limitedAddress);
+        } else {
+            admit(principal, cancels);
+        }
+    }
+
+    /** Counts a message of an open session, or a further command of a batch, for its caller alone. */
+    public void admit(Principal principal, boolean cancels) {
+        long wait = principal.user().isEmpty() ? 0 : byCaller.take(caller(principal), clock.monotonicNanos());
+        if (wait > 0) {
+            refuseUnlessReserved(principal, cancels, wait, limitedCaller);
+        }
+    }
+
+    /**
+     * Authenticates a login. Only a failure counts for the address, so that a flood from there keeps no user out. That
+     * helps nobody to guess, because keys and tokens are far too long.
+     */
+    public Principal logIn(Address from, Supplier<Principal> authentication) {
+        Principal principal;
+        try {
+            principal = authentication.get();
+        } catch (Problem refused) {
+            admit(Principal.PUBLIC, from, false);
+            throw refused;
+        }
+        // A client may need the connection to cancel.
+        admit(principal, from, true);
+        return principal;
+    }
+
+    /** Counts the size of an answer, which delays the next calls. Staff read documents of megabytes, and are exempt. */
+    public void answered(Principal principal, Address from, long bytes) {
+        long calls = bytes / BYTES_OF_CALL;
+        if (calls > 0 && (principal.role() == Role.PUBLIC || principal.role() == Role.TRADER)) {
+            byAddress.charge(source(principal, from), calls, clock.monotonicNanos());
+            if (!principal.user().isEmpty()) {
+                byCaller.charge(caller(principal), calls, clock.monotonicNanos());
+            }
+        }
+    }
+
+    /** Tells a client what is left of the limit of its address, or of its user or key if that is less. */
+    public void report(Principal principal, Address from, HttpServerResponse response) {
+        RateLimitHeaders.report(byAddress.quota(source(principal, from), clock.monotonicNanos()), response);
+        if (!principal.user().isEmpty()) {
+            RateLimitHeaders.report(byCaller.quota(caller(principal), clock.monotonicNanos()), response);
+        }
+    }
+
+    private void refuseUnlessReserved(Principal principal, boolean cancels, long wait, Counter limited) {
+        if (!cancels
+                || !users.isVerified(principal.user())
+                || reserves.take(caller(principal), clock.monotonicNanos()) > 0) {
+            limited.increment();
+            throw TokenBuckets.refusal(wait);
+        }
+    }
+
+    private Source source(Principal principal, Address from) {
+        return new Source(from.counted(), party(principal, from));
+    }
+
+    private static String caller(Principal principal) {
+        String credential = principal.credential();
+        return credential.startsWith("key:") ? credential : "user:" + principal.user();
+    }
+}

@@ -1,0 +1,89 @@
+package dev.bourse.gateway.model;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bounded history, from which a busy holder cannot push out the others. A holder is a firm, or an account without
+ * one. Half of the room has the newest items of all, because a busy holder needs its recent ones. In the other half,
+ * the holder with the most items loses its oldest. Each holder therefore loses its items in their order. Not
+ * thread-safe.
+ */
+final class FairHistory<T> {
+    private final int maxNewest;
+    private final int maxOlder;
+    private final ToIntFunction<T> holderOf;
+    private final ArrayDeque<T> newest = new ArrayDeque<>();
+    private final Map<Integer, Holder> byId = new HashMap<>();
+    private final TreeSet<Holder> bySize = new TreeSet<>(
+            Comparator.<Holder>comparingInt(holder -> holder.items.size()).thenComparingInt(holder -> holder.id));
+    private int older;
+
+    private final class Holder {
+        final int id;
+        final ArrayDeque<T> items = new ArrayDeque<>(2);
+
+        Holder(int id) {
+            this.id = id;
+        }
+    }
+
+    FairHistory(int capacity, ToIntFunction<T> holderOf) {
+        maxOlder = capacity / 2;
+        maxNewest = capacity - maxOlder;
+        this.holderOf = holderOf;
+    }
+
+    /** Adds an item. Returns the one that had to leave, if any. */
+    @Nullable
+    T add(T item) {
+        newest.add(item);
+        if (newest.size() <= maxNewest) {
+            return null;
+        }
+        T aged = newest.remove();
+        if (maxOlder == 0) {
+            return aged;
+        }
+        Holder holder = byId.computeIfAbsent(holderOf.applyAsInt(aged), Holder::new);
+        if (older == maxOlder && holder.items.size() >= bySize.last().items.size()) {
+            holder.items.add(aged);
+            return holder.items.remove();
+        }
+        bySize.remove(holder);
+        holder.items.add(aged);
+        bySize.add(holder);
+        return ++older > maxOlder ? removeFromLargest() : null;
+    }
+
+    int size() {
+        return newest.size() + older;
+    }
+
+    /** All items. Adding them in this order to an empty history gives an equal one. */
+    List<T> list() {
+        List<T> all = new ArrayList<>(size());
+        bySize.forEach(holder -> all.addAll(holder.items));
+        all.addAll(newest);
+        return all;
+    }
+
+    private T removeFromLargest() {
+        Holder largest = bySize.removeLast();
+        T oldest = largest.items.remove();
+        if (largest.items.isEmpty()) {
+            byId.remove(largest.id);
+        } else {
+            bySize.add(largest);
+        }
+        older--;
+        return oldest;
+    }
+}

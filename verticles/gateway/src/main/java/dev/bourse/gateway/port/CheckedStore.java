@@ -1,0 +1,49 @@
+package dev.bourse.gateway.port;
+
+import dev.bourse.exchange.protocol.Store;
+import dev.bourse.exchange.state.Timelines;
+import io.vertx.core.Future;
+
+/**
+ * A store that knows its exchange, and that the exchange knows. Used on the gateway's context. A call fails while the
+ * store does not answer.
+ */
+public interface CheckedStore {
+    /**
+     * What a store says about itself.
+     *
+     * @param id random, and given when the store was created. 0 if it does not exist yet
+     * @param progress grows with its content
+     * @param timelines its exchange, none before the first check
+     * @param output an output that this exchange has reached
+     */
+    record State(long id, long progress, Timelines timelines, long output) {
+        /** A store that is created on its first use. */
+        public static final State ABSENT = new State(0, 0, Timelines.NONE, 0);
+    }
+
+    /** Under which the journal remembers it. */
+    Store kind();
+
+    /** For messages, such as "the database 127.0.0.1:5432/bourse". */
+    String name();
+
+    /** What its progress counts, for messages, such as "audit entry". */
+    String unit();
+
+    /** Reads what it says about itself now. */
+    Future<State> read();
+
+    /** Stores the position of the exchange, unless another process has stored other timelines since it was read. */
+    Future<?> save(State found, Timelines timelines, long output);
+
+    /**
+     * Prepares the content for an exchange with another past. It can be called again after a failure, and by several
+     * processes at once.
+     *
+     * @param accepted whether an operator has accepted a mismatch. Otherwise the exchange was restored
+     */
+    default Future<?> adopt(State found, boolean accepted) {
+        return Future.succeededFuture();
+    }
+}

@@ -1,0 +1,23 @@
+package dev.bourse.gateway.proposals;
+
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Feature;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.port.ProposalStore;
+
+/** Keeps a single operator, or the thief of one's session, from moving much money or gaining more rights. */
+public final class ProposalsFeature implements Feature {
+    private final FeatureContext gateway;
+    private final ProposalStore store;
+
+    public ProposalsFeature(FeatureContext gateway, ProposalStore store) {
+        this.gateway = gateway;
+        this.store = store;
+    }
+
+    @Override
+    public void addTo(Calls calls) {
+        new SecondOperator(gateway, store).addTo(calls);
+        new ProposalCalls(calls, gateway.users(), store, gateway.clock()).addTo();
+    }
+}

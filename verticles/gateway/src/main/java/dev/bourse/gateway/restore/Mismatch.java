@@ -1,0 +1,119 @@
+package dev.bourse.gateway.restore;
+
+import dev.bourse.exchange.state.Timelines;
+import dev.bourse.gateway.audit.AuditEntry;
+import dev.bourse.gateway.port.CheckedStore;
+import dev.bourse.gateway.port.CheckedStore.State;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Two stores that do not belong together.
+ *
+ * @param finding what was found and what was expected
+ * @param cure what makes them fit
+ * @param code with which an operator accepts it, or empty if nobody can. It covers this one mismatch, so a setting that
+ *     is left behind accepts no later one
+ */
+public record Mismatch(String finding, String cure, String code) {
+    private static final Logger LOG = LoggerFactory.getLogger(Mismatch.class);
+    private static final String PUT_BACK = "Put the right one back, or restore a backup with ./bourse restore";
+
+    /** The gateway's secret is not that of the users in the database. */
+    public static Mismatch ofSecret(String database, String fingerprint, Path file, boolean missing) {
+        return new Mismatch(
+                "the users in the database " + database + " belong to gateways with another secret, and " + file
+                        + (missing ? " does not exist" : " is not theirs"),
+                "Use their file in gateway.secret-file, from another gateway or from the backup. Without it, sessions,"
+                        + " API keys, second factors, destinations and identity documents are lost",
+                code("secret", fingerprint));
+    }
+
+    /** What is wrong with the exchange that a store remembers, if the journal has reached an output. */
+    static Optional<Mismatch> ofPosition(CheckedStore store, State found, Timelines journal, long output) {
+        Timelines stored = found.timelines();
+        return switch (journal.locate(stored, found.output())) {
+            case Timelines.Foreign other ->
+                Optional.of(new Mismatch(
+                        store.name() + " belongs to " + stored.describe() + ", but the journal is that of "
+                                + journal.describe() + ", with " + output
+                                + " outputs. One of them was deleted or replaced",
+                        PUT_BACK,
+                        // The same for all stores of the earlier exchange.
+                        code("exchange", stored.exchange(), journal.exchange())));
+            case Timelines.Later later -> Optional.of(ofOldJournal(store, found, journal, output));
+            case Timelines.OnHistory same
+            when found.output() > output -> Optional.of(ofOldJournal(store, found, journal, output));
+            case Timelines.OnHistory same -> Optional.empty();
+            case Timelines.Abandoned branch -> Optional.empty();
+        };
+    }
+
+    /** It has no code, because the old journal would give the ids of its lost end again. */
+    private static Mismatch ofOldJournal(CheckedStore store, State found, Timelines journal, long output) {
+        int timeline = found.timelines().current().number();
+        return new Mismatch(
+                "%s has seen output %d on timeline %d, but the journal ends at output %d on timeline %d, so it is an"
+                                .formatted(
+                                        store.name(),
+                                        found.output(),
+                                        timeline,
+                                        output,
+                                        journal.current().number())
+                        + " old copy",
+                "Put the newest journal back. To go on from this one, start all nodes with --exchange.timeline="
+                        + (Math.max(timeline, journal.current().number()) + 1),
+                "");
+    }
+
+    /** The journal knows another store of this kind. */
+    static Mismatch ofOtherStore(CheckedStore store, State found, long expected) {
+        String state = found.timelines().all().isEmpty() ? " is new" : " has the id " + Timelines.name(found.id());
+        return new Mismatch(
+                store.name() + state + ", but the exchange has worked with one that has the id "
+                        + Timelines.name(expected) + ". It was deleted or replaced",
+                PUT_BACK,
+                code(store.kind(), found.id(), expected));
+    }
+
+    /** The journal has seen more of this store. */
+    static Mismatch ofOldStore(CheckedStore store, State found, long expected) {
+        return new Mismatch(
+                "%s ends at %s %d, but the exchange has seen %d, so it is an old copy"
+                        .formatted(store.name(), store.unit(), found.progress(), expected),
+                PUT_BACK,
+                code(store.kind(), found.id(), "behind", expected));
+    }
+
+    private static String code(Object... facts) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(List.of(facts).toString().getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().toHexDigits((int) checksum.getValue());
+    }
+
+    /** The failure of the start. */
+    public StartFailure refusal() {
+        return new StartFailure(finding + ". " + cure
+                + (code.isEmpty()
+                        ? ""
+                        : ". To go on with this one and lose the rest, start with --gateway.accept=" + code));
+    }
+
+    /** Logs that an operator has accepted it, and returns the entry for the audit log. */
+    public AuditEntry accept(Clock clock) {
+        LOG.warn("going on because of gateway.accept={}: {}", code, finding);
+        return AuditEntry.ofGateway(
+                clock.millis(),
+                "acceptStore",
+                JsonObject.of("accept", code, "finding", finding).encode());
+    }
+}

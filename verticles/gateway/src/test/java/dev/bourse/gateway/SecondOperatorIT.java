@@ -1,0 +1,338 @@
+package dev.bourse.gateway;
+
+import static dev.bourse.gateway.TestGateway.PASSWORD;
+import static dev.bourse.gateway.TestGateway.deposit;
+import static dev.bourse.gateway.TestGateway.expect;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.gateway.TestGateway.Answer;
+import dev.bourse.platform.access.Secret;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What one operator of a real market cannot do alone, even with the password and the second factor. */
+class SecondOperatorIT {
+    private static final String NEEDED = "second-operator-needed";
+
+    @TempDir
+    static Path folder;
+
+    private static TestGateway gateway;
+    private static Operator anna;
+    private static Operator ben;
+    private static String trader;
+    private static int account;
+
+    /** An operator who signs in again after the clock was moved. */
+    private static final class Operator {
+        final String name;
+        final Authenticator app;
+        String token;
+
+        Operator(String name) {
+            this.name = name;
+            app = new Authenticator(gateway, gateway.logIn(name, PASSWORD), PASSWORD);
+            token = app.token;
+        }
+
+        void signIn() {
+            String body = JsonObject.of("user", name, "password", PASSWORD).encode();
+            token = expect(201, gateway.call("POST", "/v1/session", Map.of("Bourse-Code", app.next()), body))
+                    .json()
+                    .getString("accessToken");
+        }
+
+        Answer call(String method, String path, @Nullable JsonObject body) {
+            return gateway.call(method, path, token, body);
+        }
+
+        Answer withCode(String method, String path, @Nullable JsonObject body) {
+            return SecondFactorIT.call(gateway, method, path, token, app.next(), body);
+        }
+
+        String propose(String method, String path, JsonObject body) {
+            return expect(
+                            201,
+                            call("POST", "/v1/proposals", JsonObject.of("method", method, "path", path, "body", body)))
+                    .json()
+                    .getString("id");
+        }
+
+        Answer approve(String id) {
+            return withCode("POST", "/v1/proposals/" + id + "/approval", null);
+        }
+    }
+
+    @BeforeAll
+    static void start() throws Exception {
+        Map<String, String> settings = new HashMap<>(TestGateway.UNLIMITED);
+        settings.putAll(Map.of(
+                "market.simulated", "false", "gateway.access-lifetime", "1h", "gateway.operator-password", PASSWORD));
+        gateway = TestGateway.start(folder, settings);
+        anna = new Operator("operator");
+        assertThat(anna.withCode("POST", "/v1/users", user("early", "auditor")).code())
+                .isEqualTo(NEEDED);
+        expect(201, anna.withCode("POST", "/v1/users", user("ben", "operator")));
+        ben = new Operator("ben");
+        expect(201, anna.withCode("POST", "/v1/users", user("tom", "trader")));
+        trader = gateway.logIn("tom", PASSWORD);
+        account = expect(201, gateway.call("POST", "/v1/account", trader, TestGateway.documents()))
+                .json()
+                .getInteger("account");
+        expect(200, anna.call("PUT", "/v1/verifications/" + account, JsonObject.of("decision", "verified")));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        gateway.close();
+    }
+
+    @Test
+    void anAccountChangesItsOwnerOnlyWithACodeAndASecondOperator() {
+        JsonObject body = JsonObject.of("account", account, "legalName", "Eve Example");
+
+        assertThat(anna.call("PUT", "/v1/users/tom/account", body).status()).isIn(401, 403);
+        assertThat(anna.withCode("PUT", "/v1/users/tom/account", body).code()).isEqualTo(NEEDED);
+        assertThat(anna.withCode("DELETE", "/v1/users/tom/account", null).code())
+                .isEqualTo(NEEDED);
+        assertThat(ben.approve(anna.propose("PUT", "/v1/users/tom/account", body))
+                        .json()
+                        .getString("detail"))
+                .isEqualTo("The account " + account + " belongs to tom");
+    }
+
+    @Test
+    void theLimitCountsTheSumOfADayEvenForCallsInParallel() {
+        asset("SUM", "10000");
+        List<Answer> answers =
+                inParallel(10, i -> anna.call("POST", "/v1/deposits", deposit(account, "SUM", "3000", 100 + i)));
+
+        assertThat(answers).filteredOn(answer -> answer.status() == 201).hasSize(3);
+        assertThat(answers).filteredOn(answer -> answer.code().equals(NEEDED)).hasSize(7);
+        Answer refused = anna.call("POST", "/v1/deposits", deposit(account, "SUM", "1000.01", 110));
+        assertThat(refused.json().getString("detail")).contains("10000.00 SUM", "9000.00", "1000.01");
+        assertThat(refused.json().getString("allowed")).isEqualTo("1000.00");
+        assertThat(balance("SUM")).isEqualTo("9000.00");
+
+        pass(Duration.ofHours(23));
+        assertThat(anna.call("POST", "/v1/deposits", deposit(account, "SUM", "3000", 111))
+                        .code())
+                .isEqualTo(NEEDED);
+        pass(Duration.ofHours(1));
+        expect(201, anna.call("POST", "/v1/deposits", deposit(account, "SUM", "10000", 111)));
+    }
+
+    @Test
+    void aRepeatedBookingCountsOnceAndARefusedOneNotAtAll() {
+        asset("ONCE", "100");
+        expect(404, anna.call("POST", "/v1/deposits", deposit(999, "ONCE", "100", 200)));
+        expect(201, anna.call("POST", "/v1/deposits", deposit(account, "ONCE", "60", 201)));
+        expect(200, anna.call("POST", "/v1/deposits", deposit(account, "ONCE", "60", 201)));
+        expect(201, anna.call("POST", "/v1/deposits", deposit(account, "ONCE", "40", 202)));
+
+        assertThat(anna.call("POST", "/v1/deposits", deposit(account, "ONCE", "0.01", 203))
+                        .code())
+                .isEqualTo(NEEDED);
+        assertThat(balance("ONCE")).isEqualTo("100.00");
+    }
+
+    @Test
+    void aLateRepetitionNeedsRoomBecauseTheExchangeMayHaveForgottenItsReference() {
+        asset("AGAIN", "100");
+        JsonObject first = deposit(account, "AGAIN", "40", 210);
+        expect(201, anna.call("POST", "/v1/deposits", first));
+        gateway.nowNanos.addAndGet(Duration.ofMinutes(1).toNanos());
+
+        expect(200, anna.call("POST", "/v1/deposits", first));
+        expect(201, anna.call("POST", "/v1/deposits", deposit(account, "AGAIN", "60", 211)));
+
+        assertThat(anna.call("POST", "/v1/deposits", first).code()).isEqualTo(NEEDED);
+        assertThat(balance("AGAIN")).isEqualTo("100.00");
+    }
+
+    @Test
+    void noOtherCallMakesMoneyBeyondTheLimit() {
+        asset("WAYS", "100");
+        String paid = expect(201, anna.call("POST", "/v1/deposits", deposit(account, "WAYS", "1", 300)))
+                .json()
+                .getString("id");
+        JsonObject large = JsonObject.of("asset", "WAYS", "amount", "5000", "reference", "large");
+        String announced = "/v1/transfers/"
+                + expect(201, gateway.call("POST", "/v1/deposits/requests", trader, large))
+                        .json()
+                        .getString("id");
+        expect(200, anna.call("PUT", announced, JsonObject.of("status", "approved")));
+
+        List<Answer> answers = List.of(
+                anna.call("PUT", announced, JsonObject.of("status", "paid")),
+                anna.call(
+                        "POST",
+                        "/v1/transfers/" + paid + "/corrections",
+                        JsonObject.of("type", "deposit", "amount", "5000", "reference", "more")),
+                anna.withCode("POST", "/v1/fees/withdrawals", large),
+                anna.call("PUT", "/v1/assets/WAYS/approvalLimit", JsonObject.of("amount", "100.01")));
+
+        assertThat(answers).extracting(Answer::code).containsOnly(NEEDED);
+        assertThat(balance("WAYS")).isEqualTo("1.00");
+        expect(200, anna.call("PUT", "/v1/assets/WAYS/approvalLimit", JsonObject.of("amount", "0")));
+    }
+
+    @Test
+    void anOperatorCanNeitherMakeAnAccompliceNorActAsSomebodyElse() {
+        int firm = expect(200, anna.call("PUT", "/v1/firms", JsonObject.of("name", "Broker", "maxAccounts", 1)))
+                .json()
+                .getInteger("firm");
+
+        List<Answer> answers = List.of(
+                anna.withCode("POST", "/v1/users", user("puppet", "operator")),
+                anna.withCode("PUT", "/v1/users/tom/role", JsonObject.of("role", "operator")),
+                anna.withCode("PUT", "/v1/users/ben/role", JsonObject.of("role", "trader")),
+                anna.withCode("PUT", "/v1/users/ben/password", new JsonObject()),
+                anna.withCode("PUT", "/v1/users/tom/password", new JsonObject()),
+                anna.withCode("DELETE", "/v1/users/ben/secondFactor", null),
+                anna.withCode("POST", "/v1/firms/" + firm + "/members", user("insider", "admin")),
+                anna.call("PUT", "/v1/users/ben", JsonObject.of("enabled", false)));
+
+        assertThat(answers).extracting(Answer::code).containsOnly(NEEDED);
+    }
+
+    @Test
+    void theApprovalOfAnotherOperatorExecutesAProposalOnce() {
+        asset("TWO", "0");
+        String id = anna.propose("POST", "/v1/deposits", deposit(account, "TWO", "250000", 400));
+        assertThat(anna.approve(id).code()).isEqualTo(NEEDED);
+        String path = "/v1/proposals/" + id + "/approval";
+        assertThat(ben.call("POST", path, null).status()).isEqualTo(403);
+        List<String> codes = List.of(ben.app.recoveryCode(), ben.app.recoveryCode());
+
+        List<Answer> answers =
+                inParallel(2, i -> SecondFactorIT.call(gateway, "POST", path, ben.token, codes.get(i), null));
+
+        assertThat(answers).extracting(Answer::code).containsExactlyInAnyOrder("", "proposal-closed");
+        assertThat(balance("TWO")).isEqualTo("250000.00");
+        assertThat(proposal(id).getMap()).containsEntry("status", "done").containsEntry("decider", "ben");
+        assertThat(audit("call=deposit")).contains("\"user\":\"operator\"", "\"credential\":\"proposal:" + id + "\"");
+    }
+
+    @Test
+    void aProposalWhoseCallIsRefusedStaysOpenAndOneThatIsRefusedOrOldIsNeverExecuted() {
+        String refused = anna.propose("POST", "/v1/deposits", deposit(account, "LATE", "1", 500));
+        String old = anna.propose("POST", "/v1/deposits", deposit(account, "LATE", "2", 501));
+        assertThat(ben.approve(refused).code()).isEqualTo("unknown-asset");
+        assertThat(proposal(refused).getString("status")).isEqualTo("open");
+        asset("LATE", "0");
+
+        expect(200, ben.call("DELETE", "/v1/proposals/" + refused, null));
+        assertThat(ben.approve(refused).code()).isEqualTo("proposal-closed");
+        pass(Duration.ofHours(24));
+
+        assertThat(ben.approve(old).json().getString("detail")).contains("expired");
+        assertThat(balance("LATE")).isEmpty();
+    }
+
+    @Test
+    void aPasswordInAProposalIsNeverShownAndADisabledProposerIsNotObeyed() {
+        String created = anna.propose("POST", "/v1/users", user("carl", "operator"));
+        assertThat(proposal(created).encode() + audit("call=propose"))
+                .contains("carl")
+                .doesNotContain(PASSWORD);
+        expect(200, ben.approve(created));
+        String ofCarl = new Operator("carl").propose("PUT", "/v1/users/tom/password", new JsonObject());
+
+        expect(200, ben.approve(anna.propose("PUT", "/v1/users/carl", JsonObject.of("enabled", false))));
+
+        assertThat(ben.approve(ofCarl).code()).isEqualTo(NEEDED);
+    }
+
+    @Test
+    void onlyValidCallsThatCanNeedASecondOperatorCanBeProposed() {
+        assertThat(List.of("/v1/order", "/v1/proposals/1/approval", "/v1/deposits?x=1", "/v1/transfers/%/corrections"))
+                .allSatisfy(path -> assertThat(
+                                anna.call("POST", "/v1/proposals", JsonObject.of("method", "POST", "path", path))
+                                        .field())
+                        .isEqualTo("path"));
+        JsonObject wrong =
+                JsonObject.of("method", "POST", "path", "/v1/deposits", "body", deposit(account, "X", "-1", 600));
+        assertThat(anna.call("POST", "/v1/proposals", wrong).field()).isEqualTo("amount");
+    }
+
+    @Test
+    void aKeyProposesOnlyWhatItsScopesAllow() {
+        JsonObject created = expect(201, ben.withCode("POST", "/v1/keys", JsonObject.of("label", "back office")))
+                .json();
+        TestGateway.ApiKey key =
+                new TestGateway.ApiKey(created.getString("key"), Secret.ofText(created.getString("secret")));
+        JsonObject puppet = JsonObject.of("method", "POST", "path", "/v1/users", "body", user("puppet", "operator"));
+        JsonObject booking =
+                JsonObject.of("method", "POST", "path", "/v1/deposits", "body", deposit(account, "X", "1", 700));
+
+        assertThat(gateway.signed(key, "POST", "/v1/proposals", puppet).code()).isEqualTo("scope-missing");
+        expect(201, gateway.signed(key, "POST", "/v1/proposals", booking));
+    }
+
+    private static void asset(String symbol, String limit) {
+        expect(201, anna.call("POST", "/v1/assets", JsonObject.of("symbol", symbol, "decimals", 2)));
+        expect(
+                200,
+                ben.approve(anna.propose(
+                        "PUT", "/v1/assets/" + symbol + "/approvalLimit", JsonObject.of("amount", limit))));
+    }
+
+    private static void pass(Duration time) {
+        gateway.nowNanos.addAndGet(time.toNanos());
+        anna.signIn();
+        ben.signIn();
+        trader = gateway.logIn("tom", PASSWORD);
+    }
+
+    private static String balance(String asset) {
+        return gateway.call("GET", "/v1/account", trader, null).json().getJsonArray("balances").stream()
+                .map(JsonObject.class::cast)
+                .filter(balance -> balance.getString("asset").equals(asset))
+                .map(balance -> balance.getString("available"))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static JsonObject proposal(String id) {
+        return ben.call("GET", "/v1/proposals?show=all&limit=1&after=" + (Long.parseLong(id) + 1), null)
+                .json()
+                .getJsonArray("proposals")
+                .getJsonObject(0);
+    }
+
+    private static String audit(String filter) {
+        return ben.call("GET", "/v1/audit?order=newest&limit=1&" + filter, null)
+                .body()
+                .toString();
+    }
+
+    private static JsonObject user(String name, String role) {
+        return JsonObject.of("user", name, "password", PASSWORD, "role", role);
+    }
+
+    private static List<Answer> inParallel(int count, IntFunction<Answer> call) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(count)) {
+            return IntStream.range(0, count)
+                    .mapToObj(i -> CompletableFuture.supplyAsync(() -> call.apply(i), threads))
+                    .toList()
+                    .stream()
+                    .map(CompletableFuture::join)
+                    .toList();
+        }
+    }
+}

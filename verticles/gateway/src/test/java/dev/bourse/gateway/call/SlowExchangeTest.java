@@ -1,0 +1,109 @@
+package dev.bourse.gateway.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.port.Exchange;
+import dev.bourse.gateway.users.identity.User;
+import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.telemetry.PrometheusTelemetry;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The exchange and the database answer nothing, so each call that is admitted keeps its place. */
+@ExtendWith(VertxExtension.class)
+class SlowExchangeTest {
+    private static final int MAX_COMMANDS = 64;
+
+    private final Users users = new Users(false);
+    private final CallsInProgress calls = new CallsInProgress(users, MAX_COMMANDS);
+
+    @Test
+    void aUserGetsAnEighthOfThePlacesAndAnotherOneAtTheSameAddressGetsItsOwn() {
+        assertThat(admitted("eve", Call.PLACE_ORDER, Map.of())).isEqualTo(8);
+        assertThat(admitted("eve", Call.PARENTS, Map.of())).isEqualTo(64);
+
+        assertThat(admitted("ann", Call.WITHDRAW, Map.of())).isEqualTo(8);
+        assertThat(admitted("ann", Call.PARENTS, Map.of())).isEqualTo(64);
+    }
+
+    @Test
+    void eachCommandOfABatchTakesAPlaceAndARefusedBatchKeepsNone() {
+        assertThat(admitted("eve", Call.ORDER_BATCH, batchOfThree("place"))).isEqualTo(2);
+        assertThat(admitted("eve", Call.PLACE_ORDER, Map.of())).isEqualTo(2);
+    }
+
+    @Test
+    void cancelsPassWhenManyUsersHaveTakenAllOtherPlaces() {
+        for (int user = 0; user < 8; user++) {
+            admitted("eve" + user, Call.PLACE_ORDER, Map.of());
+        }
+
+        assertThat(admitted("ann", Call.PLACE_ORDER, Map.of())).isZero();
+        assertThat(admitted("ann", Call.CANCEL_ORDER, Map.of())).isEqualTo(8);
+        assertThat(admitted("eve0", Call.ORDER_BATCH, batchOfThree("cancel"))).isEqualTo(2);
+    }
+
+    @Test
+    void aCancelIsSentWhenTheWindowOfCommandsIsFull(Vertx vertx) {
+        try (PrometheusTelemetry telemetry = new PrometheusTelemetry()) {
+            ExchangeService exchange = new ExchangeService(
+                    vertx.getOrCreateContext(),
+                    vertx,
+                    new Silent(),
+                    new ExchangeService.Limits(1, Duration.ofHours(1), new ReadModel.Bounds(1, 1)),
+                    telemetry);
+            assertThat(exchange.submit(exchange.commands().tick()).isComplete()).isFalse();
+
+            assertThat(exchange.submit(exchange.commands().tick()).failed()).isTrue();
+            assertThat(exchange.submit(exchange.commands().cancelAll(1)).isComplete())
+                    .isFalse();
+        }
+    }
+
+    private static Map<String, Object> batchOfThree(String command) {
+        return Map.of("commands", Collections.nCopies(3, Map.of(command, Map.of())));
+    }
+
+    /** How many calls a verified user can make until one is refused. */
+    private long admitted(String user, Call call, Map<String, Object> body) {
+        users.put(User.created(user, Role.TRADER, 0, "", false));
+        Request request = new Request(
+                Principal.ofSession(user, Role.TRADER, user),
+                Address.parse("192.0.2.1"),
+                Fields.ABSENT,
+                new Fields(body));
+        return Stream.generate(() -> calls.execute(call, request, Promise.<Reply>promise()::future))
+                .limit(1_000)
+                .takeWhile(answer -> !answer.failed())
+                .count();
+    }
+
+    private static final class Silent implements Exchange {
+        @Override
+        public Future<CommittedAnswer> submit(byte[] command) {
+            return Promise.<CommittedAnswer>promise().future();
+        }
+
+        @Override
+        public Future<List<CommittedAnswer>> submitTogether(List<byte[]> commands) {
+            return Promise.<List<CommittedAnswer>>promise().future();
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dev.bourse.reporting.model;
+
+import dev.bourse.exchange.state.ExchangeInstrument;
+import dev.bourse.exchange.state.ExchangeOrder;
+import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.ExchangeStateVisitor;
+
+/**
+ * Takes the reports back to a state of the exchange, because a restore has abandoned their last outputs. An order's row
+ * has only its latest values, so the earlier ones must come from a snapshot. That lies at the fork or before it, and
+ * the outputs between the two are read again.
+ *
+ * @param stored what the database has
+ * @param fork the last output that the restore has kept. Later rows are set aside
+ * @param state the state to which the reports go back
+ */
+public record Rewind(StoredState stored, long fork, ExchangeState state) {
+    /**
+     * What the state has.
+     *
+     * @param assets the id of each
+     * @param instruments the id of each
+     * @param firmAccounts the number of each
+     * @param orders id, price, quantity, filled quantity, whether it rests, and stop price of each open order
+     */
+    public record Kept(Rows assets, Rows instruments, Rows firmAccounts, Rows orders) {}
+
+    /** Lists what the state has. */
+    public Kept kept() {
+        Kept kept = new Kept(
+                new Rows(Integer.class),
+                new Rows(Integer.class),
+                new Rows(Integer.class),
+                new Rows(Long.class, Long.class, Long.class, Long.class, Boolean.class, Long.class));
+        state.visit(new ExchangeStateVisitor() {
+            @Override
+            public void asset(int id, String symbol, int decimals) {
+                kept.assets().put(id);
+            }
+
+            @Override
+            public void instrument(ExchangeInstrument of) {
+                kept.instruments().put(of.id());
+            }
+
+            @Override
+            public void firmAccount(int account, int firm, String name, boolean block) {
+                kept.firmAccounts().put(account);
+            }
+
+            @Override
+            public void order(ExchangeOrder of) {
+                kept.orders()
+                        .put(of.id())
+                        .put(of.price())
+                        .put(of.filled() + of.remaining())
+                        .put(of.filled())
+                        .put(!of.waits())
+                        .put(of.terms().triggerPrice());
+            }
+        });
+        return kept;
+    }
+}

@@ -1,0 +1,234 @@
+package dev.bourse.reporting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.database.Database;
+import dev.bourse.database.DatabaseOptions;
+import dev.bourse.exchange.follow.RestorableExchange;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.config.CalendarOptions;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.time.Clock;
+import dev.bourse.reporting.query.Reconciliation;
+import dev.bourse.reporting.query.Reports;
+import dev.bourse.reporting.storage.ReportWriter;
+import dev.bourse.servers.EmbeddedPostgres;
+import io.vertx.core.Vertx;
+import io.vertx.sqlclient.Pool;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("The reports follow the history of the exchange")
+@Timeout(600)
+class RestoredReportsIT {
+    private static final List<String> TABLES = List.of(
+            "orders", "executions", "transfers", "candles", "balances", "instruments", "assets", "firm_accounts");
+
+    private static Vertx vertx;
+    private static EmbeddedPostgres server;
+    private static Pool database;
+
+    private final RestorableExchange exchange = new RestorableExchange(1).trade(500);
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        vertx = Vertx.vertx();
+        server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
+        Database opened = Database.of(
+                vertx, DatabaseOptions.from(Settings.of(Map.of("database.url", server.url("reporting"))), "reporting"));
+        opened.migrate(ReportWriter.SCHEMA).await();
+        database = opened.pool();
+    }
+
+    @AfterAll
+    static void stop() {
+        vertx.close().await();
+        server.close();
+    }
+
+    @BeforeEach
+    void empty() {
+        texts("TRUNCATE reporting." + String.join(", reporting.", TABLES)
+                + ", reporting.gaps, reporting.carried, reporting.abandoned");
+        texts("UPDATE reporting.position SET output = 0, time = 0, checksum = 0, carried_until = 0, timelines = ''");
+    }
+
+    @Test
+    @DisplayName("after restores, as if the abandoned branches had never been, whose rows are set aside")
+    void restores() {
+        long fork = exchange.purge().trade(300).size();
+        int lost = -exchange.trades().size() + exchange.trade(600).trades().size();
+        try (Running running = new Running(exchange, 0)) {
+            running.awaitAll();
+            long second = exchange.restore(fork).trade(900).snapshot().trade(50).size();
+            running.awaitAll();
+            assertThat(texts("SELECT count(*) FROM reporting.abandoned WHERE kind = 'execution' AND timeline = 1"))
+                    .containsExactly(String.valueOf(2 * lost));
+            exchange.trade(400);
+            running.awaitAll();
+            fork = second;
+        }
+        exchange.restore(fork).trade(100).purge().trade(100);
+        try (Running restarted = new Running(exchange, 0)) {
+            restarted.awaitAll();
+        }
+        List<String> rewound = rows();
+        assertThat(reconcile()).isEqualTo("0 differences, 0 missing");
+
+        empty();
+        try (Running afresh = new Running(exchange, 0)) {
+            afresh.awaitAll();
+        }
+
+        assertThat(rewound).containsExactlyInAnyOrderElementsOf(rows());
+        assertThat(texts("SELECT count(*) FROM reporting.executions"))
+                .containsExactly(String.valueOf(2 * exchange.trades().size()));
+    }
+
+    @Test
+    @DisplayName("and wait for outputs that no archive has, until it is back or an operator accepts the gap")
+    void missingOutputs() {
+        try (Running running = new Running(exchange, 0)) {
+            running.awaitAll();
+        }
+        exchange.archive(false).trade(200).purge();
+        try (Running waiting = new Running(exchange, 0)) {
+            Eventually.equal(true, () -> waiting.failure().contains("waits for output"));
+            exchange.archive(true);
+            waiting.awaitAll();
+        }
+        assertThat(reconcile()).isEqualTo("0 differences, 0 missing");
+
+        long first = exchange.size() + 1;
+        long last = exchange.archive(false).trade(200).purge().size();
+        exchange.trade(10);
+        try (Running waiting = new Running(exchange, first - 1)) {
+            Eventually.equal(true, () -> waiting.failure().endsWith("reporting.accept-gap=" + first));
+        }
+        try (Running accepted = new Running(exchange, first)) {
+            accepted.awaitAll();
+        }
+
+        assertThat(reconcile()).endsWith((last - first + 1) + " missing").doesNotStartWith("0 differences");
+    }
+
+    @Test
+    @DisplayName("without an archive, if the node begins directly after their last output")
+    void nothingIsMissing() {
+        try (Running running = new Running(exchange, 0)) {
+            running.awaitAll();
+        }
+        exchange.archive(false).purge().trade(100);
+        try (Running restarted = new Running(exchange, 0)) {
+            restarted.awaitAll();
+        }
+
+        assertThat(reconcile()).isEqualTo("0 differences, 0 missing");
+    }
+
+    @Test
+    @DisplayName("and refuse another exchange, even one that has fewer outputs")
+    void anotherExchange() {
+        try (Running running = new Running(exchange, 0)) {
+            running.awaitAll();
+        }
+        List<String> before = rows();
+
+        try (Running other = new Running(new RestorableExchange(2).trade(10), 0)) {
+            Eventually.equal(true, () -> other.failure().contains("Use another database"));
+        }
+        assertThat(rows()).isEqualTo(before);
+    }
+
+    @Test
+    @DisplayName("and are reconciled without a request, which finds a deleted execution")
+    void regularReconciliation() {
+        try (Running running = new Running(exchange.snapshot(), 0)) {
+            running.awaitAll();
+        }
+        AtomicLong now = new AtomicLong();
+        RegularReconciliation regular = new RegularReconciliation(
+                reconciliation()::compareInBackground, () -> true, Duration.ofMinutes(15), now::get);
+        texts("DELETE FROM reporting.executions WHERE output = "
+                + exchange.trades().getFirst());
+
+        now.set(Duration.ofMinutes(16).toNanos());
+        assertThat(regular.overdueSeconds()).isEqualTo(60);
+        regular.tick();
+
+        Eventually.equal(true, () -> regular.differences() > 0 && regular.overdueSeconds() == 0);
+    }
+
+    private Reconciliation reconciliation() {
+        return new Reconciliation(
+                vertx,
+                exchange,
+                new Reports(
+                        database, CalendarOptions.from(Settings.of(Map.of())).calendar()));
+    }
+
+    private String reconcile() {
+        Reconciliation.Result result = reconciliation().compareInBackground().await();
+        return result.table().rows().size() + " differences, " + result.missing() + " missing";
+    }
+
+    /** An order's column {@code changed} may be too high after a rewind, and a balance of 0 may stay. */
+    private static List<String> rows() {
+        return TABLES.stream()
+                .flatMap(table -> texts("SELECT to_jsonb(t) - 'changed' FROM reporting." + table + " t"
+                                + (table.equals("balances") ? " WHERE amount <> 0" : "") + " ORDER BY 1")
+                        .stream())
+                .toList();
+    }
+
+    private static List<String> texts(String query) {
+        return database.query(query)
+                .execute()
+                .map(rows ->
+                        rows.stream().map(row -> row.getValue(0).toString()).toList())
+                .await();
+    }
+
+    /** A writer and its reader. */
+    private static final class Running implements AutoCloseable {
+        private final RestorableExchange exchange;
+        private final ReportWriter writer = WriterProcess.writer(vertx, server.url("reporting"));
+        private final ReportingReader reader;
+
+        Running(RestorableExchange exchange, long acceptedGap) {
+            this.exchange = exchange;
+            reader = ReportingReader.of(exchange, writer, Clock.SYSTEM, acceptedGap);
+            writer.start(reader::restart);
+            reader.start();
+        }
+
+        String failure() {
+            return reader.failure().orElse("");
+        }
+
+        void awaitAll() {
+            Eventually.equal(
+                    exchange.size() + " " + exchange.timelines().text(),
+                    () -> texts("SELECT output || ' ' || timelines FROM reporting.position")
+                                    .getFirst()
+                            + failure());
+        }
+
+        @Override
+        public void close() {
+            reader.close();
+            writer.stop().await();
+        }
+    }
+}

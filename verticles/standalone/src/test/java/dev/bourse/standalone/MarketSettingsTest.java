@@ -1,0 +1,88 @@
+package dev.bourse.standalone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.platform.config.CalendarOptions;
+import dev.bourse.platform.config.MarketOptions;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.launch.Application;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One switch decides between a simulated and a real market, and no other setting gets around it. */
+class MarketSettingsTest {
+    private static final String TOKYO = "zone Asia/Tokyo\ndays monday-friday\nsession 09:00-15:30\n";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void onlyAMarketFileOrTheSettingMakesTheMarketReal() throws IOException {
+        assertThat(MarketOptions.from(settings(List.of())).simulated()).isTrue();
+        assertThat(MarketOptions.from(settings(List.of("--participants.rate=0")))
+                        .simulated())
+                .isTrue();
+        assertThat(MarketOptions.from(settings(List.of("--market.simulated=false")))
+                        .simulated())
+                .isFalse();
+
+        Settings real = withFile("assets: []");
+        assertThat(MarketOptions.from(real).simulated()).isFalse();
+        assertThat(real.faults()).isEmpty();
+        assertThat(real.effective()).anyMatch(line -> line.matches("marketdata.open-depth\\W+false.*"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --market.simulated=true  | market.simulated: 'true' is not allowed with --market
+        --participants.rate=0    | participants.rate: is not allowed, because a real market runs no simulators
+        --payments.answer=accept | payments.answer: is not allowed, because a real market runs no simulators
+        --identity.answer=accept | identity.answer: is not allowed, because a real market runs no simulators
+        --data.feed=generator    | data.feed: 'generator' is not allowed in a real market
+        --trading.enabled=false  | trading.enabled: 'false' is not allowed with --market
+        --calendar=continuous    | calendar: is not allowed, because the market file has the calendar
+        """)
+    void aRealMarketRefuses(String setting, String fault) throws IOException {
+        assertThat(withFile("calendar: us-equities", setting).faults()).anyMatch(found -> found.startsWith(fault));
+    }
+
+    @Test
+    void theCalendarIsBuiltInOrAFileBesideTheMarketFileOrItsLines() throws IOException {
+        Files.writeString(folder.resolve("tokyo.calendar"), TOKYO);
+
+        assertThat(zone("calendar: us-equities")).isEqualTo("America/New_York");
+        assertThat(zone("calendar: tokyo.calendar")).isEqualTo("Asia/Tokyo");
+        assertThat(zone("calendar: |\n" + TOKYO.indent(2))).isEqualTo("Asia/Tokyo");
+        assertThat(withFile("assets: []\ncalendar: moon").faults())
+                .singleElement()
+                .asString()
+                .contains("market.yaml:2: 'moon' is not allowed");
+    }
+
+    private String zone(String file) throws IOException {
+        return CalendarOptions.from(withFile(file)).calendar().zone().getId();
+    }
+
+    private Settings withFile(String text, String... more) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(more));
+        arguments.addAll(List.of(
+                "--market",
+                Files.writeString(folder.resolve("market.yaml"), text).toString()));
+        return settings(arguments);
+    }
+
+    private static Settings settings(List<String> arguments) {
+        return Application.settings(
+                arguments,
+                Map.of("BOURSE_DATABASE_URL", "postgresql://user:password@localhost/bourse"),
+                StandaloneApplication.groups());
+    }
+}

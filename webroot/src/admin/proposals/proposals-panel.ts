@@ -1,0 +1,77 @@
+import { html, nothing } from 'lit';
+import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
+import { trading } from '../../account/trading.ts';
+import { ifOperator, showTo, STAFF } from '../../console/access.ts';
+import { change, get } from '../../console/calls.ts';
+import { formButton, showSecrets, type Form } from '../../console/form.ts';
+import { RemoteTable, SELDOM } from '../../console/loading.ts';
+import { badgeColumn, facts } from '../../console/parts.ts';
+import { fieldsText, timeText, wordText } from '../../console/values.ts';
+import { segments } from '../../kit/controls.ts';
+import type { Column } from '../../kit/table.ts';
+import type { Panel } from '../../workspace/panel.ts';
+
+type Proposal = Schema<'Proposal'>;
+
+const SHOWN = ['open', 'all'].map((value) => ({ value, label: wordText(value) }));
+
+const COLUMNS: readonly Column<Proposal>[] = [
+  { title: 'Time', text: ({ creationTime }) => timeText(creationTime) },
+  { title: 'Proposer', text: ({ proposer }) => proposer },
+  { title: 'Call', text: ({ method, path }) => `${method} ${path}` },
+  { title: 'Fields', text: ({ body }) => fieldsText(body ?? {}), wrap: true },
+  badgeColumn('Status', ({ status }) => status),
+  { title: 'Decided by', text: ({ decider }) => decider ?? '' },
+  { title: '', cell: (proposal) => (proposal.status === 'open' ? ifOperator(buttons(proposal)) : nothing) },
+];
+
+/** The calls that wait for a second operator. */
+export function mount(panel: Panel): void {
+  showTo(panel, STAFF, (view) => {
+    let show = 'open';
+    const choose = (chosen: string): void => {
+      show = chosen;
+      list.restart();
+    };
+    const list = new RemoteTable<Proposal>(view, {
+      label: 'Proposals of operators',
+      columns: COLUMNS,
+      key: ({ id }) => id,
+      csv: 'proposals',
+      empty: 'There are no such proposals.',
+      every: SELDOM,
+      tools: () => segments({ label: 'Status', options: SHOWN, value: show, change: choose }),
+      page: async (after) => {
+        const { proposals, next } = await get('/v1/proposals', { show, after, limit: 200 });
+        return { rows: proposals, next };
+      },
+    });
+    return list.table.element;
+  });
+}
+
+function buttons({ id, proposer, method, path, body }: Proposal): unknown {
+  const text = facts({ Proposer: proposer, Call: `${method} ${path}`, Fields: fieldsText(body ?? {}) || undefined });
+  const refusal = (action: string): Form => ({
+    title: `${action} proposal ${id}`,
+    text,
+    action,
+    submit: () => change('DELETE', `/v1/proposals/${id}`),
+  });
+  const approval: Form = {
+    title: `Approve proposal ${id}`,
+    text: [text, html`<p>The call is executed at once. Ask the proposer if you do not know of it.</p>`],
+    action: 'Approve',
+    danger: true,
+    done: `Proposal ${id} is executed.`,
+    submit: () => change('POST', `/v1/proposals/${id}/approval`),
+    next: ({ answer = {} }: Proposal) => {
+      const secrets = Object.entries(answer).filter(([name]) => /password|secret/i.test(name));
+      const labelled = secrets.map(([name, secret]) => [wordText(name), String(secret)]);
+      return secrets.length > 0 && showSecrets(`Result of proposal ${id}`, Object.fromEntries(labelled));
+    },
+  };
+  return proposer === trading.session.user
+    ? formButton(refusal('Withdraw'))
+    : html`${formButton(approval)} ${formButton(refusal('Refuse'))}`;
+}
