@@ -80,8 +80,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     /**
-     * Starts the server, also after {@link #kill} or {@link #close}. Returns when it accepts connections, or has
-     * ended. The first start in a folder creates the database.
+     * Starts the server, also after {@link #kill} or {@link #close}. Returns when it accepts connections, or has ended.
+     * The first start in a folder creates the database.
      *
      * @throws StartFailure with the server's message
      */

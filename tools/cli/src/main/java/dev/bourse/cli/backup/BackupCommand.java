@@ -85,7 +85,8 @@ public final class BackupCommand implements Callable<Integer> {
             own.fault("FOLDER", "'" + folder + "' is a file, a backup or a journal, name a folder for backups");
         }
         StartFailure.unlessEmpty(own.faults());
-        Site site = LastStart.site(trading ? Optional.of(SiteLayout.TRADING) : Optional.empty(), settings, System.getenv());
+        Site site =
+                LastStart.site(trading ? Optional.of(SiteLayout.TRADING) : Optional.empty(), settings, System.getenv());
         Set<Store> wanted = EnumSet.allOf(Store.class);
         skipped.forEach(wanted::remove);
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();

@@ -92,7 +92,8 @@ public record Site(
         layout.folders()
                 .forEach((key, folder) ->
                         settings.provide(key, settings.text(key).orElse(folder)));
-        int members = layout == SiteLayout.TRADING ? SiteLayout.TRADING_NODES : settings.integer("exchange.members", 1, 1, 9);
+        int members =
+                layout == SiteLayout.TRADING ? SiteLayout.TRADING_NODES : settings.integer("exchange.members", 1, 1, 9);
         List<Path> nodes = nodes(layout, members, settings);
         Path ofExchange = settings.text("exchange.secrets")
                 .map(Path::of)

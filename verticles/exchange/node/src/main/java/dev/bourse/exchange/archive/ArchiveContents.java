@@ -32,7 +32,11 @@ import java.util.stream.Stream;
  * @param snapshots snapshots in order, each at a position that the journal has
  */
 public record ArchiveContents(
-        String name, JournalHead head, CatalogEntry.Geometry geometry, List<Segment> journal, List<Snapshot> snapshots) {
+        String name,
+        JournalHead head,
+        CatalogEntry.Geometry geometry,
+        List<Segment> journal,
+        List<Snapshot> snapshots) {
     /** The name of an archive's index. */
     public static final String INDEX = "index";
 

@@ -66,8 +66,7 @@ public record Catalog(List<CatalogEntry> recordings, Set<Long> deleted, long nex
                 // Aeron ends a recording in two steps, and a kill between them leaves the old checksum.
                 recording = recording.between(recording.start(), CatalogEntry.OPEN);
             }
-            if (checksum(recording.descriptor()) != entry.checksum()
-                    || recording.id() >= header.nextRecordingId()) {
+            if (checksum(recording.descriptor()) != entry.checksum() || recording.id() >= header.nextRecordingId()) {
                 throw new Damage(file, "the entry at byte " + at + " does not have its checksum");
             }
             if (entry.stateRaw() == RecordingState.VALID.value()) {

@@ -140,7 +140,8 @@ public final class NodeFiles {
                         new ArchiveContents.Term(entry.leadershipTermId, entry.termBaseLogPosition)));
             }
         }
-        CatalogEntry.Geometry geometry = Objects.requireNonNull(catalog.get(journal)).geometry();
+        CatalogEntry.Geometry geometry =
+                Objects.requireNonNull(catalog.get(journal)).geometry();
         return new ArchiveContents(
                         directory.toString(), head, geometry, parts.getOrDefault(journal, List.of()), snapshots)
                 .upTo(head.end());

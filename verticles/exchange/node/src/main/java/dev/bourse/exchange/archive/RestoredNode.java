@@ -69,7 +69,9 @@ public final class RestoredNode {
         List<Term> terms = terms(contents.journal(), from, start.map(Snapshot::term));
         long end = contents.journal().getLast().end();
         int segmentLength = Math.max(SEGMENT_BYTES, termLength);
-        add(journal, CatalogEntry.of(JOURNAL, first, end, contents.geometry(), segmentLength, CatalogEntry.JOURNAL_STREAM));
+        add(
+                journal,
+                CatalogEntry.of(JOURNAL, first, end, contents.geometry(), segmentLength, CatalogEntry.JOURNAL_STREAM));
         if (start.isPresent()) {
             addSnapshot(start.get().files(), STATE_STREAM);
             addSnapshot(start.get().cluster(), CLUSTER_STREAM);
@@ -107,7 +109,8 @@ public final class RestoredNode {
         int termLength = seen.termLength() > 0
                 ? seen.termLength()
                 : Math.max(SNAPSHOT_TERM_BYTES, BitUtil.findNextPositivePowerOfTwo((int) length));
-        CatalogEntry.Geometry geometry = new CatalogEntry.Geometry(termLength, Math.max(MIN_MTU, seen.mtu()), seen.initialTerm());
+        CatalogEntry.Geometry geometry =
+                new CatalogEntry.Geometry(termLength, Math.max(MIN_MTU, seen.mtu()), seen.initialTerm());
         int segmentLength = Math.max(SEGMENT_BYTES, termLength);
         add(parts, CatalogEntry.of(recordings.size(), 0, length, geometry, segmentLength, stream));
     }

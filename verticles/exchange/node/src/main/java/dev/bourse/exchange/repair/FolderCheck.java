@@ -121,7 +121,8 @@ final class FolderCheck {
     /** Returns null if the node has nothing. */
     private @Nullable Inventory lists() throws IOException {
         List<RecordingLogEntry> entries = seal.protectLog(true);
-        List<RecordingLogEntry> terms = entries.stream().filter(RecordingLogEntry::isTerm).toList();
+        List<RecordingLogEntry> terms =
+                entries.stream().filter(RecordingLogEntry::isTerm).toList();
         seal.protectVote(terms.stream().mapToLong(RecordingLogEntry::term).max().orElse(-1), true);
         Map<Long, NavigableMap<Long, Path>> files = folder.segments();
         if (terms.isEmpty()) {
@@ -160,13 +161,15 @@ final class FolderCheck {
     }
 
     /** Reads the catalog, or else its copy. The copy does not know what was added to or deleted from a recording. */
-    private Catalog catalog(Map<Long, NavigableMap<Long, Path>> files, List<RecordingLogEntry> terms) throws IOException {
+    private Catalog catalog(Map<Long, NavigableMap<Long, Path>> files, List<RecordingLogEntry> terms)
+            throws IOException {
         long journal = terms.getLast().recording();
         Damage damage;
         try {
             // Without a copy, the node has never run, and files that the catalog lacks were put there by hand.
             Set<Long> expected = Files.exists(folder.catalogCopy()) ? files.keySet() : Set.of();
-            return Catalog.read(folder.catalog()).requireAll(folder.catalog(), RecordingLogEntry.journals(terms), expected);
+            return Catalog.read(folder.catalog())
+                    .requireAll(folder.catalog(), RecordingLogEntry.journals(terms), expected);
         } catch (Damage found) {
             damage = found;
         }

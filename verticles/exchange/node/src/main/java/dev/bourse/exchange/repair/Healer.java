@@ -400,7 +400,9 @@ public final class Healer implements AutoCloseable {
             Parts.Progress progress = parts.progress();
             try {
                 Damage lasting = damage.tick(progress, scrub);
-                if (lasting != null && self.members() > 1 && PeerSurvey.take(self).canSpare(self.node())) {
+                if (lasting != null
+                        && self.members() > 1
+                        && PeerSurvey.take(self).canSpare(self.node())) {
                     restart(String.valueOf(lasting.getMessage()));
                 } else if (progress.isElected()) {
                     if (!hasComparedSecrets && self.members() > 1 && electedTicks++ % PATIENCE_TICKS == 0) {

@@ -65,7 +65,8 @@ final class RecordingEnd {
         return end + BitUtil.align(usedLength(last), FRAME_ALIGNMENT);
     }
 
-    private static long firstInvalid(NodeFolder folder, CatalogEntry recording, long from, long limit) throws IOException {
+    private static long firstInvalid(NodeFolder folder, CatalogEntry recording, long from, long limit)
+            throws IOException {
         Damage damage = Frames.check(folder, recording, from, limit);
         return damage == null ? limit : damage.position();
     }

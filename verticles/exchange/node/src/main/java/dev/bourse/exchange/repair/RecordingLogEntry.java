@@ -59,7 +59,10 @@ record RecordingLogEntry(long recording, long term, long base, long position, lo
 
     /** Returns the ids of the recordings that have the terms of these entries. */
     static Set<Long> journals(List<RecordingLogEntry> entries) {
-        return entries.stream().filter(RecordingLogEntry::isTerm).map(RecordingLogEntry::recording).collect(Collectors.toSet());
+        return entries.stream()
+                .filter(RecordingLogEntry::isTerm)
+                .map(RecordingLogEntry::recording)
+                .collect(Collectors.toSet());
     }
 
     boolean isTerm() {

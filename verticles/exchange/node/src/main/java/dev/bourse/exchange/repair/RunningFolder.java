@@ -115,7 +115,8 @@ final class RunningFolder {
         for (int tries = 1; ; tries++) {
             try {
                 Set<Long> files = folder.segments().keySet();
-                return Catalog.read(folder.catalog()).requireAll(folder.catalog(), RecordingLogEntry.journals(entries), files);
+                return Catalog.read(folder.catalog())
+                        .requireAll(folder.catalog(), RecordingLogEntry.journals(entries), files);
             } catch (Damage found) {
                 if (tries == TRIES) {
                     throw found;

@@ -201,7 +201,8 @@ final class Seal {
     }
 
     private void requirePlausible(List<RecordingLogEntry> all) throws Damage {
-        List<RecordingLogEntry> terms = all.stream().filter(RecordingLogEntry::isTerm).toList();
+        List<RecordingLogEntry> terms =
+                all.stream().filter(RecordingLogEntry::isTerm).toList();
         if (!all.stream().allMatch(entry -> entry.isTerm() || entry.isSnapshot() || entry.isWithdrawn())
                 || terms.stream().map(RecordingLogEntry::recording).distinct().count() > 1
                 || terms.stream().map(RecordingLogEntry::term).distinct().count() < terms.size()) {
@@ -248,8 +249,9 @@ final class Seal {
     }
 
     private static byte[] block(byte[] content) {
-        ByteBuffer block =
-                ByteBuffer.allocate(BLOCK).put(content, 0, RecordingLogEntry.USED).putInt(FORMAT);
+        ByteBuffer block = ByteBuffer.allocate(BLOCK)
+                .put(content, 0, RecordingLogEntry.USED)
+                .putInt(FORMAT);
         return block.putInt(NodeFolder.checksum(Arrays.copyOf(block.array(), CHECKED)))
                 .array();
     }

@@ -199,7 +199,8 @@ class FolderCheckTest {
     private static String describe(Inventory inventory) {
         return inventory.entries() + " " + inventory.vote() + " "
                 + inventory.recordings().stream()
-                        .map(each -> each.between(each.start(), CatalogEntry.OPEN).descriptor())
+                        .map(each ->
+                                each.between(each.start(), CatalogEntry.OPEN).descriptor())
                         .map(Arrays::toString)
                         .toList()
                 + inventory.recordings().stream().map(CatalogEntry::stop).toList();
