@@ -45,6 +45,11 @@ final class MeasuredServer {
 
     /** Arguments: kind, folder, port of the exchange, and settings of the gateway as {@code key=value}. */
     public static void main(String[] arguments) throws IOException, TimeoutException {
+        // The other threads would keep a server alive that has not started, and the benchmark would wait for it.
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            System.err.println("the server did not start: " + failure);
+            Runtime.getRuntime().halt(1);
+        });
         ServerKind kind = ServerKind.valueOf(arguments[0]);
         Path folder = Path.of(arguments[1]);
         int port;
