@@ -27,7 +27,7 @@ import org.yaml.snakeyaml.Yaml;
 final class ApiServer implements AutoCloseable {
     /** The program etcd is installed beside it. */
     private static final ExternalProgram API_SERVER = ExternalProgram.named(
-                    "kubernetes", "the API server of Kubernetes", "kube-apiserver")
+                    "kubernetes", "API server of Kubernetes", "kube-apiserver")
             .fromConda("kubernetes-server", "etcd");
 
     private final List<Process> servers = new ArrayList<>();

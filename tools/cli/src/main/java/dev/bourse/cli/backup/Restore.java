@@ -69,9 +69,8 @@ final class Restore {
                         .forEach(fault -> faults.add(fault + ". Use another backup, or --skip=" + store));
             }
         }
-        if (stores.contains(Store.DATABASE)
-                && (site.layout() == SiteLayout.PLAIN && site.members() > 1
-                        || !site.databases().isEmpty())) {
+        boolean isCluster = site.layout() == SiteLayout.PLAIN && site.members() > 1;
+        if (stores.contains(Store.DATABASE) && (isCluster || !site.databases().isEmpty())) {
             backup().manifest().all("schema").stream()
                     .filter(schema -> !site.databases().containsKey(schema))
                     .forEach(schema -> faults.add(schema + ".database-url is not set, nor is database.url"));
