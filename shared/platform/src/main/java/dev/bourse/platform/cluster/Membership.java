@@ -103,7 +103,8 @@ public final class Membership {
         HazelcastInstance hazelcast = start(options, identity, quorumCheck, pauseDetector);
         awaitAMemberWithData(hazelcast);
         try {
-            ClusterVersion.follow(hazelcast.getCluster(), options.logs().folder());
+            boolean storesData = !hazelcast.getCluster().getLocalMember().isLiteMember();
+            ClusterVersion.follow(hazelcast.getCluster(), options.logs().folder().filter(folder -> storesData));
         } catch (StartFailure refused) {
             hazelcast.shutdown();
             throw refused;

@@ -110,8 +110,14 @@ public final class SessionTables implements CheckedStore {
         return "entry";
     }
 
+    /** The first logon creates the tables. Until then, each query of them would be an error in PostgreSQL's log. */
     @Override
     public Future<State> read() {
+        return execute("SELECT 1 WHERE to_regclass('fix.identity') IS NOT NULL", Tuple.tuple())
+                .compose(found -> found.size() == 0 ? Future.succeededFuture(State.ABSENT) : readIdentity());
+    }
+
+    private Future<State> readIdentity() {
         return execute(IDENTITY, Tuple.tuple())
                 .map(rows -> rows.stream()
                         .map(row -> new State(
@@ -120,10 +126,7 @@ public final class SessionTables implements CheckedStore {
                                 Timelines.parse(row.getString("timelines")),
                                 row.getLong("output")))
                         .findFirst()
-                        .orElse(State.ABSENT))
-                .recover(failure -> Database.lacksTable(failure)
-                        ? Future.succeededFuture(State.ABSENT)
-                        : Future.failedFuture(failure));
+                        .orElse(State.ABSENT));
     }
 
     /** Each session has its own timelines in its checkpoint, and changes them at its next logon. */
