@@ -50,8 +50,13 @@ export function mount(panel: Panel): void {
   });
 }
 
-function buttons({ id, proposer, method, path, body }: Proposal): unknown {
-  const text = facts({ Proposer: proposer, Call: `${method} ${path}`, Fields: fieldsText(body ?? {}) || undefined });
+function buttons({ id, proposer, method, path, body, transfer }: Proposal): unknown {
+  const text = facts({
+    Proposer: proposer,
+    Call: `${method} ${path}`,
+    Fields: fieldsText(body ?? {}) || undefined,
+    Transfer: transfer && `${transfer.type} of ${transfer.amount} ${transfer.asset}, account ${transfer.account}`,
+  });
   const refusal = (action: string): Form => ({
     title: `${action} proposal ${id}`,
     text,

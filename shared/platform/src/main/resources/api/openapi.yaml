@@ -3766,6 +3766,7 @@ components:
         method: {type: string}
         path: {type: string}
         body: {type: object, additionalProperties: true, description: 'Body of the call, without passwords'}
+        transfer: {$ref: '#/components/schemas/Transfer', description: 'The transfer that the path names, as it is now'}
         answer: {type: object, additionalProperties: true, description: 'Answer of the call, which only the approval returns'}
       examples: [{id: '7', status: open, proposer: anna, creationTime: 1772461800000000, expireTime: 1772548200000000, call: deposit, method: POST, path: /v1/deposits,
           body: {account: '17', asset: USD, amount: '250000', reference: wire 4711}}]

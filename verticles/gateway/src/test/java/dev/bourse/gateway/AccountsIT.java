@@ -144,7 +144,11 @@ class AccountsIT {
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file));
         String content = Base64.getEncoder().encodeToString(file);
         JsonObject documents = TestGateway.documents();
-        documents.getJsonArray("documents").getJsonObject(0).put("sha256", digest);
+        documents
+                .getJsonArray("documents")
+                .getJsonObject(0)
+                .put("sha256", digest)
+                .put("bytes", file.length);
         int account = expect(201, gateway.call("POST", "/v1/account", greta, documents))
                 .json()
                 .getInteger("account");
@@ -171,6 +175,12 @@ class AccountsIT {
         assertThat(unlisted.code()).isEqualTo("unknown-document");
         JsonObject large = new JsonObject().put("content", "A".repeat(3_000_000));
         assertThat(gateway.call("PUT", sent, greta, large).status()).isEqualTo(413);
+        documents.getJsonArray("documents").getJsonObject(0).put("bytes", 1);
+        expect(201, gateway.call("POST", "/v1/account", greta, documents));
+        assertThat(gateway.call("PUT", sent, greta, JsonObject.of("content", content))
+                        .json()
+                        .getString("detail"))
+                .isEqualTo("content has 31 bytes, but the application says 1");
     }
 
     private static Answer place(String token, JsonObject body) {

@@ -56,15 +56,26 @@ class NoisyNeighbourIT {
         gateway = TestGateway.start(
                 folder,
                 Map.of(
-                        "gateway.binary", "true",
-                        "gateway.binary-port", "0",
-                        "gateway.address-rate", "40",
-                        "gateway.caller-rate", "20",
-                        "gateway.attempts-per-minute", "300",
-                        "gateway.max-connections-of-address", String.valueOf(SHARE),
-                        "gateway.max-unverified-of-address", "15",
-                        "gateway.access-lifetime", "1h",
-                        "gateway.head-timeout", "10m"));
+                        "gateway.binary",
+                        "true",
+                        "gateway.binary-port",
+                        "0",
+                        "gateway.address-rate",
+                        "40",
+                        "gateway.caller-rate",
+                        "20",
+                        "gateway.attempts-per-minute",
+                        "300",
+                        "gateway.max-connections-of-address",
+                        String.valueOf(SHARE),
+                        "gateway.max-unverified-of-address",
+                        "15",
+                        "gateway.max-unverified-files",
+                        "1",
+                        "gateway.access-lifetime",
+                        "1h",
+                        "gateway.head-timeout",
+                        "10m"));
         operator = gateway.operator();
         gateway.openMarket(operator);
         ann = gateway.user(operator, "ann", "trader");
@@ -222,6 +233,80 @@ class NoisyNeighbourIT {
     }
 
     @Test
+    void theFilesOfUnverifiedUsersHaveARoomWithAShareForEachAddress() throws Exception {
+        String scan = "x".repeat(6_000);
+        String hoarder = register("hoarder", "192.0.2.2");
+        String stranger = register("stranger", "192.0.2.3");
+        expect(200, send(hoarder, scan));
+        expect(200, send(hoarder, scan));
+        expect(429, send(register("accomplice", "192.0.2.2"), scan));
+        expect(200, send(stranger, scan));
+
+        TestDatabase.texts(
+                TestDatabase.of(folder),
+                "UPDATE gateway.documents SET content = repeat('x', 999000)::bytea"
+                        + " WHERE user_name = 'hoarder' RETURNING sha256");
+        expect(503, send(stranger, scan));
+        expect(200, send(gateway.user(operator, "customer", "trader"), scan));
+        expect(200, send(hoarder, "a small one"));
+    }
+
+    @Test
+    void whoHasMerelyRegisteredAddsOnlyTenApplicationsToTheJournal() {
+        String idler = register("idler", "192.0.2.4");
+        for (int i = 0; i < 10; i++) {
+            expect(201, gateway.call("POST", "/v1/account", idler, TestGateway.documents()));
+        }
+        long before = newestOutput();
+
+        expect(429, gateway.call("POST", "/v1/account", idler, TestGateway.documents()));
+        assertThat(List.of(
+                        gateway.call("POST", "/v1/order", idler, order("buy", "10", "1")),
+                        gateway.call("DELETE", "/v1/orders/all", idler, null),
+                        gateway.call("DELETE", "/v1/transfers/999999999", idler, null),
+                        gateway.call(
+                                "POST",
+                                "/v1/deposits/requests",
+                                idler,
+                                JsonObject.of("asset", "USD", "amount", "1", "reference", "r"))))
+                .extracting(Answer::code)
+                .containsOnly("account-not-verified");
+        assertThat(gateway.call("GET", "/v1/execution?after=999999999", idler, null)
+                        .code())
+                .isEqualTo("model-behind");
+        assertThat(newestOutput()).isEqualTo(before);
+    }
+
+    @Test
+    void theThiefOfASessionCannotKeepItsOwnerFromLockingHimOut() {
+        String thief = gateway.user(operator, "victim", "trader");
+        String freeze = "/v1/accounts/" + gateway.openAccountWithDestination(operator, thief) + "/withdrawalFreeze";
+        String key = gateway.key(thief).id();
+        JsonObject large = JsonObject.of("label", "x".repeat(15_000));
+        for (int i = 0; i < 160; i++) {
+            gateway.nowNanos.addAndGet(SECOND / 10);
+            gateway.call("PUT", freeze, thief, large);
+            gateway.call("POST", "/v1/keys", thief, large);
+        }
+        untilLimited(() -> gateway.call("PUT", freeze, thief, large));
+        untilLimited(() -> gateway.call("DELETE", "/v1/keys/" + "a".repeat(22), thief, null));
+        untilLimited(() -> gateway.call("DELETE", "/v1/orders/all", thief, null));
+
+        String owner = gateway.logIn("victim", TestGateway.PASSWORD);
+        expect(200, gateway.call("PUT", freeze, owner, JsonObject.of("frozen", true)));
+        expect(200, gateway.call("DELETE", "/v1/orders/all", owner, null));
+        expect(200, gateway.call("DELETE", "/v1/keys/" + key, owner, null));
+        expect(
+                200,
+                gateway.call(
+                        "PUT",
+                        "/v1/user/password",
+                        owner,
+                        JsonObject.of("password", TestGateway.PASSWORD, "newPassword", "a barge full of onions")));
+        expect(401, gateway.call("GET", "/v1/orders", thief, null));
+    }
+
+    @Test
     void aUserCannotFillTheAuditLog() throws Exception {
         String writer = gateway.user(operator, "writer", "trader");
         JsonObject large = JsonObject.of("label", "x".repeat(15_000));
@@ -308,6 +393,7 @@ class NoisyNeighbourIT {
                 .getJsonArray("documents")
                 .getJsonObject(0)
                 .put("sha256", digest(scan))
+                .put("bytes", scan.length())
                 .put("fileName", "é\\u0000.pdf");
         expect(201, gateway.call("POST", "/v1/account", token, application));
         String content = Base64.getEncoder().encodeToString(scan.getBytes(UTF_8));
@@ -321,6 +407,23 @@ class NoisyNeighbourIT {
     private static String register(String name) {
         expect(201, gateway.call("POST", "/v1/user", (String) null, credentials(name)));
         return gateway.logIn(name, TestGateway.PASSWORD);
+    }
+
+    private static String register(String name, String address) {
+        expect(
+                201,
+                gateway.call(
+                        "POST",
+                        "/v1/user",
+                        Map.of("X-Forwarded-For", address),
+                        credentials(name).encode()));
+        return gateway.logIn(name, TestGateway.PASSWORD);
+    }
+
+    private static long newestOutput() {
+        return expect(200, gateway.call("GET", "/v1/transfers", ann, null))
+                .json()
+                .getLong("sequence");
     }
 
     private static Answer logIn(String name) {

@@ -188,6 +188,14 @@ class SecondOperatorIT {
 
         assertThat(answers).extracting(Answer::code).containsOnly(NEEDED);
         assertThat(balance("WAYS")).isEqualTo("1.00");
+        JsonObject call = JsonObject.of("method", "PUT", "path", announced, "body", JsonObject.of("status", "paid"));
+        JsonObject proposal =
+                expect(201, anna.call("POST", "/v1/proposals", call)).json();
+        assertThat(proposal.getJsonObject("transfer").getString("amount"))
+                .as("what the second operator sees")
+                .isEqualTo("5000.00");
+        expect(200, anna.call("DELETE", "/v1/proposals/" + proposal.getString("id"), null));
+        expect(404, anna.call("POST", "/v1/proposals", call.put("path", "/v1/transfers/999999999")));
         expect(200, anna.call("PUT", "/v1/assets/WAYS/approvalLimit", JsonObject.of("amount", "0")));
     }
 

@@ -69,6 +69,7 @@ class ChatIT {
             assertThat(call(second, "eve", "GET", room + "/messages", "").getString("code"))
                     .isEqualTo("unknown-room");
             assertThatUnverifiedUsersHaveOnlyTheFloor(room);
+            assertThatUnverifiedUsersCannotFloodTheFloor();
             gateway.end("bob");
             Eventually.equal(
                     "not-authenticated",
@@ -89,6 +90,19 @@ class ChatIT {
                 .isEqualTo("unknown-user");
     }
 
+    private void assertThatUnverifiedUsersCannotFloodTheFloor() {
+        String text = JsonObject.of("id", "m", "text", "Buy tulips").encode();
+        assertThat(LongStream.range(0, 200)
+                        .mapToObj(n ->
+                                request(second, gateway.unverified("spammer" + n), "POST", "/floor/messages", text))
+                        .anyMatch(request -> http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                                        .join()
+                                        .statusCode()
+                                == 429))
+                .isTrue();
+        assertThat(send(second, "/floor", 1)).isGreaterThan(1);
+    }
+
     private int send(WebGroup web, String room, int number) {
         String message =
                 JsonObject.of("id", "m" + number, "text", "Über " + number).encode();
@@ -98,12 +112,7 @@ class ChatIT {
     /** Repeats a call while the server asks for that, as clients do. */
     private JsonObject call(WebGroup web, String user, String method, String path, String body) {
         String token = user.equals(UNVERIFIED) ? gateway.unverified(user) : gateway.token(user, Role.TRADER, user);
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + web.port() + "/v1/chat/rooms" + path))
-                .header("Authorization", "Bearer " + token)
-                .header("Content-Type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                .build();
+        HttpRequest request = request(web, token, method, path, body);
         AtomicReference<String> answer = new AtomicReference<>("");
         Eventually.equal(false, () -> {
             HttpResponse<String> response = http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
@@ -112,6 +121,14 @@ class ChatIT {
             return response.statusCode() == 503 || response.statusCode() == 429;
         });
         return new JsonObject(answer.get());
+    }
+
+    private static HttpRequest request(WebGroup web, String token, String method, String path, String body) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + web.port() + "/v1/chat/rooms" + path))
+                .header("Authorization", "Bearer " + token)
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
     }
 
     private final class LocalGateway implements Upstreams {

@@ -109,6 +109,9 @@ public final class LiveSettings {
         live.retainAll(changed);
         List<String> faults = new ArrayList<>(after.invalid());
         faults.removeAll(before.invalid());
+        known.stream()
+                .filter(configuration::containsKey)
+                .forEach(key -> after.refusal(key).ifPresent(faults::add));
         Map<String, String> overridden = new TreeMap<>();
         known.forEach(key -> atStart.localSource(key).ifPresent(source -> overridden.put(key, source)));
         faults.addAll(sharedFaults(configuration, overridden.keySet(), check));

@@ -28,6 +28,9 @@ public final class Settings {
     private final Map<String, DeclaredSetting> declared = new TreeMap<>();
     private final LinkedHashSet<String> faults = new LinkedHashSet<>();
 
+    /** The reasons by key. A shared value without effect stops no start, but nobody can set one. */
+    private final Map<String, String> refused = new TreeMap<>();
+
     private Settings(SettingSources sources) {
         this.sources = sources;
         this.live = new LiveSettings(sources);
@@ -196,9 +199,15 @@ public final class Settings {
 
     /** Reads a key that has no effect in this process. It is a fault if an option, a variable or a file gives it. */
     public void refuse(String key, String reason) {
+        refused.put(key, reason);
         if (text(key).isPresent() && sources.localSource(key).isPresent()) {
             fault(key, "is not allowed, " + reason);
         }
+    }
+
+    /** The fault of a new shared value for a key that {@link #refuse} has named. */
+    Optional<String> refusal(String key) {
+        return Optional.ofNullable(refused.get(key)).map(reason -> key + ": is not allowed, " + reason);
     }
 
     /** Adds a fault that a component has found, such as two options that exclude each other. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,16 @@ class LiveSettingsTest {
         settings.live().apply(Map.of("web.port", "8081"));
 
         assertThat(rates).containsExactly(200, 100);
+    }
+
+    @Test
+    void aSettingWithoutEffectCanBeRemovedButNotSet() {
+        LiveSettings live = Settings.of(Map.of()).live();
+        Consumer<Settings> check = settings -> settings.refuse(RATE, "because nothing is simulated");
+
+        assertThat(live.review(Map.of(RATE, "5"), Set.of(RATE), check).faults())
+                .containsExactly("participants.rate: is not allowed, because nothing is simulated");
+        assertThat(live.review(Map.of(), Set.of(RATE), check).faults()).isEmpty();
     }
 
     @Test

@@ -189,7 +189,10 @@ public enum Call {
         return scope;
     }
 
-    /** Returns true if the call ends orders or trading. Such calls have reserves that no other call can use up. */
+    /**
+     * Returns true if the call ends orders, trading or withdrawals. Such calls have reserves that no other call can use
+     * up.
+     */
     public boolean cancels() {
         return switch (this) {
             case CANCEL_ORDER,
@@ -200,8 +203,19 @@ public enum Call {
                     CANCEL_PARENTS,
                     CANCEL_INSTRUMENT,
                     KILL_SWITCH,
+                    FREEZE_WITHDRAWALS,
+                    FREEZE_MARKET_WITHDRAWALS,
                     HALT_MARKET -> true;
             default -> false;
+        };
+    }
+
+    /** Returns true for cancels and for calls that lock a thief out. They pass a rate that the thief has used up. */
+    public boolean stopsHarm() {
+        return switch (this) {
+            case LOG_OUT, CHANGE_PASSWORD, REVOKE_KEY, CANCEL_TRANSFER, END_SESSIONS, REVOKE_USER_KEY, CHANGE_USER ->
+                true;
+            default -> cancels();
         };
     }
 

@@ -26,6 +26,7 @@ import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
@@ -49,6 +50,9 @@ final class AccountCalls {
     private final Clock clock;
     private final Payees payees;
     private final IdentityChecks checks;
+
+    /** Each application is a command in the journal, and a check for which the identity service may charge. */
+    private final TokenBuckets<String> applications = new TokenBuckets<>(1.0 / 3_600, 10, 100_000);
 
     /** What a user hands in for the verification. */
     private record Application(String legalName, List<KycDocument> documents) {}
@@ -94,6 +98,11 @@ final class AccountCalls {
         User user = users.user(request.principal().user()).orElseThrow();
         if (user.membership().isPresent()) {
             throw Problem.of(ErrorCode.ACCOUNT_EXISTS, "A member of a firm uses the accounts of the firm");
+        }
+        long wait = user.registered() ? applications.take(user.name(), clock.monotonicNanos()) : 0;
+        if (wait > 0) {
+            throw Problem.of(ErrorCode.TOO_MANY_REQUESTS, "A user can apply ten times, and then once an hour")
+                    .retryAfter(Math.ceilDiv(wait, 1_000_000_000));
         }
         return exchange.caughtUp().compose(caughtUp -> {
             Optional<Account> existing =

@@ -23,12 +23,16 @@ public final class AccountsFeature implements Feature {
     private final IdentityChecks checks;
 
     public AccountsFeature(
-            FeatureContext gateway, UserChanges changes, GatewayDatabase stores, ServiceOptions.Both services) {
+            FeatureContext gateway,
+            UserChanges changes,
+            GatewayDatabase stores,
+            ServiceOptions.Both services,
+            long maxUnverifiedBytes) {
         this.gateway = gateway;
         this.changes = changes;
         destinations = stores.destinations();
         payees = new Payees(gateway, destinations);
-        documents = new DocumentCalls(gateway.vertx(), gateway.users(), stores.documents());
+        documents = new DocumentCalls(gateway.vertx(), gateway.users(), stores.documents(), maxUnverifiedBytes);
         toBank = new Webhooks(gateway, services.bank(), stores.deliveries());
         toIdentityService = new Webhooks(gateway, services.identity(), stores.deliveries());
         transfers = new TransferCalls(gateway.exchange(), gateway.accounts(), payees, toBank.isConnected());

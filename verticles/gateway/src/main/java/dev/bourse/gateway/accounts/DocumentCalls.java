@@ -25,14 +25,19 @@ final class DocumentCalls {
     private static final int MAX_ACCOUNT = (1 << 22) - 1;
     private static final int SHA256_LENGTH = 64;
 
+    /** Addresses that it takes to fill the room for the files of unverified users. */
+    private static final int PARTS = 100;
+
     private final Vertx vertx;
     private final Users users;
     private final DocumentStore store;
+    private final long maxUnverifiedBytes;
 
-    DocumentCalls(Vertx vertx, Users users, DocumentStore store) {
+    DocumentCalls(Vertx vertx, Users users, DocumentStore store, long maxUnverifiedBytes) {
         this.vertx = vertx;
         this.users = users;
         this.store = store;
+        this.maxUnverifiedBytes = maxUnverifiedBytes;
     }
 
     void addTo(Calls calls) {
@@ -44,7 +49,8 @@ final class DocumentCalls {
         User user = users.user(request.principal().user()).orElseThrow();
         KycDocument document = document(Optional.of(user), sha256);
         String content = String.valueOf(request.body().value("content"));
-        return vertx.executeBlocking(() -> decode(content, sha256), false)
+        return vertx.executeBlocking(() -> decode(content, sha256, document.bytes()), false)
+                .compose(file -> requireRoom(user, document).map(file))
                 .compose(file -> store.save(user.name(), sha256, file)
                         .compose(saved -> saved
                                 ? Future.succeededFuture()
@@ -53,6 +59,28 @@ final class DocumentCalls {
                                 .put("fileName", document.fileName())
                                 .put("bytes", file.length)
                                 .put("sha256", sha256))));
+    }
+
+    /** A full database would stop all withdrawals. Uploads that arrive together can exceed the room by their size. */
+    private Future<?> requireRoom(User user, KycDocument document) {
+        if (!user.registered()) {
+            return Future.succeededFuture();
+        }
+        long share = maxUnverifiedBytes / PARTS;
+        return store.bytes(users.registeredBeside(user), user.name(), document.sha256())
+                .compose(ofAddress -> ofAddress + document.bytes() > share
+                        ? noRoom(ErrorCode.TOO_MANY_REQUESTS, "The unverified users of an address", share)
+                        : store.bytes(users.registeredNames(), user.name(), document.sha256()))
+                .compose(ofAll -> ofAll + document.bytes() > maxUnverifiedBytes
+                        ? noRoom(ErrorCode.TOO_MANY_USERS, "All unverified users", maxUnverifiedBytes)
+                        : Future.succeededFuture());
+    }
+
+    private static Future<Long> noRoom(ErrorCode code, String who, long bytes) {
+        return Future.failedFuture(
+                Problem.of(code, who + " can store " + bytes + " bytes (gateway.max-unverified-files). Try again later")
+                        .field("content")
+                        .retryAfter(3_600));
     }
 
     private Future<Reply> read(Request request) {
@@ -87,7 +115,7 @@ final class DocumentCalls {
         return Problem.of(ErrorCode.UNKNOWN_DOCUMENT, detail).field("sha256");
     }
 
-    private static byte[] decode(String content, String sha256) throws NoSuchAlgorithmException {
+    private static byte[] decode(String content, String sha256, long bytes) throws NoSuchAlgorithmException {
         byte[] file;
         try {
             file = Base64.getDecoder().decode(content);
@@ -98,6 +126,12 @@ final class DocumentCalls {
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file));
         if (!digest.equals(sha256)) {
             throw Problem.of(ErrorCode.INVALID_FIELD, "The digest of content is " + digest + ", not " + sha256)
+                    .field("content");
+        }
+        if (file.length != bytes) {
+            throw Problem.of(
+                            ErrorCode.INVALID_FIELD,
+                            "content has " + file.length + " bytes, but the application says " + bytes)
                     .field("content");
         }
         return file;

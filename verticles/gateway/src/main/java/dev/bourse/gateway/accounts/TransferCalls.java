@@ -75,7 +75,7 @@ final class TransferCalls {
                 .put(
                         Call.CHANGE_TRANSFER,
                         request -> named(request).compose(transfer -> change(transfer, request.body())))
-                .put(Call.CANCEL_TRANSFER, request -> named(request).compose(transfer -> cancel(transfer, request)))
+                .put(Call.CANCEL_TRANSFER, this::cancel)
                 .put(
                         Call.CORRECT_TRANSFER,
                         request -> named(request).compose(transfer -> correct(transfer, request.body())))
@@ -213,6 +213,11 @@ final class TransferCalls {
                         transfer,
                         next == TransferState.PAID ? List.of(TransferState.SENT, next) : List.of(next),
                         reason(body)));
+    }
+
+    private Future<Reply> cancel(Request request) {
+        accounts.refuseApplicant(accounts.home(request.principal()));
+        return named(request).compose(transfer -> cancel(transfer, request));
     }
 
     private Future<Reply> cancel(Transfer transfer, Request request) {

@@ -2,6 +2,7 @@ package dev.bourse.gateway.call;
 
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.order.OrderKey;
+import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.access.FirmRole;
 import dev.bourse.gateway.access.Principal;
@@ -55,7 +56,7 @@ public final class AccountAccess {
      */
     public int timerOwner(Principal principal) {
         if (!(affiliation(principal) instanceof FirmMembership member)) {
-            return home(principal);
+            return trading(principal, 0);
         }
         int any = trading(principal, member.accounts().stream().findAny().orElse(member.firm()));
         return member.accounts().size() == 1 ? any : member.firm();
@@ -135,6 +136,9 @@ public final class AccountAccess {
     /** Returns the number of an account, or fails if the caller lacks a right to it. */
     public int require(Principal principal, FirmRight right, int account) {
         if (may(principal, right, account)) {
+            if (right != FirmRight.READ && !supervises(right)) {
+                refuseApplicant(account);
+            }
             return account;
         }
         Optional<FirmMembership> member = membership(principal);
@@ -152,6 +156,25 @@ public final class AccountAccess {
                 : "The own account is " + home(principal);
         throw Problem.of(ErrorCode.NOT_ALLOWED, "The user has no access to the account " + account + ". " + allowed)
                 .field("account");
+    }
+
+    /**
+     * Whether an account belongs to somebody who has merely registered. Anybody can, so such an account must cause no
+     * command: the journal keeps the rejected ones too.
+     */
+    public boolean isOfApplicant(int account) {
+        return users.ofAccount(account).filter(User::registered).isPresent()
+                && exchange.model()
+                        .account(account)
+                        .filter(known -> known.kyc() == Kyc.VERIFIED)
+                        .isEmpty();
+    }
+
+    /** Fails for an account that {@link #isOfApplicant}. */
+    public void refuseApplicant(int account) {
+        if (isOfApplicant(account)) {
+            throw Problem.of(ErrorCode.ACCOUNT_NOT_VERIFIED);
+        }
     }
 
     public Optional<FirmMembership> membership(Principal principal) {

@@ -93,6 +93,9 @@ public final class Audit {
 
     private final TokenBuckets<String> ofUnverified = new TokenBuckets<>(0.01, 100, MAX_REMEMBERED);
 
+    /** For each session, so that the thief of another one cannot keep the owner from locking him out. */
+    private final TokenBuckets<String> reserves = new TokenBuckets<>(0.01, 25, MAX_REMEMBERED);
+
     public Audit(AuditLog log, Users users, ExchangeService exchange, Clock clock) {
         this.log = log;
         values = new ChangedValues(users, exchange);
@@ -115,6 +118,12 @@ public final class Audit {
             rates.admit(key, clock.monotonicNanos());
             rates.charge(key, bytes / BYTES_OF_TOKEN, clock.monotonicNanos());
         }
+    }
+
+    private boolean takeReserve(Principal principal, AuditEntry entry) {
+        return users.isVerified(principal.user())
+                && entry.parameters().length() < BYTES_OF_TOKEN
+                && reserves.take(principal.credential(), clock.monotonicNanos()) == 0;
     }
 
     /** Records that a client of another protocol has begun a session. */
@@ -146,7 +155,9 @@ public final class Audit {
                     URGENT.contains(call) ? "urgent" : "",
                     entry.parameters().length());
         } catch (Problem tooMany) {
-            return Future.failedFuture(tooMany);
+            if (!call.stopsHarm() || !takeReserve(principal, entry)) {
+                return Future.failedFuture(tooMany);
+            }
         }
         return log.add(entry).transform(added -> {
             if (added.succeeded()) {

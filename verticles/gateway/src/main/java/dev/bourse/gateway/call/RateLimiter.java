@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 /**
  * Limits the rate of calls per address and per caller. A caller is an API key, or a user with all sessions. Each
  * verified user has the limit of an address for itself, so that nobody else at that address can use it up. Its cancels
- * have a reserve beyond both limits. Runs on the gateway's context.
+ * have a reserve beyond both limits, for each session and key, so that the thief of another one cannot use it up. Runs
+ * on the gateway's context.
  */
 public final class RateLimiter {
     /** A large answer takes the time of many orders, so it counts as a further call for each of these. */
@@ -133,7 +134,7 @@ public final class RateLimiter {
     private void refuseUnlessReserved(Principal principal, boolean cancels, long wait, Counter limited) {
         if (!cancels
                 || !users.isVerified(principal.user())
-                || reserves.take(caller(principal), clock.monotonicNanos()) > 0) {
+                || reserves.take(principal.credential(), clock.monotonicNanos()) > 0) {
             limited.increment();
             throw TokenBuckets.refusal(wait);
         }

@@ -16,6 +16,7 @@ import dev.bourse.exchange.protocol.ReplaceOrderEncoder;
 import dev.bourse.exchange.protocol.SetCancelTimerEncoder;
 import dev.bourse.exchange.protocol.SetKillSwitchEncoder;
 import dev.bourse.exchange.protocol.SetMarketHaltEncoder;
+import dev.bourse.exchange.protocol.SetWithdrawalFreezeEncoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.Store;
 import dev.bourse.exchange.protocol.TransferState;
@@ -82,7 +83,7 @@ public final class Commands {
         return copy(writer.cancelAllOfAccount(++correlationId, account, instrument));
     }
 
-    /** Returns true if a command ends orders or trading. */
+    /** Returns true if a command ends orders, trading or withdrawals. */
     public static boolean cancels(byte[] command) {
         return switch (Messages.templateId(new UnsafeBuffer(command), 0)) {
             case CancelOrderEncoder.TEMPLATE_ID,
@@ -90,6 +91,7 @@ public final class Commands {
                     CancelAllOfInstrumentEncoder.TEMPLATE_ID,
                     SetCancelTimerEncoder.TEMPLATE_ID,
                     SetKillSwitchEncoder.TEMPLATE_ID,
+                    SetWithdrawalFreezeEncoder.TEMPLATE_ID,
                     SetMarketHaltEncoder.TEMPLATE_ID -> true;
             default -> false;
         };

@@ -1,6 +1,7 @@
 package dev.bourse.gateway.port;
 
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
 
 /** Stores the files of KYC documents. Used on the gateway's context, on which its futures complete. */
@@ -12,6 +13,9 @@ public interface DocumentStore {
      * @return false if the user's newest application does not name the file
      */
     Future<Boolean> save(String user, String sha256, byte[] file);
+
+    /** The bytes that the files of some users take, without the one that a user is about to store or replace. */
+    Future<Long> bytes(List<String> users, String user, String sha256);
 
     /** A file of a user, empty if it was not sent. */
     Future<Optional<byte[]>> file(String user, String sha256);

@@ -4,7 +4,9 @@ import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.Audit;
 import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.ProposalStore;
 import dev.bourse.gateway.port.ProposalStore.Proposal;
@@ -33,12 +35,14 @@ final class ProposalCalls {
 
     private final Calls calls;
     private final Users users;
+    private final ExchangeService exchange;
     private final ProposalStore store;
     private final Clock clock;
 
-    ProposalCalls(Calls calls, Users users, ProposalStore store, Clock clock) {
+    ProposalCalls(Calls calls, Users users, ExchangeService exchange, ProposalStore store, Clock clock) {
         this.calls = calls;
         this.users = users;
+        this.exchange = exchange;
         this.store = store;
         this.clock = clock;
     }
@@ -67,9 +71,27 @@ final class ProposalCalls {
         String shown = absent ? "" : Audit.withoutSecrets(body.all()).encode();
         Proposal proposal =
                 new Proposal(0, request.principal().user(), clock.millis(), method, path, shown, Status.OPEN, "");
-        return store.add(proposal, absent ? "" : new JsonObject(body.all()).encode())
+        return requireTransfer(target)
+                .compose(known -> store.add(proposal, absent ? "" : new JsonObject(body.all()).encode()))
                 .compose(id -> id == 0 ? Future.failedFuture(Problem.of(ErrorCode.TOO_MANY_PROPOSALS)) : find(id))
                 .map(added -> Reply.created(document(added)));
+    }
+
+    /** The transfer must exist, so that the second operator sees its account and amount. */
+    private Future<?> requireTransfer(Contract.Target target) {
+        long id = transferId(target);
+        return id == 0
+                ? Future.succeededFuture()
+                : exchange.synchronise()
+                        .map(current -> exchange.model().transfers().get(id));
+    }
+
+    /** The transfer that a call names in its path, or 0. */
+    private static long transferId(Contract.Target target) {
+        Call call = Call.of(target.operation()).orElseThrow();
+        return call == Call.CHANGE_TRANSFER || call == Call.CORRECT_TRANSFER
+                ? new Fields(target.parameters()).whole("id", 1, Long.MAX_VALUE)
+                : 0;
     }
 
     private Future<Reply> list(Request request) {
@@ -170,6 +192,10 @@ final class ProposalCalls {
         if (!proposal.shown().isEmpty()) {
             json.put("body", new JsonObject(proposal.shown()));
         }
+        exchange.model()
+                .transfers()
+                .find(transferId(target(proposal)))
+                .ifPresent(transfer -> json.put("transfer", Documents.transfer(transfer)));
         return proposal.decider().isEmpty() ? json : json.put("decider", proposal.decider());
     }
 }

@@ -18,6 +18,6 @@ public final class ProposalsFeature implements Feature {
     @Override
     public void addTo(Calls calls) {
         new SecondOperator(gateway, store).addTo(calls);
-        new ProposalCalls(calls, gateway.users(), store, gateway.clock()).addTo();
+        new ProposalCalls(calls, gateway.users(), gateway.exchange(), store, gateway.clock()).addTo();
     }
 }

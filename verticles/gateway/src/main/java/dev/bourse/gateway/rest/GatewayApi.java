@@ -176,7 +176,7 @@ public final class GatewayApi {
         Future<Reply> reply;
         try {
             if (!call.limitsItself()) {
-                admit(context, principal, cancels(call, principal, context));
+                admit(context, principal, stopsHarm(call, principal, context));
             }
             Fields parameters = new Fields(Requests.parameters(context));
             // A caller that may not make the call gets that error first, even if the body is invalid.
@@ -201,11 +201,11 @@ public final class GatewayApi {
     }
 
     /** A batch with an invalid body gets its error after it has counted. */
-    private static boolean cancels(Call call, Principal principal, RoutingContext context) {
+    private static boolean stopsHarm(Call call, Principal principal, RoutingContext context) {
         try {
             return (call == Call.ORDER_BATCH && call.admits(principal))
                     ? call.cancels(Fields.of(Requests.body(context)).all())
-                    : call.cancels();
+                    : call.stopsHarm();
         } catch (Problem invalid) {
             return false;
         }

@@ -100,6 +100,7 @@ final class RoutingCalls {
 
     /** Asks the exchange for its sequence, so that an earlier mass cancel at another gateway spares the order. */
     private Future<Reply> place(Request request) {
+        accounts.refuseApplicant(accounts.home(request.principal()));
         placed.admit(request.principal().user(), clock.monotonicNanos());
         return exchange.submitAndApply(exchange.commands().tick())
                 .compose(answer -> place(request, answer.lastOutput()));

@@ -8,6 +8,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Tuple;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 
 /** The files of KYC documents in the database, encrypted. Runs on the gateway's context. */
@@ -17,6 +18,11 @@ final class DatabaseDocumentStore implements DocumentStore {
         INSERT INTO gateway.documents (user_name, sha256, content)
         SELECT name, $2, $3 FROM gateway.users WHERE name = $1 AND gateway.names_document(content, $2) FOR SHARE
         ON CONFLICT (user_name, sha256) DO UPDATE SET content = excluded.content\
+        """;
+
+    private static final String BYTES = """
+        SELECT coalesce(sum(octet_length(content)), 0) FROM gateway.documents
+        WHERE user_name = ANY($1) AND NOT (user_name = $2 AND sha256 = $3)\
         """;
 
     private static final String READ = "SELECT content FROM gateway.documents WHERE user_name = $1 AND sha256 = $2";
@@ -55,6 +61,12 @@ final class DatabaseDocumentStore implements DocumentStore {
                                     "the document " + sha256 + " of " + user + " was changed in the database"))),
                     false);
         });
+    }
+
+    @Override
+    public Future<Long> bytes(List<String> users, String user, String sha256) {
+        return tables.execute(BYTES, Tuple.of(users.toArray(String[]::new), user, sha256))
+                .map(rows -> rows.iterator().next().getLong(0));
     }
 
     private static String label(String user, String sha256) {

@@ -85,7 +85,7 @@ public final class EventStreams {
      */
     public Future<Void> above(Account account, long after, int timeline) {
         requireOnHistory(after, timeline);
-        return reached(after).map(reached -> {
+        return reached(account.id(), after).map(reached -> {
             if (after < account.forgotten()) {
                 throw Problem.of(
                                 ErrorCode.NO_LONGER_KEPT,
@@ -119,7 +119,15 @@ public final class EventStreams {
     }
 
     /** Waits until the model has reached a sequence. Rejects one that the exchange has not reached yet. */
-    Future<Void> reached(long after) {
+    Future<Void> reached(int account, long after) {
+        if (exchange.model().applied() < after && accounts.isOfApplicant(account)) {
+            return Future.failedFuture(Problem.of(
+                            ErrorCode.MODEL_BEHIND,
+                            "This gateway has not reached sequence %d, its newest is %d"
+                                    .formatted(after, exchange.model().applied()))
+                    .field("after")
+                    .retryAfter(1));
+        }
         return exchange.model().applied() >= after
                 ? exchange.caughtUp()
                 : exchange.submit(exchange.commands().tick()).compose(answer -> {

@@ -12,6 +12,7 @@ import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReference;
+import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -50,7 +51,8 @@ final class ReadCalls {
                 .put(Call.EXECUTIONS, request -> {
                     long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
                     events.requireOnHistory(after, EventStreams.timeline(request.parameters()));
-                    return events.reached(after).map(caughtUp -> executions(request));
+                    int home = request.principal().role() == Role.TRADER ? accounts.home(request.principal()) : 0;
+                    return events.reached(home, after).map(caughtUp -> executions(request));
                 })
                 .put(Call.EVENTS, this::events)
                 .put(Call.POSITIONS, request -> exchange.caughtUp().map(caughtUp -> positions(request)));

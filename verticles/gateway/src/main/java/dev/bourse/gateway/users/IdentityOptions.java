@@ -48,10 +48,15 @@ public record IdentityOptions(
      * @param open {@code gateway.registration}: whether people can register as traders
      * @param maxUnverified {@code gateway.max-unverified}: registered users that are not verified yet
      * @param maxUnverifiedOfAddress {@code gateway.max-unverified-of-address}: those that one address has registered
+     * @param maxUnverifiedBytes {@code gateway.max-unverified-files}: the files of their documents together
      * @param unverifiedLifetime {@code gateway.unverified-lifetime}: time after which those users are deleted
      */
     public record Registration(
-            boolean open, int maxUnverified, int maxUnverifiedOfAddress, Duration unverifiedLifetime) {}
+            boolean open,
+            int maxUnverified,
+            int maxUnverifiedOfAddress,
+            long maxUnverifiedBytes,
+            Duration unverifiedLifetime) {}
 
     /** Reads the options. */
     public static IdentityOptions from(Settings settings) {
@@ -81,6 +86,7 @@ public record IdentityOptions(
                 settings.flag("gateway.registration", true),
                 settings.integer("gateway.max-unverified", 10_000, 1, 10_000_000),
                 settings.integer("gateway.max-unverified-of-address", 100, 1, 10_000_000),
+                1_000_000L * settings.integer("gateway.max-unverified-files", 10_000, 1, 10_000_000),
                 settings.duration("gateway.unverified-lifetime", "30d", "1m", "3650d"));
     }
 }

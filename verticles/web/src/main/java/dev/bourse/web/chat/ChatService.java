@@ -58,6 +58,12 @@ public final class ChatService {
     private final TokenBuckets<String> writes = new TokenBuckets<>(1, 20, MAX_CALLS);
     private final FairPool calls =
             new FairPool("calls of the chat", new FairPool.Shares(MAX_CALLS, CALLS_OF_USER, CALLS_OF_USER));
+
+    /** Anybody can register many users, so the unverified ones together have a pool, and one rate of messages. */
+    private final FairPool callsOfUnverified =
+            new FairPool("calls of the chat", new FairPool.Shares(MAX_CALLS, CALLS_OF_USER, CALLS_OF_USER));
+
+    private final TokenBuckets<String> textsOfUnverified = new TokenBuckets<>(0.1, 20, 1);
     private final Counter sent;
     private final Counter failures;
     private List<WaitingCall> waiting = new ArrayList<>();
@@ -141,6 +147,9 @@ public final class ChatService {
     }
 
     private Future<JsonObject> send(AccessToken caller, ApiRequest request) {
+        if (!caller.verified()) {
+            textsOfUnverified.admit("all", clock.monotonicNanos(), request.quota());
+        }
         var text = new ChatMessage.Content(
                 caller.user(), ChatMessage.Kind.TEXT, field(request, "id"), field(request, "text"));
         return chat.send(request.required("room"), text)
@@ -196,7 +205,10 @@ public final class ChatService {
                 .compose(known -> {
                     AccessToken caller = BearerTokens.require(sessions, request.authorization(), clock.millis());
                     rates.admit(caller.user(), clock.monotonicNanos(), request.quota());
-                    return Places.during(calls, Party.of(caller.user()), () -> answer.apply(caller, request));
+                    return Places.during(
+                            caller.verified() ? calls : callsOfUnverified,
+                            Party.of(caller.user()),
+                            () -> answer.apply(caller, request));
                 })
                 .map(Reply::ok)
                 .recover(failure -> Future.failedFuture(failure instanceof Problem ? failure : unavailable(failure)));

@@ -150,12 +150,27 @@ public final class Users {
 
     /** The number of users that have registered from an address, and are not verified yet. */
     public long registeredFrom(Address address) {
-        Optional<String> from = Optional.of(address.counted().toString());
+        return registeredAt(Optional.of(address.counted().toString())).size();
+    }
+
+    /** The users that are not verified yet, and have registered from the same address as this one. */
+    public List<String> registeredBeside(User user) {
+        return registeredAt(origin(user));
+    }
+
+    private List<String> registeredAt(Optional<String> address) {
         return registered.stream()
-                .map(users::get)
-                .filter(user -> user != null
-                        && user.credentials().addresses().stream().findFirst().equals(from))
-                .count();
+                .filter(name -> user(name).flatMap(Users::origin).equals(address))
+                .toList();
+    }
+
+    private static Optional<String> origin(User user) {
+        return user.credentials().addresses().stream().findFirst();
+    }
+
+    /** All users that have registered and are not verified yet. */
+    public List<String> registeredNames() {
+        return List.copyOf(registered);
     }
 
     /** The number of users that have registered and are not verified yet. */
