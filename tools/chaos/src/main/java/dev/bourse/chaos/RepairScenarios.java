@@ -165,7 +165,7 @@ final class RepairScenarios {
         flip(directory.resolve("cluster/node-state.dat"), 29);
         Stream.of("archive/archive-mark.dat", "cluster/cluster-mark.dat", "cluster/cluster-mark-service-0.dat")
                 .forEach(mark -> flip(directory.resolve(mark), 0));
-        Stream.of("head", "clock", "lock")
+        Stream.of("head", "clock", "lock", "VERSION")
                 .map(directory::resolve)
                 .filter(Files::exists)
                 .forEach(RepairScenarios::flip);

@@ -5,6 +5,7 @@ import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.CheckedText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.List;
  * directory, and an archive in its index. Immutable.
  *
  * @param timelines the history up to the end
- * @param forks where restores have cut the journal, oldest first. A node that has lost its disk does not know them
+ * @param forks where restores have cut the journal, oldest first.
  * @param end position after the last committed message
  * @param time time of the log at the end, in microseconds
  */
@@ -23,8 +24,8 @@ public record JournalHead(Timelines timelines, List<Fork> forks, long end, long 
     public static final JournalHead NONE = new JournalHead(Timelines.NONE, List.of(), 0, 0);
 
     private static final String FILE = "head";
-    /** The head that a restore has left. It keeps the forks if a loss of power tears the other one. */
-    static final String RESTORED = "head-restored";
+    /** The head that a restore or a copy has left. It keeps the forks if a loss of power tears the other one. */
+    private static final String RESTORED = "head-restored";
 
     private static final String KIND = "bourse-head";
 
@@ -65,7 +66,30 @@ public record JournalHead(Timelines timelines, List<Fork> forks, long end, long 
         AtomicFiles.rename(part, directory.resolve(FILE));
     }
 
-    Destination.Content content() {
+    /** Gives a directory the forks of this journal, with which it is being filled. Waits for the disk. */
+    public void storeOrigin(Path directory) throws IOException {
+        new Destination.Folder(directory).store(RESTORED, content());
+    }
+
+    /** Lets what {@link #storeOrigin} has left in one directory, if anything, replace the head of another one. */
+    public static void moveOrigin(Path from, Path to) throws IOException {
+        if (Files.exists(from.resolve(RESTORED))) {
+            Files.deleteIfExists(to.resolve(FILE));
+            AtomicFiles.renameDurably(from.resolve(RESTORED), to.resolve(RESTORED));
+        }
+    }
+
+    /** Returns the form in which a node tells its head to the others. */
+    public String text() {
+        return String.join("\n", lines());
+    }
+
+    /** Reads the result of {@link #text}. */
+    public static JournalHead parse(String text) throws IOException {
+        return of(new CheckedText("the head of another node", text.lines().toList()));
+    }
+
+    private Destination.Content content() {
         return Destination.text(CheckedText.of(KIND, lines()));
     }
 
@@ -91,6 +115,27 @@ public record JournalHead(Timelines timelines, List<Fork> forks, long end, long 
     public boolean isOfSameExchange(JournalHead other) {
         long exchange = timelines.exchange();
         return exchange == 0 || other.timelines.exchange() == 0 || exchange == other.timelines.exchange();
+    }
+
+    /** Returns whether both belong to the same exchange and come from the same restore, or from none. */
+    public boolean hasSameOrigin(JournalHead other) {
+        return isOfSameExchange(other) && origin() == other.origin();
+    }
+
+    /** Returns a number for the last restore and its point, or 0 if there was none. */
+    public long origin() {
+        return forks.isEmpty()
+                ? 0
+                : forks.getLast().position() * 512 + forks.getLast().timeline();
+    }
+
+    /** Returns "exchange 3f2a..., never restored" or the like, for messages. */
+    public String describeOrigin() {
+        return "exchange " + Timelines.name(timelines.exchange())
+                + (forks.isEmpty()
+                        ? ", never restored"
+                        : ", restored to timeline " + forks.getLast().timeline() + " at position "
+                                + forks.getLast().position());
     }
 
     /** Returns whether the one journal is the beginning of the other. Two restores can have chosen the same number. */

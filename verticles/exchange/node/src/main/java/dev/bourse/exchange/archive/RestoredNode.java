@@ -77,7 +77,7 @@ public final class RestoredNode {
             addSnapshot(start.get().cluster(), CLUSTER_STREAM);
         }
         new Catalog(recordings, Set.of(), recordings.size()).write(directory.file(NodeFiles.CATALOG));
-        directory.store(JournalHead.RESTORED, contents.head().content());
+        contents.head().storeOrigin(directory.path());
         contents.head().store(directory.path());
         writeLog(terms, start, contents.head().time());
     }

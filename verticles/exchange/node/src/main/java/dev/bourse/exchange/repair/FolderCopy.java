@@ -2,6 +2,8 @@ package dev.bourse.exchange.repair;
 
 import dev.bourse.exchange.archive.Catalog;
 import dev.bourse.exchange.archive.CatalogEntry;
+import dev.bourse.exchange.archive.JournalHead;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.file.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +63,7 @@ final class FolderCopy {
                 AtomicFiles.renameDurably(part, place);
             }
         }
+        JournalHead.moveOrigin(copy.path(), node.path());
         NodeFolder.delete(copy.path());
     }
 
@@ -81,6 +84,9 @@ final class FolderCopy {
                 throw new IOException("the end of its journal has changed");
             }
             describe(copied, Math.max(plan.vote(), later.vote()), report.committed());
+            if (report.isForeignTo(JournalHead.ofNode(own.path()))) {
+                report.head().at(Timelines.NONE, 0, 0).storeOrigin(staged.path());
+            }
             FolderCheck.Finding finding = new FolderCheck(staged, sentence -> {}).run();
             if (finding.damage() != null) {
                 throw finding.damage();

@@ -2,6 +2,7 @@ package dev.bourse.exchange.repair;
 
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.archive.Damage;
+import dev.bourse.exchange.archive.JournalHead;
 import dev.bourse.platform.config.StartFailure;
 import io.aeron.cluster.ElectionState;
 import java.io.IOException;
@@ -190,13 +191,12 @@ public final class Healer implements AutoCloseable {
             return;
         }
         FolderCheck.Finding found = state.finding();
-        PeerSurvey survey = PeerSurvey.take(self);
-        requireSameSecrets(survey);
+        Report own = report(found);
+        PeerSurvey survey = survey(own);
         if (patient && patch(found)) {
             checked = null;
             return;
         }
-        Report own = report(found);
         switch (survey.plan(own)) {
             case PeerSurvey.Start _ -> {
                 if (!awaitsBetterFiles(survey, own, patient)) {
@@ -354,6 +354,23 @@ public final class Healer implements AutoCloseable {
         }
     }
 
+    /**
+     * Asks the other nodes. A journal of another origin is not replaced by a copy, because it may be the only record of
+     * what a restore has lost.
+     */
+    private PeerSurvey survey(Report own) {
+        PeerSurvey survey = PeerSurvey.take(self);
+        requireSameSecrets(survey);
+        Optional<Report> other = survey.otherOrigin(own);
+        if (other.isPresent()) {
+            throw new StartFailure(self.directory() + " does not belong to the other nodes: it has "
+                    + own.head().describeOrigin() + ", and node " + other.get().node() + " has "
+                    + other.get().head().describeOrigin() + ". If they are right, move the directory away and start"
+                    + " this node again. Otherwise restore all nodes alike");
+        }
+        return survey.ofSameOrigin(own);
+    }
+
     /** It ends once all nodes were compared, so that a stranger at their addresses cannot end a node later. */
     private void requireSameSecrets(PeerSurvey survey) {
         Optional<ProcessRole> wrong = survey.wrongSecret();
@@ -376,7 +393,8 @@ public final class Healer implements AutoCloseable {
                 : found.isEmpty()
                         ? Report.Condition.EMPTY
                         : found.outputs() != null ? Report.Condition.FLAWED : Report.Condition.SOUND;
-        return new Report(self.node(), condition, Report.Role.NONE, 0, found.inventory());
+        return new Report(
+                self.node(), condition, Report.Role.NONE, 0, JournalHead.ofNode(self.directory()), found.inventory());
     }
 
     /** One run of the parts. */
@@ -400,9 +418,7 @@ public final class Healer implements AutoCloseable {
             Parts.Progress progress = parts.progress();
             try {
                 Damage lasting = damage.tick(progress, scrub);
-                if (lasting != null
-                        && self.members() > 1
-                        && PeerSurvey.take(self).canSpare(self.node())) {
+                if (lasting != null && self.members() > 1 && survey(report()).canSpare(self.node())) {
                     restart(String.valueOf(lasting.getMessage()));
                 } else if (progress.isElected()) {
                     if (!hasComparedSecrets && self.members() > 1 && electedTicks++ % PATIENCE_TICKS == 0) {
@@ -424,8 +440,7 @@ public final class Healer implements AutoCloseable {
 
         /** Finds out why the node follows no leader. */
         private void rejoin() throws IOException {
-            PeerSurvey survey = PeerSurvey.take(self);
-            requireSameSecrets(survey);
+            PeerSurvey survey = survey(report());
             Report own = report();
             caughtUp = own.committed() >= leaderCommitted;
             leaderCommitted = survey.leader().map(Report::committed).orElse(Long.MAX_VALUE);
@@ -494,7 +509,13 @@ public final class Healer implements AutoCloseable {
             Report.Condition condition = inventory == null
                     ? Report.Condition.EMPTY
                     : counts.damagedFiles() > 0 ? Report.Condition.FLAWED : Report.Condition.SOUND;
-            return new Report(self.node(), condition, role(progress), progress.committed(), inventory);
+            return new Report(
+                    self.node(),
+                    condition,
+                    role(progress),
+                    progress.committed(),
+                    JournalHead.ofNode(self.directory()),
+                    inventory);
         }
     }
 

@@ -44,7 +44,9 @@ final class Patch {
         for (int i = 1; i < self.members(); i++) {
             int node = (self.node() + i) % self.members();
             try (Peer peer = Peer.connect(self, node)) {
-                Original original = Optional.ofNullable(peer.report().inventory())
+                Original original = Optional.of(peer.report())
+                        .filter(report -> !report.isForeignTo(JournalHead.ofNode(self.directory())))
+                        .map(Report::inventory)
                         .flatMap(theirs -> original(own, recording, damage, theirs))
                         .orElse(null);
                 if (original == null) {

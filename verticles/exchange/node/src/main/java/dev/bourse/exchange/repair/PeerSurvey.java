@@ -71,6 +71,21 @@ record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRol
                 .findFirst();
     }
 
+    /** Returns the survey without the nodes of another exchange or restore, from which this one must take nothing. */
+    PeerSurvey ofSameOrigin(Report own) {
+        List<Report> same = reports.stream()
+                .filter(report -> own.inventory() == null || !report.isForeignTo(own.head()))
+                .toList();
+        return new PeerSurvey(members, same, otherSecrets);
+    }
+
+    /** Returns a node of another exchange or restore, if there are so many that this one can never have a majority. */
+    Optional<Report> otherOrigin(Report own) {
+        List<Report> others = new ArrayList<>(reports);
+        others.removeAll(ofSameOrigin(own).reports());
+        return others.stream().findFirst().filter(other -> members - others.size() < majority());
+    }
+
     Optional<Report> leader() {
         return reports.stream()
                 .filter(report -> report.role() == Report.Role.LEADER)
@@ -143,6 +158,10 @@ record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRol
                     "it needs " + needed + " other nodes with a journal to be sure that no answered order is lost"
                             + describe(),
                     allAnswered());
+        }
+        if (witnesses.stream()
+                .anyMatch(report -> report.isForeignTo(witnesses.getFirst().head()))) {
+            return new Wait("the other nodes come from different restores or exchanges", allAnswered());
         }
         if (leader().isEmpty() && witnesses.stream().filter(Report::canRun).count() >= majority()) {
             return new Wait("the other nodes are electing a leader", false);

@@ -1,6 +1,7 @@
 package dev.bourse.exchange.repair;
 
 import dev.bourse.exchange.archive.CatalogEntry;
+import dev.bourse.exchange.archive.JournalHead;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -15,12 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inventory null if it is empty, or does not know any more how far its journal went
  * @param committed position up to which it has applied the journal, 0 if it does not run
+ * @param head says which exchange and which restore its journal comes from
  */
 record Report(
         int node,
         Condition condition,
         Role role,
         long committed,
+        JournalHead head,
         @Nullable Inventory inventory) {
 
     /** The state of a node's files. The order is part of the protocol. */
@@ -49,6 +52,11 @@ record Report(
                 : inventory.journal().stop() == 0;
     }
 
+    /** Returns whether it has a journal whose terms and positions mean something else than in that of a head. */
+    boolean isForeignTo(JournalHead other) {
+        return inventory != null && !head.hasSameOrigin(other);
+    }
+
     boolean canRun() {
         return inventory != null && condition != Condition.DAMAGED;
     }
@@ -64,6 +72,7 @@ record Report(
             out.writeByte(condition.ordinal());
             out.writeByte(role.ordinal());
             out.writeLong(committed);
+            out.writeUTF(head.text());
             out.writeBoolean(inventory != null);
             if (inventory != null) {
                 out.writeLong(inventory.vote());
@@ -82,8 +91,9 @@ record Report(
         Condition condition = Condition.values()[in.readByte()];
         Role role = Role.values()[in.readByte()];
         long committed = in.readLong();
+        JournalHead head = JournalHead.parse(in.readUTF());
         if (!in.readBoolean()) {
-            return new Report(node, condition, role, committed, null);
+            return new Report(node, condition, role, committed, head, null);
         }
         long vote = in.readLong();
         List<RecordingLogEntry> entries = RecordingLogEntry.all(in.readNBytes(in.readInt()));
@@ -91,7 +101,7 @@ record Report(
         for (int left = in.readInt(); left > 0; left--) {
             recordings.add(new CatalogEntry(in.readNBytes(in.readInt())));
         }
-        return new Report(node, condition, role, committed, new Inventory(entries, recordings, vote));
+        return new Report(node, condition, role, committed, head, new Inventory(entries, recordings, vote));
     }
 
     private static void write(DataOutputStream out, byte[] bytes) throws IOException {

@@ -6,6 +6,7 @@ import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.access.SharedMemory;
 import dev.bourse.exchange.access.SignedTransport;
+import dev.bourse.exchange.archive.JournalHead;
 import dev.bourse.exchange.client.AeronContexts;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.client.Relay;
@@ -132,7 +133,10 @@ final class NodeContexts {
                 ? "aeron:ipc?" + logMtu() + "term-length=" + options.resources().logTermBytes()
                 : "aeron:udp?term-length=" + options.resources().logTermBytes() + "|control-mode=manual|control="
                         + options.ports().logControl(options.node());
+        JournalHead head = JournalHead.ofNode(options.directory());
+        int timeline = Math.max(NextTimeline.of(options.directory()), head.timeline());
         return new ConsensusModule.Context()
+                .consensusStreamId(consensusStream(head))
                 .aeronDirectoryName(options.driverDirectory().toString())
                 .clusterDir(options.clusterDirectory().toFile())
                 .clusterMemberId(options.node())
@@ -160,10 +164,17 @@ final class NodeContexts {
                         multiple(Math.max(options.timeouts().startup().toNanos(), 2 * heartbeat), heartbeat))
                 .sessionTimeoutNs(options.sessions().timeout().toNanos())
                 .maxConcurrentSessions(options.sessions().max())
-                .appVersion(
-                        VERSION | ClusterLogReader.termField(NextTimeline.of(options.directory()), DataVersion.NEWEST))
+                .appVersion(VERSION | ClusterLogReader.termField(timeline, DataVersion.NEWEST))
                 .idleStrategySupplier(this::idle)
                 .errorHandler(errors);
+    }
+
+    /**
+     * Each restore votes on a stream of its own. A node from before it has the longer journal, so it would win an
+     * election and bring the abandoned branch back.
+     */
+    private static int consensusStream(JournalHead head) {
+        return ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT + (int) (head.origin() % 1_000_000_007);
     }
 
     ClusteredServiceContainer.Context service(ClusteredService service) {

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
+import dev.bourse.exchange.archive.JournalHead;
 import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.process.FreePorts;
 import io.aeron.cluster.ElectionState;
@@ -266,6 +268,58 @@ class HealerTest {
         assertThat(first.ends.getFirst()).contains("reader is damaged");
     }
 
+    @Test
+    @DisplayName("A node that a restore has left out ends, and the restored ones take nothing from it")
+    void endsIfItIsFromBeforeARestore() throws IOException {
+        Node old = start(2, traded(2));
+        Node first = startRestored(0);
+        tick(2 * SECOND);
+        assertThat(old.ends).isEmpty();
+
+        Node second = startRestored(1);
+        tick(2 * SECOND);
+
+        assertThat(old.ends.getFirst()).contains("never restored", "restored to timeline 2", "move the directory away");
+        assertThat(List.of(first, second)).allSatisfy(node -> {
+            assertThat(node.ends).isEmpty();
+            assertThat(node.launches).isOne();
+            assertThat(node.healer.counts().copies()).isZero();
+        });
+    }
+
+    @Test
+    @DisplayName("An empty node does not choose between a restored journal and an abandoned one")
+    void waitsIfTheOthersDiffer() throws IOException {
+        startRestored(0);
+        TestFolder abandoned = traded(1);
+        start(1, abandoned).lead(abandoned);
+        Node empty = start(2);
+        tick(SECOND);
+
+        assertThat(empty.healer.hindrance().orElseThrow()).contains("different restores");
+    }
+
+    @Test
+    @DisplayName("A copy brings the forks, without which the next restore would drop the earlier timelines")
+    void copiesTheForks() throws IOException {
+        startRestored(0).lead(new TestFolder(folder(0)).commands(20));
+        startRestored(1);
+        Node empty = start(2);
+        tick(2 * SECOND);
+
+        assertThat(empty.ends).isEmpty();
+        assertThat(JournalHead.ofNode(folder(2)).forks())
+                .hasSize(1)
+                .isEqualTo(JournalHead.ofNode(folder(0)).forks());
+    }
+
+    private Node startRestored(int node) throws IOException {
+        TestFolder files = new TestFolder(folder(node)).commands(20);
+        new JournalHead(Timelines.NONE, List.of(new JournalHead.Fork(2, files.end())), files.end(), 0)
+                .storeOrigin(folder(node));
+        return start(node, files);
+    }
+
     /** Returns a node whose journal begins in its third file, with two snapshots. */
     private TestFolder traded(int node) {
         return new TestFolder(folder(node))
@@ -296,6 +350,11 @@ class HealerTest {
     private Member member(int node) {
         Path secrets = directory.resolve("secrets");
         return new Member(node, ports, folder(node), secrets, Keyring.read(secrets, ProcessRole.values()), "", 0);
+    }
+
+    private Node start(int number, TestFolder files) throws IOException {
+        files.write();
+        return start(number);
     }
 
     private Node start(int number) throws IOException {
