@@ -3,6 +3,7 @@ package dev.bourse.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.cli.backup.RestoreCommand;
 import dev.bourse.cli.backup.VerifyCommand;
 import dev.bourse.cli.release.StoredRelease;
 import dev.bourse.database.Database;
@@ -32,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -91,7 +93,7 @@ class StoredBackupIT {
     void itsArchiveIsReplayedWithTheSameOutputsAndItsHistoryIsRead(StoredRelease release) throws IOException {
         Path backup = unpack(release);
 
-        assertThat(run(new VerifyCommand(), backup.toString())).contains(" is intact.");
+        assertThat(run(0, new VerifyCommand(), backup.toString())).contains(" is intact.");
         String query = "SELECT (SELECT count(*) FROM trades) > 0 AND (SELECT count(*) FROM bars) > 0 AS found";
         ByteArrayOutputStream rows = new ByteArrayOutputStream();
         new HistoryDatabase(new HistoryFolder(backup.resolve("history")))
@@ -123,6 +125,24 @@ class StoredBackupIT {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void itsNodesAreRestoredOneByOneButNeverOnATimelineThatIsOver(StoredRelease release) throws IOException {
+        Path backup = unpack(release);
+
+        assertThat(restore(0, backup, "first", 3)).contains("on timeline 3", "there is no archive in");
+        assertThat(restore(0, backup, "second", 3)).contains("on timeline 3");
+        assertThat(restore(1, backup, "third", 2)).contains("2 is not allowed, allowed is 3 or more");
+    }
+
+    private String restore(int code, Path backup, String site, int timeline) {
+        List<String> words = new ArrayList<>(List.of(backup.toString(), "--only=exchange", "--timeline=" + timeline));
+        Stream.of("exchange.directory", "exchange.archive", "database.folder", "losses")
+                .forEach(
+                        key -> words.add("--" + key + "=" + folder.resolve(site).resolve(key)));
+        return run(code, new RestoreCommand(), words.toArray(String[]::new));
+    }
+
     private Path unpack(StoredRelease release) throws IOException {
         try (FileSystem packed = FileSystems.newFileSystem(release.folder().resolve(BACKUP))) {
             return copy(packed.getPath("/"), folder.resolve("backup"));
@@ -151,12 +171,12 @@ class StoredBackupIT {
         }
     }
 
-    private static String run(Object command, String... arguments) {
+    private static String run(int code, Object command, String... arguments) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text, true);
         assertThat(CommandLines.of(command).setOut(out).setErr(out).execute(arguments))
                 .as(text::toString)
-                .isZero();
+                .isEqualTo(code);
         return text.toString();
     }
 }

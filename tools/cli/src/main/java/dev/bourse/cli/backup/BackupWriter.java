@@ -92,6 +92,9 @@ final class BackupWriter {
         lines.add("release "
                 + Objects.requireNonNullElse(Backup.class.getPackage().getImplementationVersion(), "none"));
         lines.addAll(List.of("began " + began, "layout " + site.layout(), "members " + site.members()));
+        site.archive()
+                .ifPresent(archive ->
+                        lines.add("archive " + archive.toAbsolutePath().normalize()));
         checkpoints();
         history();
         files(Store.FILES, site.files(), name -> true);
@@ -155,6 +158,9 @@ final class BackupWriter {
         Map<String, DatabaseOptions> schemas = servers.filledSchemas();
         if (!schemas.containsKey("gateway")) {
             throw new IOException("the database has no users of Bourse. Check its address, or use --skip=database");
+        }
+        if (!servers.database().containsKey("web")) {
+            out.println("WARNING: the backup has no chat and news, because web.database-url is not set");
         }
         List<String> names = schemas.keySet().stream()
                 .sorted(Comparator.comparing(schema -> schema.equals("gateway")))

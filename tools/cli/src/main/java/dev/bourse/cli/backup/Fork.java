@@ -55,8 +55,8 @@ record Fork(ArchiveContents journal, JournalPoint point, int timeline, boolean i
             // The archive ends where the restore of the first node has cut it.
             return new Fork(all, ArchiveReplay.end(all), timeline, true);
         }
-        if (timeline <= head.timeline()) {
-            throw new IOException("--timeline: " + timeline + " is not allowed, allowed is " + (head.timeline() + 1)
+        if (timeline <= known) {
+            throw new IOException("--timeline: " + timeline + " is not allowed, allowed is " + (known + 1)
                     + " or more. A node of a running exchange needs no restore: start it with an empty directory");
         }
         return new Fork(all, point(all, request), timeline, false);

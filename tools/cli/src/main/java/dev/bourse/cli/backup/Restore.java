@@ -75,7 +75,29 @@ final class Restore {
                     .filter(schema -> !site.databases().containsKey(schema))
                     .forEach(schema -> faults.add(schema + ".database-url is not set, nor is database.url"));
         }
+        if (backup.isPresent() && site.files().keySet().stream().noneMatch(name -> name.startsWith(Site.CONFIG))) {
+            backup().names(Store.FILES).stream()
+                    .filter(name -> name.startsWith(Site.CONFIG))
+                    .forEach(name -> faults.add("--config is needed, because the market had a settings file, which"
+                            + " can say where its stores are. Copy "
+                            + backup().of(Store.FILES).resolve(name)
+                            + ", adapt it to this site, and name the copy"));
+        }
         return faults;
+    }
+
+    /** Says so if the market had an archive, or is given one, and the restore goes without it. */
+    void warnOfMissingArchive() {
+        if (site.archive().filter(ArchiveContents::exists).isEmpty()) {
+            site.archive()
+                    .map(folder -> "there is no archive in " + folder + ". If it is only not mounted, mount it")
+                    .or(() -> backup.flatMap(found ->
+                                    found.manifest().all("archive").stream().findFirst())
+                            .map(folder -> "the market had the archive " + folder
+                                    + ". If it has survived, name it with --exchange.archive"))
+                    .ifPresent(why -> out.println("WARNING: the journal ends with the backup: " + why
+                            + " and restore again before you start the market."));
+        }
     }
 
     private List<String> occupied(Store store) throws IOException, SQLException {
@@ -126,15 +148,19 @@ final class Restore {
         return places;
     }
 
-    /** Returns the highest timeline that other backups, earlier restores and a surviving database know. */
-    int highestTimeline() throws IOException, SQLException {
+    /**
+     * Returns the highest timeline that other backups, earlier restores and a surviving database know.
+     *
+     * @param joining whether the user names the timeline, as the restores of all nodes of a cluster do with the same
+     */
+    int highestTimeline(boolean joining) throws IOException, SQLException {
         int highest = Losses.timelineOf(servers.filledSchemas());
         Optional<Path> parent =
                 backup.map(found -> found.folder().toAbsolutePath().getParent());
         for (Path entry : parent.isPresent() ? Backup.entries(parent.get()) : List.<Path>of()) {
             String name = String.valueOf(entry.getFileName());
             if (name.matches(TAKEN + "\\d{1,3}")) {
-                highest = Math.max(highest, Integer.parseInt(name.substring(TAKEN.length())));
+                highest = Math.max(highest, Integer.parseInt(name.substring(TAKEN.length())) - (joining ? 1 : 0));
             } else if (Backup.isOne(entry)) {
                 highest = Math.max(highest, timelineOf(entry));
             }
@@ -282,7 +308,7 @@ final class Restore {
         StringBuilder options = new StringBuilder();
         for (String name : stores.contains(Store.FILES) ? backup().names(Store.FILES) : List.<String>of()) {
             String key = name.substring(0, name.indexOf('/'));
-            if (!key.equals("market-calendar")) {
+            if (!key.equals("market-calendar") && !name.startsWith(Site.CONFIG)) {
                 options.append(" --").append(key).append('=').append(target(Store.FILES, name));
             }
         }

@@ -128,9 +128,12 @@ public final class RestoreCommand implements Callable<Integer> {
                 backup.filter(found -> found.has(Store.EXCHANGE)).ifPresent(found -> journals.add(found.archive()));
                 journals.addAll(archives);
                 site.archive().filter(ArchiveContents::exists).ifPresent(journals::add);
+                if (!isArchive && archives.isEmpty()) {
+                    restore.warnOfMissingArchive();
+                }
                 Fork.Request request =
                         new Fork.Request(time, Optional.ofNullable(before), Optional.ofNullable(timeline));
-                fork = Optional.of(Fork.choose(journals, request, restore.highestTimeline(), out));
+                fork = Optional.of(Fork.choose(journals, request, restore.highestTimeline(timeline != null), out));
                 restore.listLosses(fork.get(), Optional.ofNullable(losses));
             }
             if (dryRun) {

@@ -52,6 +52,9 @@ public record Site(
     /** The name of the password that the first operator has not changed yet. */
     public static final String FIRST_PASSWORD = "gateway/" + FirstPassword.FILE;
 
+    /** The beginning of the name of the settings file. */
+    public static final String CONFIG = "config/";
+
     /** The settings that name a file. */
     private static final List<String> FILES = List.of(
             MarketOptions.FILE,
@@ -160,7 +163,7 @@ public record Site(
     private static Map<String, Path> files(Settings settings) {
         Map<String, Path> files = new TreeMap<>();
         BiConsumer<String, Path> add = (key, file) -> files.put(key + "/" + file.getFileName(), file);
-        settings.configFile().map(Path::of).ifPresent(file -> add.accept("config", file));
+        settings.configFile().map(Path::of).ifPresent(file -> files.put(CONFIG + file.getFileName(), file));
         FILES.forEach(key -> settings.text(key)
                 .map(Path::of)
                 .filter(file -> !key.equals("calendar") || Files.isRegularFile(file))
@@ -177,7 +180,10 @@ public record Site(
                     if (calendar instanceof String name
                             && !name.contains("\n")
                             && Files.isRegularFile(market.resolveSibling(name))) {
-                        add.accept("market-calendar", market.resolveSibling(name));
+                        Path path = Path.of(name).normalize();
+                        boolean below = !path.isAbsolute() && !path.startsWith("..");
+                        files.put(
+                                "market-calendar/" + (below ? path : path.getFileName()), market.resolveSibling(name));
                     }
                 });
         return files;

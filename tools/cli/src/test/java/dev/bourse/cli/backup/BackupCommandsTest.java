@@ -69,6 +69,26 @@ class BackupCommandsTest {
     }
 
     @Test
+    void aRestoreNeedsASettingsFileIfTheMarketHadOne() throws IOException {
+        String config = "--config=" + write("old/bourse.properties", "exchange.members=1");
+        backUp(config);
+
+        assertThat(run(new RestoreCommand(), "new", "--skip=files")).isOne();
+        assertThat(said).contains("--config is needed", "files/config/bourse.properties");
+        assertThat(folder.resolve("new")).doesNotExist();
+        assertThat(run(new RestoreCommand(), "new", "--skip=files", config)).isZero();
+    }
+
+    @Test
+    void aCalendarKeepsThePathByWhichTheMarketFileNamesIt() throws IOException {
+        write("old/calendars/zurich.yaml", "");
+
+        backUp("--market=" + write("old/market.yaml", "calendar: calendars/zurich.yaml"));
+
+        assertThat(Backup.open(backups).names(Store.FILES)).contains("market-calendar/calendars/zurich.yaml");
+    }
+
+    @Test
     void aBackupSharesUnchangedFilesUnlessTheyAreDamaged() throws IOException {
         backUp();
         Path first = Backup.open(backups).folder().resolve(DAY);
