@@ -65,6 +65,7 @@ final class FileMaintenance {
     private void convert() throws IOException, SQLException {
         LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(clock.millis()), ZoneOffset.UTC);
         conversions.add(files.convert(today));
-        files.deleteBefore(today.minusDays(options.retention().toDays()));
+        LocalDate reached = LocalDate.ofInstant(Instant.ofEpochMilli(clock.retentionMillis()), ZoneOffset.UTC);
+        files.deleteBefore(reached.minusDays(options.retention().toDays()));
     }
 }

@@ -35,6 +35,14 @@ public interface Clock {
         return monotonicNanos() / 1_000_000;
     }
 
+    /**
+     * The time of day without its jumps forward since the start of the process. Records are deleted by this time,
+     * because setting a wrong clock right does not bring them back.
+     */
+    default long retentionMillis() {
+        return Math.min(millis(), monotonicMillis());
+    }
+
     /** The system's clock. */
     Clock SYSTEM = new Clock() {
         private final long origin = nanos() - System.nanoTime();

@@ -124,7 +124,8 @@ final class DatabaseProposalStore implements ProposalStore {
 
     /** Deletes what no longer counts. */
     Future<?> clean() {
-        return tables.execute(CLEAN, Tuple.of(dayAgo(), clock.millis() - KEPT.toMillis()));
+        return tables.execute(
+                CLEAN, Tuple.of(clock.retentionMillis() - DAY.toMillis(), clock.retentionMillis() - KEPT.toMillis()));
     }
 
     private long dayAgo() {

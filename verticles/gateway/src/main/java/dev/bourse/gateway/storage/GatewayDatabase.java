@@ -72,10 +72,9 @@ public final class GatewayDatabase {
         ON CONFLICT (only_row) DO UPDATE SET simulated = first.simulated RETURNING simulated\
         """;
 
-    private static final List<String> EXPIRED = List.of(
-            DatabaseDeliveryStore.DELETE_OLD,
-            "DELETE FROM gateway.sessions WHERE expires_millis < $1",
-            "DELETE FROM gateway.signatures WHERE expires_millis < $1");
+    private static final List<String> EXPIRED =
+            List.of(DatabaseDeliveryStore.DELETE_OLD, "DELETE FROM gateway.sessions WHERE expires_millis < $1");
+    private static final String OLD_SIGNATURES = "DELETE FROM gateway.signatures WHERE expires_millis < $1";
     private static final String OLD_ENTRIES =
             "SELECT number, hash FROM gateway.audit WHERE time < $1 ORDER BY number DESC LIMIT 1";
     private static final String DELETE_ENTRIES = "DELETE FROM gateway.audit WHERE number <= $1";
@@ -288,8 +287,12 @@ public final class GatewayDatabase {
         if (!tables.isAvailable()) {
             return;
         }
-        EXPIRED.forEach(sql -> tables.execute(sql, Tuple.of(clock.millis())).onFailure(GatewayDatabase::report));
-        tables.execute(DatabaseParentStore.DELETE_OLD, Tuple.of((clock.millis() - auditRetention.toMillis()) * 1_000))
+        tables.execute(OLD_SIGNATURES, Tuple.of(clock.millis())).onFailure(GatewayDatabase::report);
+        EXPIRED.forEach(
+                sql -> tables.execute(sql, Tuple.of(clock.retentionMillis())).onFailure(GatewayDatabase::report));
+        tables.execute(
+                        DatabaseParentStore.DELETE_OLD,
+                        Tuple.of((clock.retentionMillis() - auditRetention.toMillis()) * 1_000))
                 .onFailure(GatewayDatabase::report);
         proposals.clean().onFailure(GatewayDatabase::report);
         deleteOldEntries().onFailure(GatewayDatabase::report);
@@ -297,7 +300,7 @@ public final class GatewayDatabase {
 
     /** Deletes entries of the audit log that are too old. The log says so, and its chain goes on. */
     Future<Void> deleteOldEntries() {
-        long before = clock.millis() - auditRetention.toMillis();
+        long before = clock.retentionMillis() - auditRetention.toMillis();
         return tables.execute(OLD_ENTRIES, Tuple.of(AuditRows.time(before))).compose(rows -> {
             if (rows.size() == 0) {
                 return Future.succeededFuture();

@@ -116,7 +116,7 @@ public final class UsersFeature implements Feature {
         gateway.vertx()
                 .setPeriodic(
                         EXPIRY_INTERVAL_MILLIS,
-                        timer -> sessions.expire(gateway.clock().millis()));
+                        timer -> sessions.expire(gateway.clock().retentionMillis()));
         return database.users().follow(new UserChangeListener(users, sessions, gateway.clock(), closeUnauthenticated));
     }
 

@@ -110,6 +110,27 @@ class AuditLogIT {
     }
 
     @Test
+    void aClockThatJumpsAheadDeletesNothing() {
+        add(now - 3_650 * DAY, "ann");
+        Clock jumped = new Clock() {
+            @Override
+            public long nanos() {
+                return monotonicNanos() + TimeUnit.DAYS.toNanos(365);
+            }
+
+            @Override
+            public long monotonicNanos() {
+                return Clock.SYSTEM.nanos();
+            }
+        };
+        database = new GatewayDatabase(connections, SECRET, "other", 100, Duration.ofDays(3_653), jumped);
+
+        on(database::deleteOldEntries);
+
+        assertThat(read()).containsExactly("ann");
+    }
+
+    @Test
     void theSameEntryAtTheSameTimeFromTwoGatewaysIsStoredTwice() {
         GatewayDatabase first = database;
         add(now, "ann");

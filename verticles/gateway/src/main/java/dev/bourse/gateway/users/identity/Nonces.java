@@ -1,9 +1,13 @@
 package dev.bourse.gateway.users.identity;
 
 import dev.bourse.exchange.risk.Shares;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
 
 /**
  * The nonces of signed requests, for as long as their timestamps are accepted, so that no nonce is accepted twice. The
@@ -13,14 +17,15 @@ import java.util.Map;
 public final class Nonces {
     private final long lifetimeMillis;
     private final int maxNonces;
-    /** In the order in which they expire. */
-    private final LinkedHashMap<Nonce, Use> nonces = new LinkedHashMap<>();
+    private final Set<Nonce> nonces = new HashSet<>();
+    /** Not in the order of arrival, or one from before the clock was set back would keep all later ones. */
+    private final Queue<Use> uses = new PriorityQueue<>(Comparator.comparingLong(Use::expiresMillis));
 
     private final Map<String, Integer> countByUser = new HashMap<>();
 
     private record Nonce(String key, String text) {}
 
-    private record Use(String user, long expiresMillis) {}
+    private record Use(Nonce nonce, String user, long expiresMillis) {}
 
     /** The result for a nonce. */
     public enum Verdict {
@@ -40,18 +45,20 @@ public final class Nonces {
 
     /** Stores a nonce of a user's key, unless it was used before or there is no room. */
     public Verdict add(String user, String key, String text, long nowMillis) {
-        while (!nonces.isEmpty() && nonces.firstEntry().getValue().expiresMillis() <= nowMillis) {
-            countByUser.computeIfPresent(
-                    nonces.pollFirstEntry().getValue().user(), (name, count) -> count == 1 ? null : count - 1);
+        while (!uses.isEmpty() && uses.element().expiresMillis() <= nowMillis) {
+            Use expired = uses.remove();
+            nonces.remove(expired.nonce());
+            countByUser.computeIfPresent(expired.user(), (name, count) -> count == 1 ? null : count - 1);
         }
         Nonce nonce = new Nonce(key, text);
-        if (nonces.containsKey(nonce)) {
+        if (nonces.contains(nonce)) {
             return Verdict.REPLAYED;
         }
         if (!Shares.admits(countByUser.getOrDefault(user, 0), nonces.size(), maxNonces, Shares.OF_ACCOUNT)) {
             return Verdict.NO_ROOM;
         }
-        nonces.put(nonce, new Use(user, nowMillis + lifetimeMillis));
+        nonces.add(nonce);
+        uses.add(new Use(nonce, user, nowMillis + lifetimeMillis));
         countByUser.merge(user, 1, Integer::sum);
         return Verdict.NEW;
     }

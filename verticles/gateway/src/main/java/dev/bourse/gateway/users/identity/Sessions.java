@@ -51,6 +51,9 @@ public final class Sessions {
     private final TokenBuckets<String> checks = new TokenBuckets<>(CHECKS_PER_SECOND, CHECK_BURST, MAX_CHECKED_USERS);
 
     private long reused;
+    private long checkedMillis;
+    /** The sum of the clock's steps back, without which the checks would wait until it has made up for them. */
+    private long setBackMillis;
 
     /**
      * Lifetimes and limits.
@@ -281,12 +284,14 @@ public final class Sessions {
      * of a session, so nobody else can use up a verified user's checks.
      */
     private void admitCheck(String text, long nowMillis) {
+        setBackMillis += Math.max(0, checkedMillis - nowMillis);
+        checkedMillis = nowMillis;
         AccessToken.claimedSession(text)
                 .map(sessions::get)
                 .map(SessionState::user)
                 .filter(users::isVerified)
                 .or(() -> Optional.of("").filter(strangers -> AccessToken.isLike(text)))
-                .ifPresent(user -> checks.admit(user, nowMillis * 1_000_000));
+                .ifPresent(user -> checks.admit(user, (nowMillis + setBackMillis) * 1_000_000));
     }
 
     private boolean isLive(String id, String user, long nowMillis) {

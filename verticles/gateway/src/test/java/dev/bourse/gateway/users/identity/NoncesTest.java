@@ -9,6 +9,16 @@ class NoncesTest {
     private final Nonces nonces = new Nonces(1_000, 800);
 
     @Test
+    void noncesStillExpireAfterTheClockWasSetBack() {
+        nonces.add("ann", "a", "ahead", 259_200_000);
+
+        for (int i = 0; i < 2_000; i++) {
+            assertThat(nonces.add("ann", "a", "nonce " + i, i * 1_000L)).isEqualTo(Verdict.NEW);
+        }
+        assertThat(nonces.add("ann", "a", "ahead", 259_200_000)).isEqualTo(Verdict.REPLAYED);
+    }
+
+    @Test
     void aUserWithManyKeysNeitherFillsTheTableNorPushesOutTheNonceOfAnother() {
         nonces.add("ann", "a", "first", 0);
 

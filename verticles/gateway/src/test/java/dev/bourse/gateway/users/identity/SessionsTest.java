@@ -67,6 +67,17 @@ class SessionsTest {
     }
 
     @Test
+    void tokensAreStillCheckedAfterTheClockWasSetBack() {
+        String token = sessions.begin(ann, "s1", NOW).accessToken();
+        String forged = token.substring(0, token.indexOf('.')) + ".AAAA.AAAA";
+        sessions.principal(forged, NOW + 259_200_000);
+
+        for (int second = 0; second < 300; second++) {
+            assertThat(sessions.principal(forged, NOW + second * 1_000L)).isEmpty();
+        }
+    }
+
+    @Test
     void aTokenWithAnotherSecretClaimOrAlgorithmIsRejected() {
         String token = sessions.begin(ann, "s1", NOW).accessToken();
         String[] parts = token.split("\\.");
