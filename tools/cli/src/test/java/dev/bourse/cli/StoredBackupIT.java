@@ -3,6 +3,7 @@ package dev.bourse.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.cli.backup.Backup;
 import dev.bourse.cli.backup.RestoreCommand;
 import dev.bourse.cli.backup.VerifyCommand;
 import dev.bourse.cli.release.StoredRelease;
@@ -135,11 +136,22 @@ class StoredBackupIT {
         assertThat(restore(1, backup, "third", 2)).contains("2 is not allowed, allowed is 3 or more");
     }
 
-    private String restore(int code, Path backup, String site, int timeline) {
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void itIsRestoredToAnEarlierPointWithAListOfAllThatFollowed(StoredRelease release) throws IOException {
+        Path backup = unpack(release);
+        long middle = Backup.open(backup).manifest().number("output") / 2;
+
+        assertThat(restore(0, backup, "site", 2, "--before=" + middle)).contains("LOST: ");
+        assertThat(folder.resolve("site/losses/changes.csv")).content().contains(",order,");
+    }
+
+    private String restore(int code, Path backup, String site, int timeline, String... options) {
         List<String> words = new ArrayList<>(List.of(backup.toString(), "--only=exchange", "--timeline=" + timeline));
         Stream.of("exchange.directory", "exchange.archive", "database.folder", "losses")
                 .forEach(
                         key -> words.add("--" + key + "=" + folder.resolve(site).resolve(key)));
+        words.addAll(List.of(options));
         return run(code, new RestoreCommand(), words.toArray(String[]::new));
     }
 

@@ -68,7 +68,7 @@ final class Losses {
     static void list(Fork fork, Optional<DatabaseOptions> reports, Path folder, PrintWriter out)
             throws IOException, SQLException {
         try (LossLists lists = new LossLists(folder)) {
-            LostOutputs outputs = new LostOutputs(lists);
+            LostOutputs outputs = new LostOutputs(lists, fork.point().output());
             JournalPoint end = ArchiveReplay.after(
                     fork.journal(), fork.point(), state -> state.exchangeState().visit(outputs), outputs);
             if (lists.count() > 0) {

@@ -38,8 +38,10 @@ final class LostOutputs implements OutputListener, OutputConsumer, ExchangeState
     private long time;
     private boolean listed;
 
-    LostOutputs(LossLists lists) {
+    /** @param fork the last output that is kept */
+    LostOutputs(LossLists lists, long fork) {
         this.lists = lists;
+        sequence = fork;
     }
 
     @Override
