@@ -105,9 +105,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
     private boolean isReady(long pid) {
         try {
             List<String> lines = Files.readAllLines(data.resolve("postmaster.pid"));
+            // The server rewrites the file in place, so a read can find the rest of another line there.
             return lines.size() > 7
                     && lines.getFirst().equals(Long.toString(pid))
-                    && !lines.get(7).startsWith("starting");
+                    && lines.get(7).matches("(ready|standby) *");
         } catch (IOException notYet) {
             return false;
         }
