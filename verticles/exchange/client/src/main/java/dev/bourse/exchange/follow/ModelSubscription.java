@@ -28,8 +28,8 @@ import org.slf4j.event.Level;
  * {@link OutputFollower#first}, usually at output 1. If the outputs it needs were purged, it starts from the newest
  * state of the exchange itself. A follower that keeps records gets them from the archive instead.
  *
- * <p>If a restore has abandoned outputs that the model has, it starts again. It fails if the exchange was replaced in
- * any other way.
+ * <p>If a restore has abandoned outputs that the model or its records have, it starts again. It fails if the exchange
+ * was replaced in any other way.
  *
  * <p>Used by one thread. {@link #missed}, {@link #awaited}, {@link #worlds} and {@link #state} are thread-safe.
  */
@@ -76,6 +76,9 @@ public final class ModelSubscription implements AutoCloseable {
     private long openedAt;
 
     private boolean connected;
+    /** Whether a connection began without an output to compare, so that it may have missed a restore. */
+    private boolean unconfirmed;
+
     private long inquiredAt;
     private volatile long awaited;
     private volatile Optional<String> refusal = Optional.empty();
@@ -130,6 +133,7 @@ public final class ModelSubscription implements AutoCloseable {
             }
             outputs = current;
         }
+        unconfirmed |= !connected && snapshotToVerify == null && current.skipsComparison();
         try {
             int read = current.poll(this::take);
             time = Math.max(time, current.time());
@@ -213,6 +217,7 @@ public final class ModelSubscription implements AutoCloseable {
         begun = false;
         purged = null;
         doubted = false;
+        unconfirmed = false;
         contradiction = null;
         awaited = 0;
         known = 0;
@@ -295,7 +300,7 @@ public final class ModelSubscription implements AutoCloseable {
 
     /** Closes the connection, and reads on only after the exchange has told its timelines. */
     private void doubt() {
-        doubted = !timelines.all().isEmpty();
+        doubted = !furthestTimelines().all().isEmpty();
         close();
     }
 
@@ -307,18 +312,25 @@ public final class ModelSubscription implements AutoCloseable {
         }
     }
 
+    /** The records are ahead of the model until it has read their outputs again. */
+    private Timelines furthestTimelines() {
+        return recorded > known ? ofExchange : timelines;
+    }
+
     /** @throws ExchangeReplacedException if these are the timelines of another exchange */
     private boolean restartIfAbandoned(Timelines now) {
-        Timelines.Place place = now.locate(timelines, known);
+        Timelines own = furthestTimelines();
+        long last = Math.max(known, recorded);
+        Timelines.Place place = now.locate(own, last);
         if (place instanceof Timelines.Foreign) {
             throw new ExchangeReplacedException(
-                    "the model belongs to " + timelines.describe() + ", and the nodes have " + now.describe());
+                    "the model belongs to " + own.describe() + ", and the nodes have " + now.describe());
         }
         if (!(place instanceof Timelines.Abandoned branch)) {
             return false;
         }
-        String what = "a restore has abandoned outputs " + (branch.fork() + 1) + " to " + known
-                + ", and the nodes have " + now.describe();
+        String what = "a restore has abandoned outputs " + (branch.fork() + 1) + " to " + last + ", and the nodes have "
+                + now.describe();
         follower.onAbandoned(what);
         LOG.warn("{}. Model {} starts again", what, snapshots.kind());
         restart();
@@ -362,6 +374,9 @@ public final class ModelSubscription implements AutoCloseable {
     }
 
     private void beginWithWorld(ExchangeState exchangeState, long lost) {
+        if (follower.keepsRecords() && restartIfAbandoned(exchangeState.timelines())) {
+            return;
+        }
         long number = exchangeState.number();
         begin(ModelStart.from(exchangeState, lost), exchangeState.timelines());
         purged = null;
@@ -396,7 +411,8 @@ public final class ModelSubscription implements AutoCloseable {
             Timelines longer = timelines
                     .upTo(number - 1)
                     .with(Timeline.of(timelineBegan.wrapAndApplyHeader(buffer, offset, header)));
-            if (ofExchange.locate(longer, number) instanceof Timelines.Foreign) {
+            if (ofExchange.locate(longer, number) instanceof Timelines.Foreign
+                    || longer.locate(ofExchange, recorded) instanceof Timelines.Abandoned) {
                 throw new ExchangeReplacedException("output " + number + " belongs to " + longer.describe()
                         + ", and the nodes have " + ofExchange.describe() + ". Check their exchange.archive");
             }
@@ -452,13 +468,14 @@ public final class ModelSubscription implements AutoCloseable {
             behindAt = now;
             behind = true;
         }
-        if (behind && behindAt == now && now - behindSince > INQUIRY_NANOS && inquire(current, now)) {
+        boolean lacking = behind && behindAt == now && now - behindSince > INQUIRY_NANOS;
+        if ((lacking || (unconfirmed && current.end() > 0)) && inquire(current, now)) {
             return;
         }
         // A new connection is compared by the last output, but there is none yet.
         if (connected
                 && current.end() == 0
-                && next == openedAt
+                && current.skipsComparison()
                 && snapshot == null
                 && !timelines.all().isEmpty()) {
             doubt();
@@ -478,7 +495,7 @@ public final class ModelSubscription implements AutoCloseable {
         }
     }
 
-    /** Asks an exchange that lacks outputs whether a restore has abandoned them. Returns true if so. */
+    /** Asks the exchange whether a restore has abandoned outputs that were read. Returns true if so. */
     private boolean inquire(FollowedOutputs current, long now) {
         SnapshotFile snapshot = snapshotToVerify;
         Timelines own = snapshot == null ? timelines : snapshot.head().timelines();
@@ -494,6 +511,7 @@ public final class ModelSubscription implements AutoCloseable {
         } finally {
             inquiredAt = runtime.nanoTime();
         }
+        unconfirmed = false;
         if (snapshot == null) {
             return restartIfAbandoned(answer);
         }

@@ -39,6 +39,14 @@ public interface FollowedOutputs extends AutoCloseable {
         return Optional.empty();
     }
 
+    /**
+     * Returns whether a new connection would continue without comparing the output before, as at the start and after
+     * the archive. Only the timelines then show a restore.
+     */
+    default boolean skipsComparison() {
+        return false;
+    }
+
     /** Returns whether no further output comes, so that the next one needs another subscription. */
     default boolean hasEnded() {
         return false;

@@ -66,8 +66,7 @@ public final class ReconnectingOutputs implements FollowedOutputs {
         try {
             if (current == null) {
                 // Read the last output again, to check that the exchange is still the same.
-                // The nodes may begin exactly where the archive has ended.
-                long from = last.number() == next - 1 && next != afterArchive ? Math.max(1, next - 1) : next;
+                long from = skipsComparison() ? next : Math.max(1, next - 1);
                 current = inArchive ? source.archived(from) : source.open(from);
                 open = current;
             }
@@ -102,6 +101,12 @@ public final class ReconnectingOutputs implements FollowedOutputs {
             throw thrown;
         }
         return read;
+    }
+
+    /** The nodes may begin exactly where the archive has ended. */
+    @Override
+    public boolean skipsComparison() {
+        return last.number() != next - 1 || next == afterArchive;
     }
 
     @Override

@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.exchange.snapshot.SnapshotWriter;
+import dev.bourse.exchange.state.Timelines;
 import dev.bourse.market.snapshot.DataVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,6 +187,96 @@ class ModelSubscriptionTest {
         try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(20)) {
             assertThat(reader.starts).containsExactly("WORLD 15 missed 5");
             assertThat(reader.subscription.missed()).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void recordsAreComparedAgainIfARestoreAbandonsWhatTheModelHasNotReachedYet() {
+        RestorableExchange exchange = new RestorableExchange(1).trade(200);
+        long fork = exchange.size();
+        Records records = new Records(exchange.trade(20).size(), 0);
+
+        records.follow(exchange, 0, () -> exchange.restore(fork).trade(100));
+
+        assertThat(records.comparedWith).containsExactly(1, 2);
+    }
+
+    @Test
+    void aRestoreBetweenTheStartOfAModelAndItsFirstConnectionIsNoticed() {
+        RestorableExchange exchange = new RestorableExchange(1).trade(200);
+        long fork = exchange.size();
+        long last = exchange.trade(20).size();
+        Records records = new Records(last, last);
+
+        records.follow(exchange, last, () -> exchange.restore(fork).trade(100));
+
+        assertThat(records.comparedWith).containsExactly(1, 2);
+    }
+
+    @Test
+    void aRestoreBetweenTheEndOfTheArchiveAndTheOutputsOfTheNodesIsNoticed() {
+        RestorableExchange exchange = new RestorableExchange(1).trade(200);
+        long fork = exchange.size();
+        long archived = exchange.trade(20).purge().size();
+        Records records = new Records(0, 0);
+
+        records.follow(exchange, archived, () -> exchange.restore(fork).trade(100));
+
+        assertThat(records.comparedWith).containsExactly(1, 2);
+    }
+
+    /** Keeps records up to the output {@code last}, and starts its model after the output {@code start}. */
+    private static final class Records implements OutputFollower {
+        private final List<Integer> comparedWith = new ArrayList<>();
+        private final long last;
+        private final long start;
+        private LongConsumer reached = number -> {};
+
+        Records(long last, long start) {
+            this.last = last;
+            this.start = start;
+        }
+
+        /** Reads all outputs, and runs the restore once, as soon as the model has this output. */
+        void follow(RestorableExchange exchange, long output, Runnable restore) {
+            reached = number -> {
+                if (number == output && exchange.timelines().all().size() == 1) {
+                    restore.run();
+                }
+            };
+            ModelSnapshots none = new ModelSnapshots("records", SnapshotOptions.none());
+            try (ModelSubscription subscription = new ModelSubscription(exchange, none, this)) {
+                for (int poll = 0; poll < 100; poll++) {
+                    subscription.poll();
+                }
+                assertThat(subscription.next()).isEqualTo(exchange.size() + 1);
+            }
+        }
+
+        @Override
+        public boolean keepsRecords() {
+            return true;
+        }
+
+        @Override
+        public long resume(Timelines exchange) {
+            comparedWith.add(exchange.current().number());
+            return last;
+        }
+
+        @Override
+        public ModelStart first() {
+            return new ModelStart(ModelStart.Kind.SNAPSHOT, start, 0, model -> {});
+        }
+
+        @Override
+        public void begin(ModelStart begun) {
+            reached.accept(begun.number());
+        }
+
+        @Override
+        public void onOutput(long number, DirectBuffer buffer, int offset, int length) {
+            reached.accept(number);
         }
     }
 

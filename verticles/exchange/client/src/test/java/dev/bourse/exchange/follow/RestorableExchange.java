@@ -211,7 +211,7 @@ public final class RestorableExchange implements FollowedOutputs.Source {
 
         @Override
         public long end() {
-            return size() + 1;
+            return inArchive ? 0 : size() + 1;
         }
 
         @Override
