@@ -20,6 +20,11 @@ final class AnalysisFaults {
     private final SimulatedCluster cluster;
     private final List<Kind> kinds = new ArrayList<>();
     private final long gapMillis;
+    /** The process that gets most faults, so that they add up. Empty if all get the same share. */
+    private final String target;
+    /** Until this time, faults follow closely, so that they meet the first instruments, slots and files. */
+    private final long denseNanos;
+
     private boolean partitioned;
     private boolean ended;
 
@@ -48,6 +53,10 @@ final class AnalysisFaults {
             }
         }
         gapMillis = world.oneOf(List.of(1_000L, 3_000L, 8_000L));
+        target = world.chance(0.3)
+                ? world.oneOf(List.copyOf(cluster.layout().processes().keySet()))
+                : "";
+        denseNanos = world.chance(0.3) ? world.millis(0, 5_000).toNanos() : 0;
         if (!kinds.isEmpty()) {
             later();
         }
@@ -61,15 +70,23 @@ final class AnalysisFaults {
 
     /** Some faults follow closely, so that they meet the failover after the one before. */
     private void later() {
-        world.after(world.chance(0.3) ? world.millis(0, 50) : world.millis(0, gapMillis), () -> {
+        long maxMillis = world.now() < denseNanos ? 400 : gapMillis;
+        world.after(world.millis(0, world.chance(0.3) ? 50 : maxMillis), () -> {
             if (!ended) {
                 Kind kind = world.oneOf(kinds);
-                if (!cluster.instances().isEmpty() && strike(kind, world.oneOf(cluster.instances()))) {
+                if (!cluster.instances().isEmpty() && strike(kind, victim())) {
                     world.count("fault " + kind);
                 }
                 later();
             }
         });
+    }
+
+    private SimulatedCluster.Instance victim() {
+        return cluster.instances().stream()
+                .filter(instance -> instance.process.name().equals(target) && world.chance(0.8))
+                .findFirst()
+                .orElseGet(() -> world.oneOf(cluster.instances()));
     }
 
     private boolean strike(Kind kind, SimulatedCluster.Instance victim) {

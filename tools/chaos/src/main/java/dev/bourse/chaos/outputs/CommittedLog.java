@@ -15,6 +15,7 @@ import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
+import dev.bourse.exchange.state.Timelines;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -111,9 +112,13 @@ final class CommittedLog {
         return snapshots;
     }
 
-    /** The snapshots of all timelines that end with this output. */
-    List<Saved> snapshotsAt(long output) {
-        return everSaved.stream().filter(saved -> saved.output() == output).toList();
+    /** The states after this output of the surviving history, even if a restore has cut their snapshots off. */
+    List<ExchangeState> statesAt(long output) {
+        return everSaved.stream()
+                .filter(saved -> saved.output() == output)
+                .map(Saved::state)
+                .filter(state -> view().timelines().locate(state.timelines(), output) instanceof Timelines.OnHistory)
+                .toList();
     }
 
     long lastOutput() {

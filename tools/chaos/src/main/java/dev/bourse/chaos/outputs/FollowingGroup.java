@@ -119,9 +119,7 @@ abstract class FollowingGroup {
     final <M extends ExchangeModel> void requireSame(M model, Supplier<M> empty, Consumer<M> settle) {
         List<Optional<ExchangeState>> starts = model.since() == 0
                 ? List.of(Optional.empty())
-                : raft.log.snapshotsAt(model.since()).stream()
-                        .map(saved -> Optional.of(saved.state()))
-                        .toList();
+                : raft.log.statesAt(model.since()).stream().map(Optional::of).toList();
         settle.accept(model);
         List<String> found = describe(model);
         List<String> expected = List.of();
