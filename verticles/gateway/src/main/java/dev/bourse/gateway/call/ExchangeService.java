@@ -134,6 +134,7 @@ public final class ExchangeService implements Outputs.Owner {
             } else if (CommandOutcome.of(answered.result(), 0).rejection().isPresent()) {
                 refuse(market.otherKind("the exchange"));
             } else {
+                watchFirstAnswer(answered.result().lastOutput());
                 check.get()
                         .onFailure(unfit -> refuse(String.valueOf(unfit.getMessage())))
                         .onSuccess(fit -> {
@@ -141,6 +142,22 @@ public final class ExchangeService implements Outputs.Owner {
                             declared.tryComplete();
                         });
             }
+        });
+    }
+
+    /** A restore can abandon the first answer before the model has read it. The gateway would then wait for ever. */
+    private void watchFirstAnswer(long output) {
+        vertx.setTimer(limits.timeout().toMillis(), due -> {
+            if (closed || !failure.isEmpty() || model.applied() >= output) {
+                return;
+            }
+            submit(commands.tick()).map(CommittedAnswer::lastOutput).onComplete(newest -> {
+                if (newest.succeeded() && newest.result() < output) {
+                    refuse("a restore has abandoned output " + output + ", with which it has started. Start it again");
+                } else {
+                    watchFirstAnswer(output);
+                }
+            });
         });
     }
 

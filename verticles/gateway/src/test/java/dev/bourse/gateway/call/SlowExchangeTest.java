@@ -11,9 +11,11 @@ import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -77,6 +80,30 @@ class SlowExchangeTest {
         }
     }
 
+    @Test
+    void aGatewayStopsWaitingForAnOutputThatARestoreHasAbandoned(Vertx vertx) {
+        Exchange restored = new Silent() {
+            private long output = 1_000_000;
+
+            @Override
+            public Future<CommittedAnswer> submit(byte[] command) {
+                return Future.succeededFuture(new CommittedAnswer(1, output--, 0, new byte[0], true));
+            }
+        };
+        try (PrometheusTelemetry telemetry = new PrometheusTelemetry()) {
+            Context context = vertx.getOrCreateContext();
+            ExchangeService.Limits limits =
+                    new ExchangeService.Limits(8, Duration.ofMillis(50), new ReadModel.Bounds(1, 1));
+            ExchangeService exchange = new ExchangeService(context, vertx, restored, limits, telemetry);
+            MarketOptions market = new MarketOptions(true, Optional.empty());
+
+            context.runOnContext(now -> exchange.begin(market, Promise.promise()::future));
+            exchange.declared().otherwiseEmpty().await();
+
+            assertThat(exchange.failure()).contains("a restore has abandoned output");
+        }
+    }
+
     private static Map<String, Object> batchOfThree(String command) {
         return Map.of("commands", Collections.nCopies(3, Map.of(command, Map.of())));
     }
@@ -95,7 +122,7 @@ class SlowExchangeTest {
                 .count();
     }
 
-    private static final class Silent implements Exchange {
+    private static class Silent implements Exchange {
         @Override
         public Future<CommittedAnswer> submit(byte[] command) {
             return Promise.<CommittedAnswer>promise().future();
