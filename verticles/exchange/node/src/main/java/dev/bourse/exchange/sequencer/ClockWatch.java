@@ -36,6 +36,7 @@ final class ClockWatch {
     private final ExchangeClock exchange;
     private final Supplier<Optional<Uptime>> uptimes;
     private long checkedUptime;
+    private long checkedAt;
     private long notedAt;
     private long notedSkew;
     private State state = State.AGREES;
@@ -54,7 +55,8 @@ final class ClockWatch {
         this.exchange = exchange;
         this.uptimes = uptimes;
         checkedUptime = uptimes.get().orElse(UNKNOWN).nanos();
-        notedAt = clock.monotonicNanos() - NOTE_NANOS;
+        checkedAt = clock.monotonicNanos();
+        notedAt = checkedAt - NOTE_NANOS;
     }
 
     /**
@@ -85,6 +87,13 @@ final class ClockWatch {
         }
     }
 
+    /** Call it after a start or a repair. These make no checks, and would otherwise pass for a sleep. */
+    void resume() {
+        long now = clock.monotonicNanos();
+        checkedUptime += now - checkedAt;
+        checkedAt = now;
+    }
+
     /**
      * Call it about once a second.
      *
@@ -98,6 +107,7 @@ final class ClockWatch {
             exchange.onWake();
         }
         checkedUptime = running;
+        checkedAt = clock.monotonicNanos();
         if (serving) {
             long skew = exchange.skewNanos();
             report(skew);

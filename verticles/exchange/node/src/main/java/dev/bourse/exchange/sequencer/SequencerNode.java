@@ -381,6 +381,7 @@ public final class SequencerNode implements AutoCloseable {
         relay = options.isAlone() ? null : contexts.startRelay();
         maintenance = new NodeMaintenance(options, keys, state::snapshots, counts, errors, this::end);
         maintenance.start(healer::isCopied);
+        clockWatch.resume();
         maintenance.repeat(() -> clockWatch.check(isServing()));
         int restored = NextTimeline.of(options.directory());
         readers = new JournalService(

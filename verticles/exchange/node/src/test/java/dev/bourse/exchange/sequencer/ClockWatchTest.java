@@ -85,6 +85,15 @@ class ClockWatchTest {
     }
 
     @Test
+    void aLongRepairIsNoSleepAndLetsNoStepIn() {
+        clock.pass(ofSeconds(40));
+        clock.step(ofDays(3));
+        watch.resume();
+        watch.check(true);
+        assertThat(exchange.isRefusing()).isTrue();
+    }
+
+    @Test
     void aDamagedNoteStopsNoStart() throws IOException {
         Path note = directory.resolve("clock");
         Files.writeString(note, Files.readString(note).replace("time 17", "time 16"));
