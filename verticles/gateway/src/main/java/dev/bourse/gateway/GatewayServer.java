@@ -264,12 +264,9 @@ public final class GatewayServer extends VerticleBase {
         TradingFeature trading = new TradingFeature(gateway, parts().admission().rates());
         RoutingFeature routing =
                 new RoutingFeature(gateway, options.routing(), stores.parents(), storage.secret(), node);
-        AccountsFeature accounts = new AccountsFeature(
-                gateway,
-                identity.changes(),
-                stores,
-                options.services(),
-                options.identity().registration().maxUnverifiedBytes());
+        long maxUnverifiedBytes = options.identity().registration().maxUnverifiedBytes();
+        AccountsFeature accounts =
+                new AccountsFeature(gateway, identity.changes(), stores, options.services(), maxUnverifiedBytes);
         // One entry for each folder.
         List<Feature> features = List.of(
                 trading,

@@ -104,7 +104,8 @@ public final class Membership {
         awaitAMemberWithData(hazelcast);
         try {
             boolean storesData = !hazelcast.getCluster().getLocalMember().isLiteMember();
-            ClusterVersion.follow(hazelcast.getCluster(), options.logs().folder().filter(folder -> storesData));
+            ClusterVersion.follow(
+                    hazelcast.getCluster(), options.logs().folder().filter(folder -> storesData));
         } catch (StartFailure refused) {
             hazelcast.shutdown();
             throw refused;
