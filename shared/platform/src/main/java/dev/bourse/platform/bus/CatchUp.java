@@ -77,6 +77,7 @@ final class CatchUp<B extends Batch> {
 
     /** Notes that the next batch was received live, so there is no gap before it. */
     void receivedLive() {
+        fromOldest = false;
         if (!reading && !done && requiredUpTo <= sequence.applied() && processed >= sequence.applied() - 1) {
             finish();
         }

@@ -124,6 +124,21 @@ class BatchFollowerTest {
     }
 
     @Test
+    void aGapAfterALiveBatchCountsAsLostEvenInTheFirstReading() throws Exception {
+        Promise<Void> slowLog = Promise.promise();
+        BatchSource<SignalBatch> source = after -> slowLog.future().compose(answers -> read(after));
+        on(() -> new BatchFollower<>(vertx, Stage.SIGNALS, 0, source, new Lost(), received::add));
+        observed.future().await();
+        append(1, 5);
+        publish(1);
+        assertThat(sequences(1)).containsExactly(1L);
+        dropUpTo(3);
+        on(slowLog::tryComplete);
+        assertThat(sequences(2)).containsExactly(4L, 5L);
+        assertThat(lost).hasValue(2);
+    }
+
+    @Test
     void aReceiverReadsTheNextSliceOfTheLogAfterTheLastOneWasAcknowledged() throws Exception {
         append(1, 10);
         List<BatchReceiver<SignalBatch>> self = new ArrayList<>();
