@@ -248,6 +248,11 @@ final class NodesAsSource implements FollowedOutputs.Source {
         }
 
         @Override
+        public boolean hasMissedComparison() {
+            return reader.hasMissedComparison();
+        }
+
+        @Override
         public long time() {
             return reader.time();
         }

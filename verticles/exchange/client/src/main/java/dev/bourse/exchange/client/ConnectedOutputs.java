@@ -195,6 +195,11 @@ public final class ConnectedOutputs implements FollowedOutputs {
     }
 
     @Override
+    public boolean hasMissedComparison() {
+        return reader.hasMissedComparison();
+    }
+
+    @Override
     public long time() {
         return reader.time();
     }

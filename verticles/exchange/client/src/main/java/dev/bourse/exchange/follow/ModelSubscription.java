@@ -78,6 +78,8 @@ public final class ModelSubscription implements AutoCloseable {
     private boolean connected;
     /** Whether a connection began without an output to compare, so that it may have missed a restore. */
     private boolean unconfirmed;
+    /** Whether outputs of this subscription were left out, because they may belong to another timeline. */
+    private boolean withheld;
 
     private long inquiredAt;
     private volatile long awaited;
@@ -136,6 +138,10 @@ public final class ModelSubscription implements AutoCloseable {
         unconfirmed |= !connected && snapshotToVerify == null && current.skipsComparison();
         try {
             int read = current.poll(this::take);
+            if (withheld || current.hasMissedComparison()) {
+                doubt();
+                return 0;
+            }
             time = Math.max(time, current.time());
             state = awaited == 0 ? current.state() : state;
             check(current);
@@ -235,6 +241,7 @@ public final class ModelSubscription implements AutoCloseable {
     public void close() {
         FollowedOutputs current = outputs;
         outputs = null;
+        withheld = false;
         if (current != null) {
             current.close();
         }
@@ -428,7 +435,8 @@ public final class ModelSubscription implements AutoCloseable {
 
     private void take(long number, DirectBuffer buffer, int offset, int length) {
         SnapshotFile snapshot = snapshotToVerify;
-        if (rejection != null) {
+        withheld |= outputs != null && outputs.hasMissedComparison();
+        if (rejection != null || withheld) {
             return;
         }
         if (snapshot == null) {

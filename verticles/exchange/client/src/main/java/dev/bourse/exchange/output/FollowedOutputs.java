@@ -47,6 +47,14 @@ public interface FollowedOutputs extends AutoCloseable {
         return false;
     }
 
+    /**
+     * Returns whether the reader has gone on at a node that lacked the last output, and so may be on another timeline.
+     * It is true before the first output of that node is passed.
+     */
+    default boolean hasMissedComparison() {
+        return false;
+    }
+
     /** Returns whether no further output comes, so that the next one needs another subscription. */
     default boolean hasEnded() {
         return false;

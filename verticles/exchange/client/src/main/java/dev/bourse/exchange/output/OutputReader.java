@@ -85,6 +85,11 @@ public final class OutputReader implements FollowedOutputs {
     }
 
     @Override
+    public boolean hasMissedComparison() {
+        return sequence.hasMissedComparison();
+    }
+
+    @Override
     public long time() {
         return sequence.time();
     }

@@ -15,6 +15,7 @@ final class OutputSequence {
     private long next;
     private long time;
     private long end;
+    private boolean uncompared;
 
     OutputSequence(long from) {
         next = from;
@@ -36,6 +37,11 @@ final class OutputSequence {
      */
     long end() {
         return end;
+    }
+
+    /** Returns whether a connection has begun right after the last output, which therefore was not compared. */
+    boolean hasMissedComparison() {
+        return uncompared;
     }
 
     /** Called when the following batches come from another connection. */
@@ -83,6 +89,7 @@ final class OutputSequence {
         if (first < 0 || first > next) {
             return -1;
         }
+        uncompared |= end == 0 && first == next && from() < next;
         end = first + batch.outputs();
         int taken = 0;
         int lastAt = 0;

@@ -110,6 +110,11 @@ public final class ReconnectingOutputs implements FollowedOutputs {
     }
 
     @Override
+    public boolean hasMissedComparison() {
+        return open != null && open.hasMissedComparison();
+    }
+
+    @Override
     public long time() {
         return time;
     }

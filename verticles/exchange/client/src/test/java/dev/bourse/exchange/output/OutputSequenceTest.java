@@ -68,6 +68,20 @@ class OutputSequenceTest {
     }
 
     @Test
+    void aNodeThatBeginsRightAfterTheLastOutputMissesTheComparison() {
+        take(5, 3);
+        sequence.connectionChanged();
+        take(7, 1);
+        take(8, 1);
+        assertThat(sequence.hasMissedComparison()).isFalse();
+
+        sequence.connectionChanged();
+        take(9, 1);
+
+        assertThat(sequence.hasMissedComparison()).isTrue();
+    }
+
+    @Test
     @DisplayName("A gap is reported and no output after it is passed")
     void reportsAGap() {
         assertThat(take(6, 2)).isEqualTo(-1);
