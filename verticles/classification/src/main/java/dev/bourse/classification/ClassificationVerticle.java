@@ -288,6 +288,7 @@ final class ClassificationVerticle extends VerticleBase {
             LOG.warn("classification: partition {} belongs to another process now, stopping it here", number);
             engines.metrics().fenced();
             halt();
+            node.ownership().fenced("classification", number, epoch);
         }
     }
 

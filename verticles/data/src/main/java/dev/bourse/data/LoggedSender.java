@@ -212,6 +212,9 @@ final class LoggedSender implements TickSender {
                 // Receivers that attach or acknowledge must reach the new owner, not this sender.
                 close().onFailure(left -> metrics.notClosed(partition, left));
                 owner.fenced();
+                if (answer.result().outcome() == AppendResult.Outcome.FENCED) {
+                    node.ownership().fenced(DataGroup.NAME, partition, epoch);
+                }
             }
             case IGNORE -> {}
         }

@@ -287,6 +287,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
             LOG.warn("state: partition {} belongs to another process now, stopping it here", number);
             metrics.fenced();
             halt();
+            node.ownership().fenced("state", number, term.epoch());
         }
     }
 

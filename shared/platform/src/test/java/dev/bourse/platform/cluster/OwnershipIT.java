@@ -111,6 +111,19 @@ class OwnershipIT {
     }
 
     @Test
+    void anOwnerThatALogRefusesWhileItHasTheLeaseBeginsAHigherEpoch() {
+        try (TestNode only = cluster.start("state")) {
+            register(only, "only");
+            Eventually.equal(ALL, () -> held(only));
+            long refused = only.node().ownership().held("state").getOrDefault(3, 0L);
+
+            only.node().ownership().fenced("state", 3, refused);
+
+            Eventually.equal(true, () -> only.node().ownership().held("state").getOrDefault(3, 0L) > refused);
+        }
+    }
+
+    @Test
     void groupsAreAssignedIndependently() {
         try (TestNode first = cluster.start("state", "data");
                 TestNode second = cluster.start("state")) {

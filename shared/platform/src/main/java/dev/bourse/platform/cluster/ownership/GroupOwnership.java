@@ -57,7 +57,7 @@ public final class GroupOwnership {
     /** Busy partitions whose lease has changed. They are checked again after the step. */
     private final Set<Integer> changedWhileBusy = new HashSet<>();
 
-    /** The epoch by which a log or a checkpoint has last refused this process, by partition. */
+    /** Logs or checkpoints have refused the epochs below this one, by partition. */
     private final Map<Integer, Long> fences = new HashMap<>();
 
     private @Nullable Promise<Void> leaving;
@@ -118,6 +118,14 @@ public final class GroupOwnership {
         });
     }
 
+    /** Ends the term with this epoch, if it still lasts. Safe for all threads. */
+    void fenced(int partition, long epoch) {
+        context.runOnContext(now -> {
+            fences.merge(partition, epoch + 1, Math::max);
+            reconcile();
+        });
+    }
+
     /** Reads the lease of each held partition, in case the event of a loss was lost. */
     void verify() {
         context.runOnContext(now -> held.forEach(this::verify));
@@ -161,6 +169,11 @@ public final class GroupOwnership {
         OwnershipPlan plan = OwnershipPlan.of(partitions, node, candidates, held.keySet());
         planned = plan.acquire().size() + held.size() - plan.release().size();
         plan.release().stream().filter(partition -> !busy.contains(partition)).forEach(this::release);
+        held.forEach((partition, epoch) -> {
+            if (epoch < fences.getOrDefault(partition, 0L) && !busy.contains(partition)) {
+                release(partition);
+            }
+        });
         plan.acquire().stream().filter(partition -> !busy.contains(partition)).forEach(this::acquire);
         if (leaving != null && held.isEmpty() && busy.isEmpty()) {
             leaving.tryComplete();

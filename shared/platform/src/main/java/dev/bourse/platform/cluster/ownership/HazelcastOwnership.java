@@ -159,6 +159,14 @@ public final class HazelcastOwnership implements Ownership {
         return share == null ? Map.of() : share.held();
     }
 
+    @Override
+    public void fenced(String group, int partition, long epoch) {
+        GroupOwnership share = groups.get(group);
+        if (share != null) {
+            share.fenced(partition, epoch);
+        }
+    }
+
     /** The known leases of all groups, by group and partition. */
     public Map<String, Lease> leases() {
         return Map.copyOf(leaseMirror.entries());

@@ -21,6 +21,13 @@ public interface Ownership {
     /** The partitions of a group that this process holds now, with their epochs. */
     Map<Integer, Long> held(String group);
 
+    /**
+     * Reports that a log or a checkpoint has refused the owner with this epoch. The partition is released and, if it is
+     * still this process's, acquired with a higher epoch. The lease alone may not show it, since the change by the
+     * later owner can be lost.
+     */
+    default void fenced(String group, int partition, long epoch) {}
+
     /** Leaves all groups and releases all partitions. Completes when the last lease is returned. */
     Future<Void> leave();
 }
