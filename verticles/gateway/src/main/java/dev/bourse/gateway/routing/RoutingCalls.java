@@ -100,6 +100,10 @@ final class RoutingCalls {
 
     /** Asks the exchange for its sequence, so that an earlier mass cancel at another gateway spares the order. */
     private Future<Reply> place(Request request) {
+        Fields body = request.body();
+        if (body.flag("paper") && !simulated) {
+            throw body.invalid("paper", "false, because a real market simulates no executions");
+        }
         accounts.refuseApplicant(accounts.home(request.principal()));
         placed.admit(request.principal().user(), clock.monotonicNanos());
         return exchange.submitAndApply(exchange.commands().tick())
@@ -109,9 +113,6 @@ final class RoutingCalls {
     private Future<Reply> place(Request request, long sequence) {
         Fields body = request.body();
         Principal caller = request.principal();
-        if (body.flag("paper") && !simulated) {
-            throw body.invalid("paper", "false, because a real market simulates no executions");
-        }
         String clientOrderId = body.has("clientOrderId") ? body.clientId("clientOrderId") : "";
         ParentInstruction.Owner owner = new ParentInstruction.Owner(
                 accounts.trading(request),
