@@ -215,6 +215,10 @@ class OpenPortsIT {
 
             doors.forEach(
                     door -> door.open(ConnectionGuard.Limits.SHARE + 100, Strangers.unfinished("POST /v1/session")));
+            // The strangers have web's address too, and evict its idle connections to the groups. A call that takes one
+            // in that moment fails. So each port accepts all of them first, and then web learns what was closed.
+            ports.stream().filter(port -> port != FIX_PORT).forEach(OpenPortsIT::awaitAnAnswer);
+            awaitAnAnswer(WEB_PORT);
 
             String buy = "{'symbol':'AERO01','side':'buy','orderType':'market','quantity':'1'}";
             assertThat(List.of(
@@ -228,6 +232,12 @@ class OpenPortsIT {
                             assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 201));
         } finally {
             doors.forEach(Strangers::close);
+        }
+    }
+
+    private static void awaitAnAnswer(int port) {
+        try (Strangers last = new Strangers(port)) {
+            last.status(Strangers.head("GET /health/live"));
         }
     }
 
