@@ -14,6 +14,7 @@ import dev.bourse.web.storage.StorageVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,7 @@ public final class WebGroup implements Group {
 
     private final Upstreams localUpstreams;
     private volatile @Nullable Vertx local;
+    private volatile Supplier<Future<?>> stopStorage = Future::succeededFuture;
     private volatile int port;
     private volatile String address = "";
 
@@ -83,7 +85,13 @@ public final class WebGroup implements Group {
             LOG.info("chat and news are in no backup, because web.database-url is not set");
             return Future.succeededFuture();
         }
-        return node.vertx().deployVerticle(new StorageVerticle(node, database.get()));
+        return node.vertx()
+                .deployVerticle(new StorageVerticle(node, database.get()))
+                .onSuccess(id -> stopStorage = () -> undeploy(node.vertx(), id));
+    }
+
+    private static Future<Void> undeploy(Vertx vertx, String id) {
+        return vertx.deploymentIDs().contains(id) ? vertx.undeploy(id) : Future.succeededFuture();
     }
 
     /** The port of the server, valid after deployment. */
@@ -96,9 +104,12 @@ public final class WebGroup implements Group {
         return address.isEmpty() ? Optional.empty() : Optional.of("Bourse is at " + address);
     }
 
+    /** Stops the storage too, because the end of the node would close its pool before its last write. */
     @Override
     public Future<?> stop() {
         Vertx vertx = local;
-        return vertx == null ? Future.succeededFuture() : vertx.close();
+        return vertx == null
+                ? Future.succeededFuture()
+                : vertx.close().transform(closed -> stopStorage.get().mapEmpty());
     }
 }

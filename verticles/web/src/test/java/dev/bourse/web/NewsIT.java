@@ -63,7 +63,13 @@ class NewsIT {
                 assertThat(send("secret", item(1, "A"))).isEqualTo(200);
                 Eventually.equal(1, () -> rowsIn(server));
             });
-            run(folder.resolve("new"), () -> Eventually.equal(List.of("acme 1"), () -> list("")));
+            run(folder.resolve("new"), () -> {
+                Eventually.equal(List.of("acme 1"), () -> list(""));
+                assertThat(send("secret", item(2, "A"))).isEqualTo(200);
+                Eventually.equal(List.of("acme 2", "acme 1"), () -> list(""));
+                web.stop().await();
+            });
+            assertThat(rowsIn(server)).as("a stop writes the last changes").isEqualTo(2);
         }
     }
 
