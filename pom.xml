@@ -35,6 +35,7 @@
     <module>verticles/fix</module>
     <module>verticles/reporting</module>
     <module>verticles/history</module>
+    <module>verticles/simulator</module>
     <module>tools/simulation</module>
     <module>verticles/standalone</module>
     <module>tools/cli/develop</module>
@@ -156,6 +157,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-database</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-simulation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-data</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-state</artifactId><version>${project.version}</version></dependency>

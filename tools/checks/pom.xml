@@ -76,6 +76,10 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-data</artifactId>
     </dependency>
     <dependency>

@@ -22,5 +22,9 @@
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-exchange-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-simulator</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -20,6 +20,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-platform</artifactId>
     </dependency>
     <dependency>

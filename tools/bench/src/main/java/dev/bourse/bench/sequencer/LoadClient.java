@@ -25,7 +25,7 @@ final class LoadClient implements AnswerListener, AutoCloseable {
     /** Each session has its own commands and accounts, as several gateways would. */
     private final SequencerSession[] sessions;
 
-    private final OrderFlow flow;
+    private final MeasuredOrders flow;
     private final IdleStrategy idle = new BackoffIdleStrategy(0, 0, 1_000, 50_000);
     /** Idle strategy at full speed. Longer pauses leave more processor time to the node. */
     private final IdleStrategy idleWhenFull = new BackoffIdleStrategy(0, 0, 200_000, 200_000);
@@ -55,7 +55,7 @@ final class LoadClient implements AnswerListener, AutoCloseable {
      *
      * @param clients number of clients, a power of two
      */
-    LoadClient(String driverDirectory, ClientOptions options, OrderFlow flow, int clients) {
+    LoadClient(String driverDirectory, ClientOptions options, MeasuredOrders flow, int clients) {
         aeron = Aeron.connect(AeronContexts.client(driverDirectory, Aeron.Configuration.DEFAULT_ERROR_HANDLER));
         sessions = new SequencerSession[clients];
         Arrays.setAll(sessions, client -> new SequencerSession(aeron, options, this));

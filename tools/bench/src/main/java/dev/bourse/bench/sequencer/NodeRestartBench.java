@@ -87,7 +87,7 @@ final class NodeRestartBench implements Callable<Integer> {
 
     private static LoadClient client(SequencerNode node) {
         return new LoadClient(
-                node.driverDirectory(), ClientOptions.local(node.keys()), new OrderFlow(INSTRUMENTS, ACCOUNTS), 1);
+                node.driverDirectory(), ClientOptions.local(node.keys()), new MeasuredOrders(INSTRUMENTS, ACCOUNTS), 1);
     }
 
     private static double seconds(long since) {

@@ -234,7 +234,7 @@ public final class SequencerBench implements Callable<Integer> {
                 result.unknown());
     }
 
-    private OrderFlow flow() {
-        return new OrderFlow(instruments, accounts);
+    private MeasuredOrders flow() {
+        return new MeasuredOrders(instruments, accounts);
     }
 }

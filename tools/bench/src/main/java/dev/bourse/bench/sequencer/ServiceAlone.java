@@ -21,7 +21,7 @@ final class ServiceAlone implements SequencedExchange.Listener {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final SequencedExchange exchange = new SequencedExchange(100_000, this);
-    private final OrderFlow flow;
+    private final MeasuredOrders flow;
     private final UnsafeBuffer batch = new UnsafeBuffer(new byte[BATCH_BYTES + 256]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final CommandBatchEncoder encoder = new CommandBatchEncoder();
@@ -32,12 +32,12 @@ final class ServiceAlone implements SequencedExchange.Listener {
     private long outputBytes;
     private long outputs;
 
-    private ServiceAlone(OrderFlow flow) {
+    private ServiceAlone(MeasuredOrders flow) {
         this.flow = flow;
     }
 
     /** Runs the measurement and prints a line. */
-    static void run(Supplier<OrderFlow> flows, int seconds) {
+    static void run(Supplier<MeasuredOrders> flows, int seconds) {
         ServiceAlone alone = new ServiceAlone(flows.get());
         ServiceAlone idle = new ServiceAlone(flows.get());
         idle.pass(seconds, false);

@@ -78,6 +78,7 @@ final class ArchitectureRules {
             "order",
             "protocol",
             "risk",
+            "schedule",
             "schema",
             "session",
             "simulation",
@@ -272,6 +273,7 @@ final class ArchitectureRules {
                         root + ".standalone..",
                         root + ".cli..",
                         root + ".simulation..",
+                        root + ".simulator..",
                         root + ".bench..",
                         root + ".chaos..");
     }

@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>An account has at most 64 open orders, so the size of the books stays the same. The same seed gives the same
  * commands. Used by one thread.
  */
-final class OrderFlow {
+final class MeasuredOrders {
     private static final int USD = 1;
     private static final long MIDDLE = 10_000;
     /** Open orders of an account before the oldest one is cancelled. */
@@ -41,7 +41,7 @@ final class OrderFlow {
     private int account;
     private long setUpStep;
 
-    OrderFlow(int instruments, int accounts) {
+    MeasuredOrders(int instruments, int accounts) {
         this.instruments = instruments;
         this.accounts = accounts;
         lastId = new long[accounts + 1];

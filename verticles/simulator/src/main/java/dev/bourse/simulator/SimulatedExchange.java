@@ -1,0 +1,208 @@
+package dev.bourse.simulator;
+
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.core.CoreView;
+import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.core.PlannedMarket;
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.protocol.RejectedDecoder;
+import dev.bourse.exchange.schedule.SchedulePlanner;
+import dev.bourse.exchange.state.OutputDecoder;
+import dev.bourse.market.calendar.TradingCalendar;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The core of the exchange with an order flow, in virtual time. Time moves only when the caller says so, and jumps
+ * from one action to the next. The same flow and the same calls give the same outputs. Used by one thread.
+ *
+ * <p>Instrument {@code i} of the flow has the number {@code i + 1}. The core charges no fees here, counts money in
+ * ticks times lots, and gives every account more than it can spend. What a trader can afford is a matter of its broker.
+ */
+public final class SimulatedExchange implements FlowCommands {
+    private static final int MONEY = 1;
+    private static final int EXPECTED_ORDERS = 1 << 12;
+    private static final int MAX_ORDERS = 4_000_000;
+    private static final long PLAN_EVERY = TimeUnit.DAYS.toMicros(7);
+
+    private final ExchangeCore core = new ExchangeCore(EXPECTED_ORDERS);
+    private final CoreView view = core.view();
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
+    private final CommandWriter writer = new CommandWriter(buffer);
+    private final OutputConsumer outputs = this::distribute;
+    private final List<Consumer<Headline>> readers = new ArrayList<>();
+    private final OrderFlow flow;
+    private final SchedulePlanner planner;
+    private OutputDecoder[] decoders = {};
+    private long now;
+    private long nextPlan;
+
+    /**
+     * Lists the flow's instruments, opens the accounts and lets the flow join.
+     *
+     * @param start the time in microseconds since 1970
+     * @param seed decides the random ends of auctions
+     * @throws IllegalArgumentException if the core refuses an instrument of the flow
+     */
+    public SimulatedExchange(OrderFlow flow, TradingCalendar calendar, long start, long seed) {
+        this.flow = flow;
+        this.planner = new SchedulePlanner(calendar);
+        this.now = start;
+        observe(new Refusals());
+        setUp(seed);
+        plan();
+        send(writer.tick(0));
+        decoders = new OutputDecoder[0];
+        List<FlowStart.Listed> listed = IntStream.rangeClosed(1, flow.instruments().size())
+                .mapToObj(id -> new FlowStart.Listed(
+                        id,
+                        flow.instruments().get(id - 1).referencePrice(),
+                        Phase.valueOf(view.book(id).phase().name())))
+                .toList();
+        List<Integer> accounts =
+                IntStream.rangeClosed(1, flow.accounts()).boxed().toList();
+        flow.join(new FlowStart(start, calendar, listed, accounts));
+        observe(flow);
+    }
+
+    private void setUp(long seed) {
+        List<FlowInstrument> instruments = flow.instruments();
+        int holdings = 2 * ownAccount() * (instruments.size() + 1);
+        writer.setCapacities(0, MAX_ORDERS, OrderBook.MAX_ORDERS_PER_SIDE, MAX_ORDERS, 0, holdings);
+        // A recording may have any number of orders in one second.
+        send(writer.withIds(Integer.MAX_VALUE, 0));
+        send(writer.seedAuctions(0, seed, ~seed));
+        send(writer.addAsset(0, MONEY, 0, "MONEY"));
+        for (int id = 1; id <= instruments.size(); id++) {
+            FlowInstrument instrument = instruments.get(id - 1);
+            int limit = instrument.banded() ? CommandWriter.KEEP_INT : 0;
+            send(writer.addAsset(0, MONEY + id, 0, "S" + id));
+            send(writer.addInstrument(0, id, MONEY + id, MONEY, 0, 0, 1, 1, "S" + id));
+            send(writer.setPriceBands(0, id, limit, limit, instrument.referencePrice()));
+        }
+        for (int account = 1; account <= ownAccount(); account++) {
+            send(writer.openAccount(0, account));
+            send(writer.changeKyc(0, account, Kyc.VERIFIED));
+            for (int asset = MONEY; asset <= MONEY + instruments.size(); asset++) {
+                send(writer.deposit(0, account, asset, Money.MAX / ownAccount(), asset));
+            }
+        }
+    }
+
+    /** The number of the one account that is not the flow's. */
+    public int ownAccount() {
+        return flow.accounts() + 1;
+    }
+
+    /** The flow's instruments. */
+    public List<FlowInstrument> instruments() {
+        return flow.instruments();
+    }
+
+    /** Passes all further outputs to a observer, after the flow and the earlier observers have had them. */
+    public void observe(OutputObserver observer) {
+        observer.beginAfter(core.outputNumber());
+        decoders = Arrays.copyOf(decoders, decoders.length + 1);
+        decoders[decoders.length - 1] = new OutputDecoder(observer);
+    }
+
+    /** Passes all further news to a reader. */
+    public void read(Consumer<Headline> reader) {
+        readers.add(reader);
+    }
+
+    /** The virtual time in microseconds since 1970. */
+    public long now() {
+        return now;
+    }
+
+    /** The books and accounts, which must not be changed. */
+    public CoreView view() {
+        return view;
+    }
+
+    /** How many commands the core has applied. */
+    public long commands() {
+        return core.commandNumber();
+    }
+
+    /** Does all that is due up to and including a time, and moves the clock there. */
+    public void runUntil(long time) {
+        while (step(time)) {
+            // Each step has moved the clock.
+        }
+    }
+
+    /**
+     * Does the next action of the exchange or of the flow, if it is due at a time or before. Otherwise it moves the
+     * clock to that time and returns false. The exchange goes first if both are due.
+     */
+    public boolean step(long time) {
+        long ofExchange = Math.min(view.nextMoment(), nextPlan);
+        long ofFlow = flow.nextTime();
+        long next = Math.min(ofExchange, ofFlow);
+        now = Math.max(now, Math.min(next, time));
+        if (next > time) {
+            return false;
+        }
+        if (ofFlow < ofExchange) {
+            flow.act(now, this);
+        } else if (nextPlan <= now) {
+            plan();
+        } else {
+            send(writer.tick(0));
+        }
+        return true;
+    }
+
+    private void plan() {
+        nextPlan = now + PLAN_EVERY;
+        for (PlannedMarket market : view.markets()) {
+            planner.missing(market, now).forEach(this::send);
+        }
+    }
+
+    /** Applies a command that has its own bytes, at the present time. */
+    public void send(byte[] command) {
+        buffer.putBytes(0, command);
+        send(command.length);
+    }
+
+    @Override
+    public CommandWriter writer() {
+        return writer;
+    }
+
+    @Override
+    public void send(int length) {
+        core.apply(buffer, 0, length, now, outputs);
+    }
+
+    @Override
+    public void publish(Headline headline) {
+        readers.forEach(reader -> reader.accept(headline));
+    }
+
+    private void distribute(DirectBuffer output, int offset, int length) {
+        for (OutputDecoder decoder : decoders) {
+            decoder.decode(output, offset);
+        }
+    }
+
+    private static final class Refusals extends OutputObserver {
+        @Override
+        public void onRejected(RejectedDecoder event) {
+            throw new IllegalArgumentException("the exchange refuses the market of the flow: " + event.reason());
+        }
+    }
+}
