@@ -6,6 +6,8 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The terms under which a backtest trades.
@@ -17,6 +19,9 @@ import java.util.List;
  * @param moneyDecimals the decimals of fees and of reported amounts
  * @param interval the time between two rows of the equity
  * @param calendar defines the days of daily returns
+ * @param contracts by symbol. Other instruments are {@link ContractTerms#SHARE shares}
+ * @param benchmark the symbol to compare with, in place of an equal share of each instrument
+ * @param from before this time in milliseconds since 1970, nothing is traded or valued
  */
 public record BacktestTerms(
         BigDecimal cash,
@@ -25,7 +30,10 @@ public record BacktestTerms(
         BigDecimal slippageBps,
         int moneyDecimals,
         Duration interval,
-        TradingCalendar calendar) {
+        TradingCalendar calendar,
+        Map<String, ContractTerms> contracts,
+        Optional<String> benchmark,
+        long from) {
     private static final int BASIS_POINT_DECIMALS = 4;
 
     /**
@@ -54,6 +62,37 @@ public record BacktestTerms(
         }
     }
 
+    /** Terms for shares in one currency, from the first price on. */
+    public BacktestTerms(
+            BigDecimal cash,
+            Duration latency,
+            Fees fees,
+            BigDecimal slippageBps,
+            int moneyDecimals,
+            Duration interval,
+            TradingCalendar calendar) {
+        this(cash, latency, fees, slippageBps, moneyDecimals, interval, calendar, Map.of(), Optional.empty(), 0);
+    }
+
+    /** These terms with other contracts, another benchmark and another start. */
+    public BacktestTerms with(Map<String, ContractTerms> bySymbol, Optional<String> compared, long start) {
+        return new BacktestTerms(
+                cash,
+                latency,
+                fees,
+                slippageBps,
+                moneyDecimals,
+                interval,
+                calendar,
+                Map.copyOf(bySymbol),
+                compared,
+                start);
+    }
+
+    ContractTerms contract(String symbol) {
+        return contracts.getOrDefault(symbol, ContractTerms.SHARE);
+    }
+
     private static void check(List<String> faults, boolean valid, String field, Object value, String allowed) {
         if (!valid) {
             faults.add(field + ": '" + value + "' is not allowed, allowed is " + allowed);
@@ -65,11 +104,9 @@ public record BacktestTerms(
         return exact.setScale(moneyDecimals, RoundingMode.HALF_EVEN);
     }
 
-    /** The slippage at a price, rounded up to whole units of the price. */
-    long slippage(long price) {
-        return share(BigDecimal.valueOf(price), slippageBps)
-                .setScale(0, RoundingMode.UP)
-                .longValueExact();
+    /** The slippage at a price, rounded up to its last decimal. */
+    BigDecimal slippage(BigDecimal price) {
+        return share(price, slippageBps).setScale(price.scale(), RoundingMode.UP);
     }
 
     private static BigDecimal share(BigDecimal price, BigDecimal basisPoints) {

@@ -1,60 +1,148 @@
 package dev.bourse.simulation.backtest;
 
-import dev.bourse.simulation.backtest.BacktestListener.Fill;
+import dev.bourse.simulator.FlowInstrument;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
-/** The position in one instrument and the money that it has cost or brought. */
+/**
+ * The position in one instrument and the money that it has cost or brought. That money stays in the instrument's
+ * currency, and each amount is converted when it is read.
+ */
 final class Holding {
+    private final FlowInstrument instrument;
+    private final ContractTerms contract;
+    private final BigDecimal marginShare;
     private final Consumer<BigDecimal> roundTrips;
+    private BigDecimal rate;
     private BigDecimal position;
+    private BigDecimal averagePrice = BigDecimal.ZERO;
     private BigDecimal price = BigDecimal.ZERO;
     private BigDecimal firstPrice = BigDecimal.ZERO;
+    /** The first price in the account's currency, lowered so that dividends count as invested again. */
+    private double firstWorth;
+
     private BigDecimal cash = BigDecimal.ZERO;
     private BigDecimal cashWhenFlat = BigDecimal.ZERO;
     private BigDecimal fees = BigDecimal.ZERO;
     private BigDecimal turnover = BigDecimal.ZERO;
+    private BigDecimal dividends = BigDecimal.ZERO;
+    private boolean priced;
+    private long orders;
     private long fills;
 
     /** @param roundTrips receives the profit after fees each time that the position is closed or reversed */
-    Holding(int sizeDecimals, Consumer<BigDecimal> roundTrips) {
+    Holding(FlowInstrument instrument, ContractTerms contract, Consumer<BigDecimal> roundTrips) {
+        this.instrument = instrument;
+        this.contract = contract;
+        this.marginShare = BigDecimal.ONE.divide(contract.leverage(), MathContext.DECIMAL64);
         this.roundTrips = roundTrips;
-        this.position = BigDecimal.valueOf(0, sizeDecimals);
+        this.position = instrument.quantity(0);
+        this.rate = contract.rate() instanceof ContractTerms.FixedRate(BigDecimal fixed) ? fixed : BigDecimal.ZERO;
+    }
+
+    FlowInstrument instrument() {
+        return instrument;
+    }
+
+    ContractTerms contract() {
+        return contract;
     }
 
     BigDecimal position() {
         return position;
     }
 
+    /** A quantity in whole lots, rounded toward zero. */
+    long lots(BigDecimal quantity) {
+        return quantity.divide(instrument.lot(), 0, RoundingMode.DOWN).longValueExact();
+    }
+
+    boolean isPriced() {
+        return priced;
+    }
+
     BigDecimal price() {
         return price;
     }
 
+    BigDecimal averagePrice() {
+        return averagePrice;
+    }
+
+    /** An amount of the instrument's currency in that of the account. It is 0 until the rate is known. */
+    BigDecimal converted(BigDecimal amount) {
+        return amount.multiply(rate);
+    }
+
     BigDecimal cash() {
-        return cash;
+        return converted(cash);
     }
 
     BigDecimal value() {
-        return position.multiply(price);
+        return worth(position, price);
     }
 
-    void mark(BigDecimal last) {
+    /** What a quantity is worth at a price, in the account's currency. */
+    BigDecimal worth(BigDecimal quantity, BigDecimal at) {
+        return converted(quantity.multiply(at).multiply(contract.multiplier()));
+    }
+
+    /** The equity that a position of this value needs. */
+    BigDecimal margin(BigDecimal value) {
+        return value.abs().multiply(marginShare);
+    }
+
+    /** @param counts false before the backtest begins, where the newest price is always the first one */
+    void mark(BigDecimal last, boolean counts) {
         price = last;
-        if (firstPrice.signum() == 0) {
+        priced = true;
+        if (firstPrice.signum() == 0 || !counts) {
             firstPrice = last;
+        }
+        begin(counts);
+    }
+
+    void convertAt(BigDecimal newRate, boolean counts) {
+        rate = newRate;
+        begin(counts);
+    }
+
+    private void begin(boolean counts) {
+        if (firstWorth == 0 || !counts) {
+            firstWorth = converted(price).doubleValue();
         }
     }
 
-    void add(Fill fill) {
+    /** What 1 has become that was invested at the first price. */
+    OptionalDouble growth() {
+        return firstWorth > 0 ? OptionalDouble.of(converted(price).doubleValue() / firstWorth) : OptionalDouble.empty();
+    }
+
+    void countOrder() {
+        orders++;
+    }
+
+    void add(BacktestListener.Fill fill) {
         BigDecimal after = position.add(fill.quantity());
+        BigDecimal unit = fill.price().multiply(contract.multiplier());
         if (position.signum() != 0 && after.signum() != position.signum()) {
             BigDecimal closingFee =
                     fill.fee().multiply(position.abs()).divide(fill.quantity().abs(), MathContext.DECIMAL128);
-            close(cash.add(position.multiply(fill.price())).subtract(closingFee));
+            close(cash.add(position.multiply(unit)).subtract(closingFee));
         }
-        BigDecimal cost = fill.quantity().multiply(fill.price());
+        if (after.signum() != position.signum()) {
+            averagePrice = after.signum() == 0 ? BigDecimal.ZERO : fill.price();
+        } else if (fill.quantity().signum() == after.signum()) {
+            averagePrice = averagePrice
+                    .multiply(position)
+                    .add(fill.price().multiply(fill.quantity()))
+                    .divide(after, MathContext.DECIMAL64);
+        }
+        BigDecimal cost = fill.quantity().multiply(unit);
         position = after;
         cash = cash.subtract(cost).subtract(fill.fee());
         fees = fees.add(fill.fee());
@@ -63,31 +151,46 @@ final class Holding {
     }
 
     private void close(BigDecimal cashNow) {
-        roundTrips.accept(cashNow.subtract(cashWhenFlat));
+        roundTrips.accept(converted(cashNow.subtract(cashWhenFlat)));
         cashWhenFlat = cashNow;
     }
 
     /** Fractions of a lot are paid in cash, so a split does not change the equity. */
-    void split(BigDecimal newShares, BigDecimal oldShares, UnaryOperator<BigDecimal> wholeLots) {
-        BigDecimal before = value();
-        position = wholeLots.apply(position.multiply(newShares).divide(oldShares, MathContext.DECIMAL128));
+    void split(BigDecimal newShares, BigDecimal oldShares) {
+        BigDecimal before = position.multiply(price);
+        position = instrument.quantity(lots(position.multiply(newShares).divide(oldShares, MathContext.DECIMAL128)));
         price = price.multiply(oldShares).divide(newShares, MathContext.DECIMAL64);
+        averagePrice = averagePrice.multiply(oldShares).divide(newShares, MathContext.DECIMAL64);
         firstPrice = firstPrice.multiply(oldShares).divide(newShares, MathContext.DECIMAL64);
-        cash = cash.add(before).subtract(value());
+        firstWorth *= oldShares.doubleValue() / newShares.doubleValue();
+        cash = cash.add(before.subtract(position.multiply(price)).multiply(contract.multiplier()));
         if (position.signum() == 0 && before.signum() != 0) {
             close(cash);
         }
     }
 
-    BacktestResult.Contribution contribution(String symbol, long orders, BacktestTerms terms) {
+    /** The price falls by the dividend until the next one is known, so a dividend does not change the equity. */
+    void dividend(BigDecimal perUnit) {
+        BigDecimal amount = position.multiply(perUnit).multiply(contract.multiplier());
+        cash = cash.add(amount);
+        dividends = dividends.add(amount);
+        if (price.compareTo(perUnit) > 0) {
+            firstWorth *= 1 - perUnit.doubleValue() / price.doubleValue();
+            price = price.subtract(perUnit);
+        }
+    }
+
+    BacktestResult.Contribution contribution(BacktestTerms terms) {
+        Optional<BigDecimal> priceReturn = Performance.ratio(price.subtract(firstPrice), firstPrice);
         return new BacktestResult.Contribution(
-                symbol,
-                terms.money(cash.add(value())),
-                terms.money(fees),
-                terms.money(turnover),
+                instrument.symbol(),
+                terms.money(cash().add(value())),
+                terms.money(converted(fees)),
+                terms.money(converted(turnover)),
                 orders,
                 fills,
                 position,
-                Performance.ratio(price.subtract(firstPrice), firstPrice));
+                priceReturn,
+                terms.money(converted(dividends)));
     }
 }

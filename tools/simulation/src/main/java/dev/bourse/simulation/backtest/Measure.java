@@ -10,6 +10,7 @@ public enum Measure {
     NET_PROFIT,
     TOTAL_RETURN,
     BUY_AND_HOLD_RETURN,
+    BENCHMARK_RETURN,
     FINAL_EQUITY,
     MAX_DRAWDOWN,
     MAX_DRAWDOWN_AMOUNT,
@@ -25,6 +26,7 @@ public enum Measure {
     TRADES,
     TURNOVER,
     FEES,
+    DIVIDENDS,
     ROUND_TRIPS,
     WIN_RATE,
     PROFIT_FACTOR,
@@ -32,7 +34,7 @@ public enum Measure {
     AVERAGE_LOSS;
 
     private static final Set<Measure> SHARES =
-            EnumSet.of(TOTAL_RETURN, BUY_AND_HOLD_RETURN, MAX_DRAWDOWN, ANNUAL_RETURN, ANNUAL_VOLATILITY, WIN_RATE);
+            EnumSet.of(TOTAL_RETURN, BUY_AND_HOLD_RETURN, BENCHMARK_RETURN, MAX_DRAWDOWN, ANNUAL_RETURN, ANNUAL_VOLATILITY, WIN_RATE);
 
     /** The name in tables, such as {@code net_profit}. */
     public String column() {

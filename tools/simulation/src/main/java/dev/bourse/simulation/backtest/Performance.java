@@ -5,6 +5,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,11 +31,9 @@ final class Performance {
 
     private final BacktestTerms terms;
     private final NavigableMap<LocalDate, BigDecimal> closes = new TreeMap<>();
-    private BigDecimal cash;
-    private BigDecimal equity;
+    private final NavigableMap<YearMonth, MonthEnd> monthEnds = new TreeMap<>();
     private BigDecimal peak;
     private BigDecimal trough;
-    private BigDecimal exposure = BigDecimal.ZERO;
     private BigDecimal maxExposure = BigDecimal.ZERO;
     private BigDecimal maxDrawdown = BigDecimal.ZERO.setScale(RATIO_DECIMALS);
     private BigDecimal maxDrawdownAmount = BigDecimal.ZERO;
@@ -43,28 +42,19 @@ final class Performance {
     private long wins;
     private long roundTrips;
 
+    private record MonthEnd(BigDecimal equity, BigDecimal benchmark) {}
+
     Performance(BacktestTerms terms) {
         this.terms = terms;
-        this.cash = terms.cash();
-        this.equity = cash;
-        this.peak = cash;
-        this.trough = cash;
+        this.peak = terms.cash();
+        this.trough = peak;
     }
 
-    BigDecimal equity() {
-        return equity;
+    BigDecimal peak() {
+        return peak;
     }
 
-    /** Changes a holding and adds the difference to the account. */
-    void change(Holding holding, Runnable change) {
-        BigDecimal cashBefore = holding.cash();
-        BigDecimal valueBefore = holding.value();
-        change.run();
-        BigDecimal received = holding.cash().subtract(cashBefore);
-        BigDecimal value = holding.value();
-        cash = cash.add(received);
-        equity = equity.add(received).add(value).subtract(valueBefore);
-        exposure = exposure.add(value.abs()).subtract(valueBefore.abs());
+    void follow(BigDecimal equity, BigDecimal exposure) {
         maxExposure = maxExposure.max(exposure);
         if (equity.compareTo(peak) > 0) {
             peak = equity;
@@ -86,21 +76,31 @@ final class Performance {
         }
     }
 
-    void closeDay(LocalDate date) {
+    void closeDay(LocalDate date, BigDecimal equity, BigDecimal benchmark) {
         closes.put(date, equity);
+        monthEnds.put(YearMonth.from(date), new MonthEnd(equity, benchmark));
     }
 
-    BacktestListener.Valuation valuation(long time) {
-        return new BacktestListener.Valuation(
-                time,
-                terms.money(equity),
-                terms.money(cash),
-                terms.money(exposure),
-                terms.money(peak.subtract(equity)));
+    List<BacktestResult.Month> months() {
+        List<BacktestResult.Month> months = new ArrayList<>();
+        MonthEnd before = new MonthEnd(terms.cash(), terms.cash());
+        for (Map.Entry<YearMonth, MonthEnd> each : monthEnds.entrySet()) {
+            MonthEnd end = each.getValue();
+            BigDecimal profit = end.equity().subtract(before.equity());
+            months.add(new BacktestResult.Month(
+                    each.getKey(),
+                    terms.money(end.equity()).subtract(terms.money(before.equity())),
+                    ratio(profit, before.equity()),
+                    ratio(end.benchmark().subtract(before.benchmark()), before.benchmark())));
+            before = end;
+        }
+        return List.copyOf(months);
     }
 
-    BacktestResult result(long signals, List<BacktestResult.Contribution> instruments) {
-        Map<Measure, BigDecimal> all = new EnumMap<>(Measure.class);
+    /** @param known the measures that the caller has computed */
+    Map<Measure, BigDecimal> measures(
+            BigDecimal equity, Map<Measure, BigDecimal> known, List<BacktestResult.Contribution> instruments) {
+        Map<Measure, BigDecimal> all = new EnumMap<>(known);
         BigDecimal profit = equity.subtract(terms.cash());
         all.put(Measure.NET_PROFIT, terms.money(profit));
         all.put(Measure.TOTAL_RETURN, ratio(profit, terms.cash()).orElseThrow());
@@ -109,26 +109,24 @@ final class Performance {
         all.put(Measure.MAX_DRAWDOWN_AMOUNT, terms.money(maxDrawdownAmount));
         all.put(Measure.MAX_EXPOSURE, terms.money(maxExposure));
         all.put(Measure.DAYS, BigDecimal.valueOf(closes.size()));
-        all.put(Measure.SIGNALS, BigDecimal.valueOf(signals));
         addInstruments(instruments, all);
         addRoundTrips(all);
         if (closes.size() >= MIN_DAYS && closes.values().stream().allMatch(close -> close.signum() > 0)) {
             addAnnual(all);
         }
-        return new BacktestResult(Collections.unmodifiableMap(all), instruments);
+        return Collections.unmodifiableMap(all);
     }
 
     private static void addInstruments(List<BacktestResult.Contribution> instruments, Map<Measure, BigDecimal> all) {
-        List<BigDecimal> returns = new ArrayList<>();
         for (BacktestResult.Contribution instrument : instruments) {
             all.merge(Measure.ORDERS, BigDecimal.valueOf(instrument.orders()), BigDecimal::add);
             all.merge(Measure.TRADES, BigDecimal.valueOf(instrument.trades()), BigDecimal::add);
             all.merge(Measure.TURNOVER, instrument.turnover(), BigDecimal::add);
             all.merge(Measure.FEES, instrument.fees(), BigDecimal::add);
-            instrument.priceReturn().ifPresent(returns::add);
+            if (instrument.dividends().signum() != 0) {
+                all.merge(Measure.DIVIDENDS, instrument.dividends(), BigDecimal::add);
+            }
         }
-        ratio(returns.stream().reduce(BigDecimal.ZERO, BigDecimal::add), BigDecimal.valueOf(returns.size()))
-                .ifPresent(mean -> all.put(Measure.BUY_AND_HOLD_RETURN, mean));
     }
 
     private void addRoundTrips(Map<Measure, BigDecimal> all) {
@@ -182,7 +180,7 @@ final class Performance {
     }
 
     /** Leaves out the result of a division by zero. */
-    private static void addStatistic(Map<Measure, BigDecimal> all, Measure measure, double value) {
+    static void addStatistic(Map<Measure, BigDecimal> all, Measure measure, double value) {
         if (Math.abs(value) < MAX_STATISTIC) {
             all.put(measure, BigDecimal.valueOf(value).setScale(RATIO_DECIMALS, RoundingMode.HALF_EVEN));
         }

@@ -16,8 +16,9 @@ public interface TradingStrategy {
      * @param price the last price of the instrument
      * @param position the quantity that the account has of it, negative if it is short
      * @param equity the cash of the account plus the value of all positions
+     * @param unitValue what one share or contract is worth in the account's currency
      */
-    record Situation(BigDecimal price, BigDecimal position, BigDecimal equity) {}
+    record Situation(BigDecimal price, BigDecimal position, BigDecimal equity, BigDecimal unitValue) {}
 
     /** An instruction to the broker. A negative quantity sells. Quantities are rounded toward zero to whole lots. */
     sealed interface Instruction {}

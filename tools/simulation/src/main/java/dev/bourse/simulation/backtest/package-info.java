@@ -1,6 +1,7 @@
 /**
- * Trades the signals of an engine in a recorded market. Ticks and signals flow into
- * {@link dev.bourse.simulation.backtest.Backtest} in the order of time. Fills, equity and measures flow out.
+ * Trades a strategy in the core of the exchange, in virtual time. Orders flow into a
+ * {@link dev.bourse.simulation.backtest.Broker}, whose market is a crowd, a replay or a
+ * {@link dev.bourse.simulation.backtest.FileMarket}. Fills, equity and measures flow out.
  */
 @NullMarked
 package dev.bourse.simulation.backtest;

@@ -62,12 +62,12 @@ public final class ReportPage implements BacktestListener {
     /** Marks the first fill of each order. */
     @Override
     public void filled(Fill fill, BigDecimal position) {
-        String symbol = fill.signal().symbol();
+        String symbol = fill.symbol();
         TimeChart chart = prices.get(symbol);
         if (chart != null && !Objects.equals(markedOrders.put(symbol, fill.order()), fill.order())) {
             boolean buy = fill.quantity().signum() > 0;
-            String text = fill.signal().signalClass()
-                    + (buy ? ": buy at " : ": sell at ")
+            String text = fill.signal().map(signal -> signal.signalClass() + ": ").orElse("")
+                    + (buy ? "buy at " : "sell at ")
                     + fill.price().toPlainString();
             chart.mark(fill.time(), fill.price(), buy, escape(text));
         }

@@ -1,0 +1,459 @@
+package dev.bourse.simulation.backtest;
+
+import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.message.TickFlags;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets own orders meet the recorded prices of one instrument in the core. A file has no orders, so the book has only
+ * the own ones, and an offer of the market is there only while it is matched. Without own orders, the core hears
+ * nothing.
+ *
+ * <p>An order that would take liquidity waits outside until the file shows some. What is left of it leaves the core
+ * again, because it would otherwise rest at a limit at which nobody has traded. Prices are in the units of the file,
+ * and times are milliseconds.
+ */
+final class FileVenue implements OrderRoute {
+    /** A trade outside a quote that is older than this shows a gap in the recorded quotes. */
+    private static final long STALE_MILLIS = 60_000;
+    /** The close of a bar of this length is that of a day. */
+    private static final long DAY_BAR = Duration.ofHours(6).toMillis();
+    /** An entry, its exit and an order that had to make way for them. */
+    private static final int MAX_ROUNDS = 4;
+
+    private static final long UNLIMITED = Long.MAX_VALUE;
+    private static final long MICROS = 1_000;
+
+    private final RecordedInstrument recorded;
+    private final FileBook.Grid grid;
+    private final FileBook book;
+    private final Broker broker;
+    private final TradingCalendar calendar;
+    private final Holding holding;
+    private final List<OwnOrder> open;
+    private final List<Runnable> deferred = new ArrayList<>(0);
+    private Offer bid = Offer.none();
+    private Offer ask = Offer.none();
+    private Offer bar = Offer.none();
+    private Offer matching = Offer.none();
+    private @Nullable BigDecimal fillPrice;
+    private boolean crossesItself;
+    private boolean priced;
+    private boolean quoted;
+    private long barLength;
+    private long nextBarEnd = Long.MIN_VALUE;
+    private long quotedAt;
+    private long last;
+    private long dayEnd = Long.MIN_VALUE;
+
+    /** A recorded price, with the lots that the strategy has not taken. */
+    private static final class Offer {
+        private final long size;
+        private long price;
+        private long left;
+
+        Offer(long price, long size, long left) {
+            this.price = price;
+            this.size = size;
+            this.left = left;
+        }
+
+        static Offer none() {
+            return new Offer(0, -1, 0);
+        }
+
+        boolean exists() {
+            return size >= 0;
+        }
+    }
+
+    FileVenue(RecordedInstrument recorded, FileBook.Grid grid, FileBook book, Broker broker, TradingCalendar calendar) {
+        this.recorded = recorded;
+        this.grid = grid;
+        this.book = book;
+        this.broker = broker;
+        this.calendar = calendar;
+        int id = broker.instrumentId(recorded.instrument().symbol());
+        this.holding = broker.account().holding(id);
+        this.open = broker.orders().of(id);
+    }
+
+    Holding holding() {
+        return holding;
+    }
+
+    boolean hasOrders() {
+        return !open.isEmpty();
+    }
+
+    /** Whether an order waits that makes the position smaller, and so frees credit for other instruments. */
+    boolean reduces() {
+        return open.stream()
+                .anyMatch(order -> holding.position().signum() == (order.isBuy() ? -1 : 1));
+    }
+
+    /** Sets the account's price. */
+    void mark(long price) {
+        broker.account().mark(holding, decimal(price));
+    }
+
+    /** A split ends all quotes, because their prices are those of the old shares. */
+    void split(long newShares, long oldShares) {
+        bid = Offer.none();
+        ask = Offer.none();
+        last = Math.round((double) last * (double) oldShares / (double) newShares);
+    }
+
+    /** A quote that repeats price and size does not bring back what the strategy has taken. */
+    void quote(long time, long price, long size, int flags) {
+        if (barLength != 0) {
+            return;
+        }
+        Offer before = TickFlags.kind(flags) == TickFlags.BID ? bid : ask;
+        Offer after = before;
+        if ((flags & TickFlags.EMPTY) != 0) {
+            after = Offer.none();
+        } else if (before.price != price || before.size != size) {
+            after = offer(price, size);
+        }
+        if (TickFlags.kind(flags) == TickFlags.BID) {
+            bid = after;
+        } else {
+            ask = after;
+        }
+        quoted = true;
+        quotedAt = time;
+        if ((flags & TickFlags.ASK_FOLLOWS) == 0 && hasOrders()) {
+            fillResting(ask, true, ticks(ask.price, true));
+            fillResting(bid, false, ticks(bid.price, false));
+            settle(bid, ask);
+        }
+    }
+
+    /** Sets the last price of an instrument that has no trades. */
+    void mid(BigDecimal price) {
+        moveTo(price.movePointRight(recorded.instrument().priceDecimals()).longValue());
+        if (hasOrders()) {
+            printLast();
+            settleWithQuotes();
+        }
+    }
+
+    /** A stop that this trade triggers trades with the quote in force, or else with the following trades. */
+    void trade(long time, long price, long size) {
+        if (barLength != 0) {
+            barLength = 0;
+            resume();
+        }
+        if (time - quotedAt > STALE_MILLIS && (price < bid.price || price > ask.price)) {
+            quoted = false;
+        }
+        boolean opensDay = opensDay(time);
+        moveTo(price);
+        if (hasOrders()) {
+            Offer trade = offer(price, size);
+            if (opensDay) {
+                auction(TimeInForce.OPG, trade);
+            }
+            fillBeyond(trade);
+            if (!quoted) {
+                settle(trade, trade);
+            }
+            printLast();
+            settleWithQuotes();
+        }
+    }
+
+    /** Says that a bar is about to open, and that the commands for it follow. */
+    void expectBar(long time, long end) {
+        barLength = end - time;
+        nextBarEnd = end;
+        quoted = false;
+    }
+
+    /** The end of the newest bar in microseconds. */
+    long barEnd() {
+        return nextBarEnd == Long.MIN_VALUE ? nextBarEnd : nextBarEnd * MICROS;
+    }
+
+    /** A resting order that the open has jumped over gets the open, as in an auction. */
+    void openBar(long price, long volume) {
+        boolean opensDay = opensDay(nextBarEnd - 1);
+        moveTo(price);
+        boolean limited = volume >= 0 && recorded.hasVolume();
+        bar = new Offer(price, 0, limited ? volume / grid.lot() : UNLIMITED);
+        if (hasOrders()) {
+            if (opensDay) {
+                auction(TimeInForce.OPG, bar);
+            }
+            fillPrice = decimal(price);
+            fillResting(bar, true, ticks(price, true));
+            fillResting(bar, false, ticks(price, false));
+            fillPrice = null;
+            printLast();
+            settle(bar, bar);
+        }
+    }
+
+    /**
+     * Goes from the open to both extremes and then to the close, and stops wherever an own order has its price. A file
+     * does not say which extreme came first, so the price goes against the position first. Without a position it goes
+     * up first if a buy waits, so that no profit is taken that may have come before the entry.
+     */
+    void walk(ClosedBar closed) {
+        boolean sawLow = last <= closed.low();
+        boolean sawHigh = last >= closed.high();
+        while (!sawLow || !sawHigh) {
+            int held = holding.position().signum();
+            boolean lowFirst = held > 0 || (held == 0 && open.stream().noneMatch(OwnOrder::isBuy));
+            stepToward(sawHigh || (!sawLow && lowFirst) ? closed.low() : closed.high());
+            sawLow |= last == closed.low();
+            sawHigh |= last == closed.high();
+        }
+        while (last != closed.close()) {
+            stepToward(closed.close());
+        }
+        auction(TimeInForce.CLS, bar);
+    }
+
+    void closeBar(long close) {
+        moveTo(close);
+        mark(close);
+    }
+
+    private void stepToward(long goal) {
+        boolean down = goal < last;
+        long next = goal;
+        for (OwnOrder order : open) {
+            long ticks = order.isBuy() != down ? order.stopPrice() : order.sleeps() ? 0 : order.terms.price();
+            if (ticks != 0 && Math.abs(ticks) < Long.MAX_VALUE / grid.tick() - 1) {
+                long beyond = order.isBuy() != down ? 0 : down ? -1 : 1;
+                long level = ticks * grid.tick() + beyond;
+                next = (down ? level < last && level > next : level > last && level < next) ? level : next;
+            }
+        }
+        moveTo(next);
+        bar.price = next;
+        fillBeyond(bar);
+        mark(next);
+        printLast();
+        settle(bar, bar);
+        broker.account().measure();
+    }
+
+    private void moveTo(long price) {
+        last = price;
+        priced = true;
+    }
+
+    private boolean opensDay(long time) {
+        if (time < dayEnd) {
+            return false;
+        }
+        dayEnd = endOfDay(time);
+        return true;
+    }
+
+    private long endOfDay(long time) {
+        return calendar.day(Instant.ofEpochMilli(time)).end().toEpochMilli();
+    }
+
+    private void printLast() {
+        if (priced && open.stream().anyMatch(OwnOrder::isInCore)) {
+            book.print(Math.floorDiv(last + grid.tick() / 2, grid.tick()));
+        }
+    }
+
+    /** A resting order is last in its queue, so only a price beyond its limit fills it. */
+    private void fillBeyond(Offer offer) {
+        fillResting(offer, true, Math.floorDiv(offer.price, grid.tick()) + 1);
+        fillResting(offer, false, Math.ceilDiv(offer.price, grid.tick()) - 1);
+    }
+
+    private void fillResting(Offer offer, boolean buys, long ticks) {
+        if (offer.left > 0 && book.restsAt(buys, ticks)) {
+            long wanted = open.stream()
+                    .filter(order -> order.isBuy() == buys && order.isInCore() && order.reaches(ticks))
+                    .mapToLong(order -> order.remaining)
+                    .sum();
+            matching = offer;
+            book.place(!buys, ticks, Math.min(offer.left, wanted), TimeInForce.IOC);
+        }
+    }
+
+    private void auction(TimeInForce kind, Offer offer) {
+        for (OwnOrder order : List.copyOf(open)) {
+            if (order.terms.timeInForce() == kind && !meet(order, offer)) {
+                broker.orders().end(order, OrderStatus.Event.CANCELLED, OwnOrders.word(CancelReason.UNFILLED));
+            }
+        }
+    }
+
+    private void settleWithQuotes() {
+        settle(quoted ? bid : Offer.none(), quoted ? ask : Offer.none());
+    }
+
+    /** Sends the orders that wait outside to the core, as far as they can trade or rest. */
+    private void settle(Offer buyer, Offer seller) {
+        boolean sent = true;
+        for (int round = 0; sent && hasOrders(); round++) {
+            sent = false;
+            for (OwnOrder order : List.copyOf(open)) {
+                if (order.isInCore() && order.fresh && isMarketable(order)) {
+                    broker.orders().withdraw(order);
+                }
+                order.fresh = false;
+            }
+            for (OwnOrder order : round < MAX_ROUNDS ? List.copyOf(open) : List.<OwnOrder>of()) {
+                if (!order.isInCore() && !order.terms.isForAuction()) {
+                    sent |= meet(order, order.isBuy() ? seller : buyer);
+                }
+            }
+        }
+    }
+
+    /** Whether an order reaches the opposite quote, or the last price if there are no quotes. */
+    private boolean isMarketable(OwnOrder order) {
+        Offer opposite = order.isBuy() ? ask : bid;
+        return (!quoted || opposite.exists()) && order.reaches(ticks(quoted ? opposite.price : last, order.isBuy()));
+    }
+
+    /** Returns false if the order must wait for another offer. */
+    private boolean meet(OwnOrder order, Offer offer) {
+        long ticks = ticks(offer.price, order.isBuy());
+        boolean takes = offer.exists() && order.reaches(ticks);
+        boolean postOnly = order.terms.get(OrderField.POST_ONLY) != 0 && !order.accepted;
+        if (!offer.exists() && postOnly && priced && isMarketable(order)) {
+            broker.orders().refuse(order, RejectReason.WOULD_TRADE);
+            return true;
+        }
+        if (offer.exists() ? takes && offer.left == 0 : !priced || order.isImmediate() || isMarketable(order)) {
+            return false;
+        }
+        long limit = order.terms.price() != 0 ? order.terms.price() : order.stopPrice();
+        BigDecimal price = takes || limit == 0 ? decimal(takes ? offer.price : last) : holding.instrument().price(limit);
+        if (takes && order.remaining == 0 && order.isMarket() && price.signum() != 0) {
+            order.remaining = broker.orders().lotsForAmount(order, price);
+            order.set(OrderField.AMOUNT, 0);
+        }
+        if (broker.orders().afford(order, price)) {
+            send(order, takes ? offer : Offer.none(), ticks);
+        }
+        return true;
+    }
+
+    private void send(OwnOrder order, Offer offer, long ticks) {
+        if (priced && (!order.isMarket() || order.terms.isBracket())) {
+            book.print(Math.floorDiv(last + grid.tick() / 2, grid.tick()));
+        }
+        matching = offer;
+        if (offer.exists()) {
+            long wanted = order.remaining > 0 ? order.remaining : order.terms.amount() / Math.max(1, Math.abs(ticks));
+            fillPrice = decimal(offer.price);
+            book.place(!order.isBuy(), ticks, Math.clamp(wanted, 1, offer.left), TimeInForce.GTC);
+        }
+        crossesItself = !offer.exists();
+        broker.orders().send(order);
+        crossesItself = false;
+        if (offer.exists()) {
+            fillPrice = null;
+            book.clear();
+        }
+    }
+
+    /** The nearest tick that is not better than a recorded price for an order. */
+    private long ticks(long price, boolean buy) {
+        return buy ? Math.ceilDiv(price, grid.tick()) : Math.floorDiv(price, grid.tick());
+    }
+
+    private BigDecimal decimal(long price) {
+        return BigDecimal.valueOf(price, recorded.instrument().priceDecimals());
+    }
+
+    /** A price without a size has no limit. */
+    private Offer offer(long price, long size) {
+        return new Offer(price, size, size == 0 ? UNLIMITED : size / grid.lot());
+    }
+
+    /** With bars, a command takes effect at the next open, because nobody knows which prices came after it. */
+    @Override
+    public void execute(Runnable command) {
+        if (barLength != 0) {
+            deferred.add(command);
+        } else {
+            command.run();
+            settleWithQuotes();
+        }
+    }
+
+    /** Carries out the commands that have waited for a bar. */
+    void resume() {
+        for (Runnable command : deferred) {
+            command.run();
+            settleWithQuotes();
+        }
+        deferred.clear();
+    }
+
+    /** The order enters the core with the next {@link #settle}, unless the file cannot tell what it would do. */
+    @Override
+    public void enter(OwnOrder order) {
+        TimeInForce time = order.terms.timeInForce();
+        if (time == TimeInForce.GFA || (time == TimeInForce.CLS && barLength < DAY_BAR)) {
+            broker.orders().refuse(order, RejectReason.PHASE_REFUSES_ORDER_TYPE);
+        } else if (grid.offset() != 0 && order.terms.trailingBps() != 0) {
+            broker.orders().refuse(order, RejectReason.INVALID_TRAIL);
+        } else if (grid.offset() != 0 && (order.terms.amount() | order.terms.get(OrderField.FUNDS)) != 0) {
+            broker.orders().refuse(order, RejectReason.INVALID_ORDER_AMOUNT);
+        }
+    }
+
+    @Override
+    public long offset() {
+        return grid.offset();
+    }
+
+    /** The core of a file is always open, so the calendar of the backtest says when a day ends. */
+    @Override
+    public NewOrder.Builder forCore(OwnOrder order) {
+        NewOrder.Builder rest = order.rest();
+        if (order.terms.isForAuction()) {
+            rest.timeInForce(TimeInForce.IOC);
+        } else if (order.terms.timeInForce() == TimeInForce.DAY && !order.isMarket()) {
+            if (order.dayEnd == 0) {
+                order.dayEnd = endOfDay(Math.max(broker.now() / MICROS + 1, nextBarEnd) - 1) * MICROS;
+            }
+            rest.timeInForce(TimeInForce.GTD).set(OrderField.EXPIRE_TIME, order.dayEnd);
+        }
+        return rest;
+    }
+
+    @Override
+    public BigDecimal traded(BigDecimal inCore, long lots) {
+        matching.left -= matching.left == UNLIMITED ? 0 : lots;
+        return fillPrice == null ? inCore : fillPrice;
+    }
+
+    /**
+     * A market order waits until it is filled, and a stop that has just triggered has not met an offer yet. An order
+     * reaches another own one only because the book between them is empty, unless it is about to rest there.
+     */
+    @Override
+    public boolean keeps(OwnOrder order, CancelReason reason) {
+        if (reason == CancelReason.SELF_TRADE) {
+            return !crossesItself;
+        }
+        boolean waits = order.isMarket() && !order.terms.isForAuction() && order.terms.get(OrderField.FUNDS) == 0;
+        return reason == CancelReason.UNFILLED && (waits || (order.triggered && !order.enteredTriggered));
+    }
+}

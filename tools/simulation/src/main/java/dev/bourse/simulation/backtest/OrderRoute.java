@@ -1,0 +1,39 @@
+package dev.bourse.simulation.backtest;
+
+import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.protocol.CancelReason;
+import java.math.BigDecimal;
+
+/**
+ * The way from a broker into the book of one instrument. The defaults are those of a book that has the orders of other
+ * traders. A book for a file is empty, so its route has more to do.
+ */
+interface OrderRoute {
+    /** Brings an order that has arrived to the core, now or later. */
+    void enter(OwnOrder order);
+
+    /** Carries out a command that has arrived. */
+    default void execute(Runnable command) {
+        command.run();
+    }
+
+    /** What is added to prices in the core, where they must be positive. */
+    default long offset() {
+        return 0;
+    }
+
+    /** The order as the core gets it. */
+    default NewOrder.Builder forCore(OwnOrder order) {
+        return order.rest();
+    }
+
+    /** Takes note of a trade of an own order, and returns its price. */
+    default BigDecimal traded(BigDecimal inCore, long lots) {
+        return inCore;
+    }
+
+    /** Whether an order that the core has cancelled goes on waiting outside. */
+    default boolean keeps(OwnOrder order, CancelReason reason) {
+        return false;
+    }
+}

@@ -1,0 +1,464 @@
+package dev.bourse.simulation.backtest;
+
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.order.OrderChange;
+import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
+import dev.bourse.exchange.protocol.OrderReplacedDecoder;
+import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.RejectedDecoder;
+import dev.bourse.exchange.protocol.ReplaceOrderEncoder;
+import dev.bourse.simulation.backtest.OrderStatus.Event;
+import dev.bourse.simulator.OutputObserver;
+import dev.bourse.simulator.SimulatedExchange;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The orders that have arrived. It checks their credit, sends them to the core, and turns the core's outputs into
+ * events and into fills of the account.
+ */
+final class OwnOrders extends OutputObserver {
+    private static final long MICROS = 1_000;
+    /** A target is cut a little whenever the price has risen since it was chosen. That is worth no warning. */
+    private static final double NOTABLE_CUT = 0.1;
+
+    private final SimulatedExchange exchange;
+    private final int accountId;
+    private final BacktestTerms terms;
+    private final TradingAccount account;
+    private final BacktestListener listener;
+    private final CreditCheck credit;
+    private final IntFunction<OrderRoute> routes;
+    private final List<List<OwnOrder>> byInstrument = new ArrayList<>();
+    private final Map<Long, OwnOrder> byNumber;
+    private final Map<Long, OwnOrder> byCoreId = new HashMap<>();
+    /** The brackets that have traded in the present command, for the exits that follow. */
+    private final Map<Long, OwnOrder> brackets = new HashMap<>();
+
+    private final Map<String, Long> refusals = new TreeMap<>();
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
+    private final CommandWriter writer = new CommandWriter(buffer);
+    private @Nullable OwnOrder placing;
+    private @Nullable OwnOrder replacing;
+    private OrderChange change = OrderChange.NONE;
+    private @Nullable NewOrder exit;
+    private long bracketsOf;
+    private long numbers;
+    private long cut;
+
+    OwnOrders(
+            SimulatedExchange exchange,
+            BacktestTerms terms,
+            TradingAccount account,
+            BacktestListener listener,
+            Map<Long, OwnOrder> byNumber,
+            IntFunction<OrderRoute> routes) {
+        this.exchange = exchange;
+        this.accountId = exchange.ownAccount();
+        this.terms = terms;
+        this.account = account;
+        this.listener = listener;
+        this.byNumber = byNumber;
+        this.routes = routes;
+        this.credit = new CreditCheck(account, terms);
+        exchange.instruments().forEach(instrument -> byInstrument.add(new ArrayList<>(0)));
+    }
+
+    long nextNumber() {
+        return ++numbers;
+    }
+
+    /** The open orders of an instrument, oldest first. The list changes with them. */
+    List<OwnOrder> of(int instrumentId) {
+        return byInstrument.get(instrumentId - 1);
+    }
+
+    void arrive(OwnOrder order) {
+        account.holding(order.instrumentId()).countOrder();
+        String id = order.terms.clientOrderId();
+        boolean repeated = !id.isEmpty()
+                && of(order.instrumentId()).stream()
+                        .anyMatch(open -> open.terms.clientOrderId().equals(id));
+        of(order.instrumentId()).add(order);
+        if (repeated) {
+            refuse(order, RejectReason.DUPLICATE_CLIENT_ORDER_ID);
+        } else {
+            routes.apply(order.instrumentId()).enter(order);
+        }
+    }
+
+    /**
+     * Checks the credit for an order that would trade at a price. If it is not enough, a target or the rest of a market
+     * order gets smaller, and any other order ends. Returns whether the order is still open.
+     */
+    boolean afford(OwnOrder order, BigDecimal price) {
+        long most = credit.affordable(order, price, byCoreId.values());
+        long wanted = order.remaining == 0 && price.signum() != 0 ? lotsForAmount(order, price) : order.remaining;
+        if (wanted <= most) {
+            return true;
+        }
+        if (!order.isTarget && !(order.accepted && order.isMarket())) {
+            refuse(order, RejectReason.INSUFFICIENT_FUNDS);
+            return false;
+        }
+        cut += wanted - most > NOTABLE_CUT * (double) (order.filled + wanted) ? 1 : 0;
+        order.remaining = most;
+        order.set(OrderField.QUANTITY, order.filled + most);
+        if (most == 0) {
+            end(order, order.accepted ? Event.CANCELLED : Event.REJECTED, word(RejectReason.INSUFFICIENT_FUNDS));
+        }
+        return most > 0;
+    }
+
+    /** The lots that the amount of an order buys at a price that is not 0. */
+    long lotsForAmount(OwnOrder order, BigDecimal price) {
+        return account.holding(order.instrumentId())
+                .instrument()
+                .price(order.terms.amount())
+                .divide(price.abs(), 0, RoundingMode.DOWN)
+                .longValue();
+    }
+
+    /** Puts what is left of an order into the core. */
+    void send(OwnOrder order) {
+        OrderRoute route = routes.apply(order.instrumentId());
+        // The core's account has enough of everything, and so is never short.
+        NewOrder rest = route.forCore(order)
+                .clientOrderId("")
+                .set(OrderField.SELL_SHORT, 0)
+                .build();
+        order.filledBefore = order.filled;
+        order.enteredTriggered = order.triggered;
+        placing = order;
+        exchange.send(shifted(rest, route.offset()).command(0, accountId));
+        placing = null;
+    }
+
+    private static NewOrder shifted(NewOrder order, long by) {
+        if (by == 0) {
+            return order;
+        }
+        NewOrder.Builder shifted = OwnOrder.copy(order);
+        OrderField.ALL.stream()
+                .filter(OrderField::isPrice)
+                .forEach(field -> shifted.set(field, shifted(order.get(field), by)));
+        return shifted.build();
+    }
+
+    private static long shifted(long price, long by) {
+        return price == 0 || price == ReplaceOrderEncoder.priceNullValue() ? 0 : price + by;
+    }
+
+    /** Takes an order out of the core, but leaves it open. */
+    void withdraw(OwnOrder order) {
+        long id = order.coreId;
+        if (id != 0) {
+            leaveCore(order);
+            exchange.send(exchange.writer().cancelOrder(0, accountId, id));
+        }
+    }
+
+    /** An auction can refuse a cancel, so the order ends only when the core says so. */
+    void cancel(OwnOrder order) {
+        if (order.isInCore()) {
+            replacing = order;
+            exchange.send(exchange.writer().cancelOrder(0, accountId, order.coreId));
+            replacing = null;
+        } else {
+            end(order, Event.CANCELLED, word(CancelReason.REQUESTED));
+        }
+    }
+
+    /** Ends all orders of an instrument. */
+    void cancelAll(int instrumentId, CancelReason reason) {
+        for (OwnOrder order : List.copyOf(of(instrumentId))) {
+            withdraw(order);
+            end(order, Event.CANCELLED, word(reason));
+        }
+    }
+
+    /** A value of 0 stays as it is. */
+    void replace(OwnOrder order, long price, long quantity, long stopPrice, OrderChange further) {
+        Holding holding = account.holding(order.instrumentId());
+        long limit = price != 0 ? price : order.terms.price();
+        long open = quantity != 0 ? quantity - order.filled : order.remaining;
+        BigDecimal at = limit == 0 ? holding.price() : holding.instrument().price(limit);
+        boolean grows = open > order.remaining || Math.abs(limit) > Math.abs(order.terms.price());
+        if (grows && open > credit.affordable(order, at, byCoreId.values())) {
+            refuseChange(order, RejectReason.INSUFFICIENT_FUNDS);
+        } else if (quantity > 0 && open <= 0) {
+            withdraw(order);
+            end(order, Event.CANCELLED, word(CancelReason.REPLACED_BELOW_FILLED));
+        } else if (order.isInCore()) {
+            replaceInCore(order, price, quantity, stopPrice, further);
+        } else if (quantity < 0 || (price != 0 && order.terms.price() == 0)) {
+            refuseChange(order, quantity < 0 ? RejectReason.INVALID_QUANTITY : RejectReason.INVALID_PRICE);
+        } else {
+            order.terms = order.terms.with(further);
+            changed(order, limit, open, stopPrice);
+        }
+    }
+
+    private void replaceInCore(OwnOrder order, long price, long quantity, long stopPrice, OrderChange further) {
+        long offset = routes.apply(order.instrumentId()).offset();
+        ReplaceOrderEncoder command = writer.replace(0, accountId, order.coreId);
+        if (price != 0) {
+            command.price(price + offset);
+        }
+        if (quantity != 0) {
+            command.quantity(quantity - order.filledBefore);
+        }
+        if (stopPrice != 0) {
+            command.stopPrice(stopPrice + offset);
+        }
+        OrderChange inCore = further;
+        for (OrderField field : OrderChange.TERMS) {
+            inCore = field.isPrice() ? inCore.with(field, shifted(further.get(field), offset)) : inCore;
+        }
+        replacing = order;
+        change = further;
+        exchange.send(inCore.addTo(Arrays.copyOf(buffer.byteArray(), CommandWriter.REPLACE)));
+        replacing = null;
+        change = OrderChange.NONE;
+    }
+
+    private void changed(OwnOrder order, long price, long remaining, long stopPrice) {
+        NewOrder.Builder after = OwnOrder.copy(order.terms).price(price).quantity(order.filled + remaining);
+        if (stopPrice != 0 && order.terms.isOco()) {
+            after.set(OrderField.OCO_LIMIT_PRICE, order.terms.ocoLimitAt(stopPrice))
+                    .set(OrderField.OCO_STOP_PRICE, stopPrice);
+        } else if (stopPrice != 0) {
+            after.set(OrderField.STOP_PRICE, stopPrice);
+        }
+        order.fresh |= price != order.terms.price();
+        order.terms = after.build();
+        order.remaining = remaining;
+        tell(order, Event.REPLACED, "");
+    }
+
+    /** Ends an order that is not in the core. */
+    void refuse(OwnOrder order, RejectReason reason) {
+        if (order.accepted && reason == RejectReason.INVALID_EXPIRE_TIME) {
+            end(order, Event.CANCELLED, word(CancelReason.EXPIRED));
+        } else {
+            refusals.merge(word(reason), 1L, Long::sum);
+            end(order, order.accepted ? Event.CANCELLED : Event.REJECTED, word(reason));
+        }
+    }
+
+    void refuseChange(OwnOrder order, RejectReason reason) {
+        tell(order, Event.CHANGE_REJECTED, word(reason));
+    }
+
+    void end(OwnOrder order, Event event, String reason) {
+        forget(order);
+        order.remaining = 0;
+        tell(order, event, reason);
+    }
+
+    private void forget(OwnOrder order) {
+        leaveCore(order);
+        of(order.instrumentId()).remove(order);
+        byNumber.remove(order.number);
+    }
+
+    private void leaveCore(OwnOrder order) {
+        byCoreId.remove(order.coreId);
+        order.coreId = 0;
+    }
+
+    private void tell(OwnOrder order, Event event, String reason) {
+        listener.ordered(status(order, event, reason));
+    }
+
+    OrderStatus status(OwnOrder order, Event event, String reason) {
+        return new OrderStatus(
+                exchange.now(), order.number, order.parent, event, reason, order.terms, order.filled, order.remaining);
+    }
+
+    static String word(Enum<?> reason) {
+        return reason.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Sentences about the orders that did not trade as they were meant to. */
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        refusals.forEach((reason, count) -> warnings.add("Orders rejected as " + reason + ": " + count + "."));
+        if (cut > 0) {
+            warnings.add("Orders cut by more than a tenth, because the equity was not enough: " + cut
+                    + ". See --cash and --leverage.");
+        }
+        return warnings;
+    }
+
+    @Override
+    public void onOrderAccepted(OrderAcceptedDecoder event) {
+        if (event.accountId() != accountId) {
+            return;
+        }
+        OwnOrder order = placing;
+        placing = null;
+        if (order == null) {
+            exit = NewOrder.of(event);
+            return;
+        }
+        if (!order.accepted) {
+            order.set(OrderField.QUANTITY, event.quantity());
+            order.set(
+                    OrderField.STOP_PRICE,
+                    shifted(event.stopPrice(), -routes.apply(order.instrumentId()).offset()));
+        }
+        order.remaining = event.quantity();
+        entered(order, event.orderId());
+    }
+
+    /** Only the core places the exit of a bracket, and its options name the bracket. */
+    @Override
+    public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
+        NewOrder accepted = exit;
+        exit = null;
+        if (accepted != null) {
+            OwnOrder bracket = Objects.requireNonNull(brackets.get(event.parentId()));
+            long offset = routes.apply(accepted.instrumentId()).offset();
+            OwnOrder order =
+                    new OwnOrder(nextNumber(), bracket.number, shifted(accepted.with(event), -offset), bracket.signal);
+            order.set(OrderField.PARENT_ID, 0);
+            account.holding(order.instrumentId()).countOrder();
+            of(order.instrumentId()).add(order);
+            byNumber.put(order.number, order);
+            entered(order, event.orderId());
+        }
+    }
+
+    private void entered(OwnOrder order, long coreId) {
+        order.coreId = coreId;
+        order.fresh = true;
+        byCoreId.put(coreId, order);
+        if (!order.accepted) {
+            order.accepted = true;
+            tell(order, Event.ACCEPTED, "");
+        }
+    }
+
+    @Override
+    public void onRejected(RejectedDecoder event) {
+        if (placing != null) {
+            refuse(placing, event.reason());
+        } else if (replacing != null) {
+            refuseChange(replacing, event.reason());
+        }
+    }
+
+    @Override
+    public void onExecuted(ExecutedDecoder event) {
+        OwnOrder order = event.accountId() == accountId ? byCoreId.get(event.orderId()) : null;
+        if (order == null) {
+            return;
+        }
+        if (order.terms.isBracket()) {
+            if (bracketsOf != event.commandNumber()) {
+                bracketsOf = event.commandNumber();
+                brackets.clear();
+            }
+            brackets.put(order.coreId, order);
+        }
+        order.filled += event.quantity();
+        order.remaining = event.remaining();
+        if (order.remaining == 0) {
+            forget(order);
+        }
+        book(order, event.price(), event.quantity(), event.liquidity() != Liquidity.TAKER);
+        tell(order, Event.FILLED, "");
+    }
+
+    /** The fee of a whole order is rounded down once. Each fill pays what it adds. */
+    private void book(OwnOrder order, long ticks, long lots, boolean maker) {
+        Holding holding = account.holding(order.instrumentId());
+        OrderRoute route = routes.apply(order.instrumentId());
+        BigDecimal price = route.traded(holding.instrument().price(ticks - route.offset()), lots);
+        if (!maker) {
+            price = slipped(order, price, holding.instrument().price(order.terms.price()));
+        }
+        BigDecimal quantity = holding.instrument().quantity(lots);
+        BigDecimal paid = order.exactFee.setScale(terms.moneyDecimals(), RoundingMode.DOWN);
+        order.exactFee = order.exactFee.add(
+                terms.fees().of(quantity, price.multiply(holding.contract().multiplier()), maker));
+        BigDecimal fee = order.exactFee
+                .setScale(terms.moneyDecimals(), RoundingMode.DOWN)
+                .subtract(paid);
+        account.book(
+                holding,
+                new BacktestListener.Fill(
+                        Math.floorDiv(exchange.now(), MICROS),
+                        holding.instrument().symbol(),
+                        order.number,
+                        order.isBuy() ? quantity : quantity.negate(),
+                        price,
+                        fee,
+                        maker,
+                        order.signal));
+    }
+
+    private BigDecimal slipped(OwnOrder order, BigDecimal price, BigDecimal limit) {
+        BigDecimal worse = order.isBuy() ? price.add(terms.slippage(price)) : price.subtract(terms.slippage(price));
+        if (order.isMarket()) {
+            return worse;
+        }
+        return order.isBuy() ? worse.min(limit) : worse.max(limit);
+    }
+
+    @Override
+    public void onOrderCancelled(OrderCancelledDecoder event) {
+        find(event.accountId(), event.orderId()).ifPresent(order -> {
+            if (routes.apply(order.instrumentId()).keeps(order, event.reason())) {
+                leaveCore(order);
+            } else {
+                end(order, Event.CANCELLED, word(event.reason()));
+            }
+        });
+    }
+
+    @Override
+    public void onOrderReplaced(OrderReplacedDecoder event) {
+        find(event.accountId(), event.orderId()).ifPresent(order -> {
+            long offset = routes.apply(order.instrumentId()).offset();
+            if (order.equals(replacing)) {
+                order.terms = order.terms.with(change);
+            }
+            changed(order, shifted(event.price(), -offset), event.remaining(), shifted(event.stopPrice(), -offset));
+        });
+    }
+
+    @Override
+    public void onOrderTriggered(OrderTriggeredDecoder event) {
+        find(event.accountId(), event.orderId()).ifPresent(order -> {
+            order.triggered = true;
+            order.fresh = true;
+            tell(order, Event.TRIGGERED, "");
+        });
+    }
+
+    private Optional<OwnOrder> find(int ofAccount, long coreId) {
+        return ofAccount == accountId ? Optional.ofNullable(byCoreId.get(coreId)) : Optional.empty();
+    }
+}
