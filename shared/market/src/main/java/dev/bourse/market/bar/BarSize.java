@@ -32,6 +32,7 @@ public record BarSize(BigDecimal amount, Unit unit) implements Comparable<BarSiz
 
     public static final BarSize MINUTE = parse("1m");
     public static final BarSize DAY = parse("1d");
+    public static final BarSize SESSION = parse("session");
 
     /** The unit of a size. */
     public enum Unit {

@@ -20,6 +20,12 @@ public final class TickFlags {
     /** Kind: a split. The price is the number of new shares for {@code size} old ones. Neither has decimals. */
     public static final int SPLIT = 4;
 
+    /**
+     * Kind: a bar of a file begins. The price is its open, and the size its whole volume, unless it has
+     * {@link #NO_VOLUME}. That is not known yet, so the tick only serves to fill orders, and no state takes it.
+     */
+    public static final int BAR_OPENING = 7;
+
     /** The buyer was the aggressor. */
     public static final int BUY = 1 << 3;
 
@@ -53,6 +59,12 @@ public final class TickFlags {
     /** The trade replaces one with the same time that was just cancelled, so it is never too late. */
     public static final int CORRECTION = 1 << 11;
 
+    /** The open, high, low or last quote of a bar of a file. It takes effect with the {@link #BAR_CLOSE} that follows. */
+    public static final int BAR_PART = 1 << 12;
+
+    /** The close and the volume of a bar of a file, in the bar's last millisecond. */
+    public static final int BAR_CLOSE = 1 << 13;
+
     private static final int KIND_MASK = 7;
     private static final int PRICE_SHIFT = 16;
     private static final int SIZE_SHIFT = 21;
@@ -71,6 +83,23 @@ public final class TickFlags {
 
     public static boolean isQuote(int flags) {
         return kind(flags) == BID || kind(flags) == ASK;
+    }
+
+    public static boolean opensBar(int flags) {
+        return kind(flags) == BAR_OPENING;
+    }
+
+    public static boolean isBarPart(int flags) {
+        return (flags & BAR_PART) != 0;
+    }
+
+    public static boolean closesBar(int flags) {
+        return (flags & BAR_CLOSE) != 0;
+    }
+
+    /** Whether the tick is one of the prices with which a bar of a file ends. */
+    public static boolean isOfBar(int flags) {
+        return (flags & (BAR_PART | BAR_CLOSE)) != 0;
     }
 
     public static boolean isBuy(int flags) {

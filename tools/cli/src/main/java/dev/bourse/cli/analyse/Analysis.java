@@ -97,6 +97,15 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
         }
     }
 
+    @Override
+    public void closed(long time, List<ReplayedEngines.ClosedState> closed) {
+        if (batched != null) {
+            batched.addTogether(closed);
+        } else {
+            closed.forEach(state -> changed(state.instrument(), state.record()));
+        }
+    }
+
     private void writeSignal(Signal signal, StateView state) {
         Objects.requireNonNull(signalsTable)
                 .write(states.universe().byId(signal.instrument()).orElseThrow(), signal, state);

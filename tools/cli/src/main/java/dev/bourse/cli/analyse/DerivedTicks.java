@@ -43,7 +43,6 @@ final class DerivedTicks {
         this.calculator = new TopicCalculator(calendar, reasons::put);
         if (!symbols.isEmpty()) {
             closes.forEach(partition -> partition.interval(topics.intervalMillis()));
-            intervalEnd = Long.MIN_VALUE;
         }
     }
 
@@ -57,17 +56,27 @@ final class DerivedTicks {
                 .toList();
     }
 
-    /** The file has reached this time. Passes on the ticks of the intervals that have ended. */
-    void advance(long time) {
-        if (time >= intervalEnd) {
+    /** A tick of the file has this time. All intervals that have ended before it are published. */
+    void note(long time) {
+        if (intervalEnd == Long.MAX_VALUE && !symbols.isEmpty()) {
             intervalEnd = (Math.floorDiv(time, topics.intervalMillis()) + 1) * topics.intervalMillis();
-            publishUntil(time);
         }
     }
 
-    /** Ends the last interval. Returns the topics that never had a value, each with the reason. */
-    Map<String, String> finish() {
-        publishUntil(intervalEnd);
+    /** The end of the interval that has ticks and is not published, or else the largest long. */
+    long nextClose() {
+        return intervalEnd;
+    }
+
+    /** Passes on the ticks of that interval. */
+    void close() {
+        long end = intervalEnd;
+        intervalEnd = Long.MAX_VALUE;
+        publishUntil(end);
+    }
+
+    /** The topics that never had a value, each with the reason. */
+    Map<String, String> undefined() {
         reasons.keySet().removeAll(published);
         return reasons;
     }

@@ -62,6 +62,18 @@ public final class InputFiles {
     private @Nullable String decimalMark;
 
     @Option(
+            names = "--bar-length",
+            paramLabel = "TIME",
+            description = "Length of the bars in the files, such as 5m or 1d (default: from their spacing).")
+    private @Nullable String barLength;
+
+    @Option(
+            names = "--bar-time",
+            paramLabel = "start|end",
+            description = "Whether the time of a bar is its start or its end (default: start).")
+    private @Nullable String barTime;
+
+    @Option(
             names = "--price-decimals",
             paramLabel = "N",
             description = "Decimals of all prices. Prices with more are rejected (default: those that each"
@@ -98,6 +110,8 @@ public final class InputFiles {
         put(all, "time-unit", timeUnit);
         put(all, "date-order", dateOrder);
         put(all, "decimal-mark", decimalMark);
+        put(all, "bar-length", barLength);
+        put(all, "bar-time", barTime);
         put(all, "price-decimals", priceDecimals);
         put(all, "size-decimals", sizeDecimals);
         put(all, "max-ratio", maxRatio);

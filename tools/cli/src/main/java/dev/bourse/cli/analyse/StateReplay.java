@@ -1,5 +1,6 @@
 package dev.bourse.cli.analyse;
 
+import dev.bourse.classification.evaluation.ReplayedEngines.ClosedState;
 import dev.bourse.data.file.Recording;
 import dev.bourse.data.layout.FileTick;
 import dev.bourse.data.record.RecordVerdict;
@@ -7,22 +8,25 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;
 import dev.bourse.state.partition.StatePartition;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the ticks of a recording and of its derived topics to the states, as the state group does. Used by one
- * thread.
+ * Applies the ticks of a recording and of its derived topics to the states, as the state group does. What ends at
+ * the same time is closed for all instruments before the listener gets any of their states. Used by one thread.
  */
 public final class StateReplay {
     /** Why a state refuses a tick of a file. */
@@ -41,6 +45,17 @@ public final class StateReplay {
     private final long[] record;
     private final boolean withTimeAverages;
     private final boolean withRecords;
+    private final Map<String, InstrumentState> bySymbol = new TreeMap<>();
+
+    /** The states that have changed in the moment that is being closed. No engine has seen them yet. */
+    private final Set<InstrumentState> closing = new LinkedHashSet<>();
+
+    /** The millisecond after that moment, or the largest long if there is none. */
+    private long closingEnd = Long.MAX_VALUE;
+
+    /** No bar with indicators ends before this time. */
+    private long nextBarEnd = Long.MAX_VALUE;
+
     private long estimates;
 
     /** Follows a replay. */
@@ -58,6 +73,9 @@ public final class StateReplay {
 
         /** A tick has given this state. The array is reused. */
         void changed(Instrument instrument, long[] record);
+
+        /** Bars or intervals have ended with this millisecond, and have given these states together. */
+        void closed(long time, List<ClosedState> states);
     }
 
     /** @param engines the index and the time averages are computed if they need them */
@@ -109,33 +127,109 @@ public final class StateReplay {
         return sequences[instrument];
     }
 
-    /** Applies a tick of a recording. If the state refuses it, reports that there and returns false. */
+    /**
+     * Applies a tick of a recording, after closing the bars that have ended before it. If the state refuses it, reports
+     * that there and returns false.
+     */
     public boolean apply(FileTick tick, Recording recording) {
-        boolean applied = tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
+        long time = tick.millis();
+        closeUntil(time);
+        if (TickFlags.opensBar(tick.flags)) {
+            return true;
+        }
+        if (!closing.isEmpty() && TickFlags.isOfBar(tick.flags) && closing.contains(byId[tick.instrument])) {
+            // Two bars of one instrument end in the same millisecond.
+            release(time);
+        }
+        derived.note(time);
+        if (TickFlags.closesBar(tick.flags)) {
+            closingEnd = time + 1;
+        }
+        boolean applied = tick(tick.instrument, time, tick.price, tick.size, tick.flags);
         if (!applied) {
             recording.drop(tick, RecordVerdict.NOT_APPLIED, REFUSAL);
         }
         return applied;
     }
 
-    private boolean tick(int instrument, long time, long price, long size, int flags) {
-        derived.advance(time);
+    /** Goes through the moments at which something ends: bars of the files, intervals of topics, bars of ticks. */
+    private void closeUntil(long time) {
+        for (long end = nextClose(); end <= time; end = nextClose()) {
+            closingEnd = end;
+            if (derived.nextClose() == end) {
+                derived.close();
+            }
+            if (nextBarEnd == end) {
+                closeBars(end);
+            }
+            closingEnd = Long.MAX_VALUE;
+            release(end - 1);
+        }
+    }
 
+    private long nextClose() {
+        return Math.min(closingEnd, Math.min(derived.nextClose(), nextBarEnd));
+    }
+
+    private void closeBars(long end) {
+        nextBarEnd = Long.MAX_VALUE;
+        for (InstrumentState state : bySymbol.values()) {
+            if (state.bars().nextClose() <= end) {
+                listener.before(state, end - 1);
+                if (state.closeBars(end) && withRecords) {
+                    closing.add(state);
+                }
+            }
+            nextBarEnd = Math.min(nextBarEnd, state.bars().nextClose());
+        }
+    }
+
+    private void release(long time) {
+        if (closing.isEmpty()) {
+            return;
+        }
+        List<ClosedState> closed = new ArrayList<>(closing.size());
+        for (InstrumentState state : closing) {
+            state.writeWithoutTimeAverages(record, 0);
+            if (withTimeAverages) {
+                state.writeTimeAverages(record, 0);
+            }
+            closed.add(new ClosedState(state.instrument(), record.clone()));
+        }
+        closing.clear();
+        listener.closed(time, closed);
+    }
+
+    private boolean tick(int instrument, long time, long price, long size, int flags) {
         InstrumentState known = byId[instrument];
         InstrumentState state = known == null ? addState(instrument) : known;
         listener.before(state, time);
         long sequence = ++sequences[instrument];
-        if (!withRecords) {
-            return count(state.apply(EPOCH, sequence, time, price, size, flags));
-        }
-        StatePartition partition = states[partitions.of(instrument)];
-        if (partition.apply(EPOCH, instrument, sequence, time, price, size, flags, record)) {
-            if (withTimeAverages) {
-                state.writeTimeAverages(record, 0);
+        TickOutcome outcome;
+        if (withRecords) {
+            StatePartition partition = states[partitions.of(instrument)];
+            if (partition.apply(EPOCH, instrument, sequence, time, price, size, flags, record)) {
+                changed(state);
             }
-            listener.changed(state.instrument(), record);
+            outcome = partition.lastOutcome();
+        } else {
+            outcome = state.apply(EPOCH, sequence, time, price, size, flags);
         }
-        return count(partition.lastOutcome());
+        if (!TickFlags.isBarPart(flags)) {
+            nextBarEnd = Math.min(nextBarEnd, state.bars().nextClose());
+        }
+        return count(outcome);
+    }
+
+    private void changed(InstrumentState state) {
+        if (closingEnd != Long.MAX_VALUE) {
+            closing.add(state);
+            return;
+        }
+        if (withTimeAverages) {
+            state.writeTimeAverages(record, 0);
+        }
+        listener.changed(state.instrument(), record);
     }
 
     /** Returns whether the state has taken the tick. */
@@ -149,6 +243,7 @@ public final class StateReplay {
         partition.add(universe.byId(instrument).orElseThrow());
         InstrumentState state = partition.find(instrument).orElseThrow();
         byId[instrument] = state;
+        bySymbol.put(state.instrument().symbol(), state);
         listener.added(state);
         return state;
     }
@@ -158,16 +253,22 @@ public final class StateReplay {
         return estimates;
     }
 
-    /** Ends the derived topics. Returns those that never had a value, each with the reason. */
-    Map<String, String> finish() {
-        return derived.finish();
+    /**
+     * Closes the last bars of the files and the last interval of the derived topics. Returns the topics that never had
+     * a value, each with the reason.
+     */
+    public Map<String, String> finish() {
+        if (closingEnd != Long.MAX_VALUE) {
+            closeUntil(closingEnd);
+        }
+        if (derived.nextClose() != Long.MAX_VALUE) {
+            closeUntil(derived.nextClose());
+        }
+        return derived.undefined();
     }
 
     /** All states, sorted by symbol. */
     List<InstrumentState> states() {
-        return Arrays.stream(byId)
-                .filter(Objects::nonNull)
-                .sorted(Comparator.comparing(state -> state.instrument().symbol()))
-                .toList();
+        return List.copyOf(bySymbol.values());
     }
 }

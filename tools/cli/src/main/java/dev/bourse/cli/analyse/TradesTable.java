@@ -61,6 +61,9 @@ final class TradesTable {
     }
 
     private void tick(int id, long time, long price, long size, int flags) {
+        if (TickFlags.isTrade(flags) && TickFlags.isBarPart(flags)) {
+            return;
+        }
         if (time != now) {
             flush();
             now = time;

@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -82,9 +83,8 @@ final class BacktestCasesIT {
         for (int row = 0; row < right.size(); row++) {
             JsonArray cells = right.getJsonArray(row);
             if (cells.getValue(0) != null) {
-                assertThat(written.get(row).getFirst())
-                        .as("%s %s", what, written)
-                        .startsWith(cells.getString(0));
+                Instant time = Instant.ofEpochMilli(Long.parseLong(written.get(row).getFirst()));
+                assertThat(time.toString()).as("%s %s", what, written).startsWith(cells.getString(0));
             }
             for (int cell = 1; cell < cells.size(); cell++) {
                 if (cells.getValue(cell) != null) {

@@ -97,7 +97,7 @@ class BacktestCommandIT {
     }
 
     @Test
-    void anEngineReadsAnIndicator() throws IOException {
+    void anEngineReadsAnIndicatorAsSoonAsItsBarEnds() throws IOException {
         Path file = Files.writeString(folder.resolve("A.csv"), """
             time,price,size
             2026-03-02T10:00:00Z,10,1
@@ -113,7 +113,7 @@ class BacktestCommandIT {
 
         Path out = run(new AnalyseCommand(), file, "--bars 1m --indicators sma:2 --engines " + engine);
 
-        assertThat(columns(out, "signals", 5, 6, 7)).containsExactly("DOWN,15.0000,12");
+        assertThat(columns(out, "signals", 5, 6, 7)).containsExactly("UP,15.0000,20", "DOWN,15.0000,12");
     }
 
     @Test

@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  * was gone by then. Used by one thread.
  */
 public final class Backtest {
+    /** The volume of a bar whose file has none. */
+    public static final long NO_VOLUME = -1;
+
     private final BacktestTerms terms;
     private final TradingStrategy strategy;
     private final BacktestListener listener;
@@ -49,6 +52,9 @@ public final class Backtest {
         }
     }
 
+    /** A bar at its end, in the units of its instrument. The volume can be {@link #NO_VOLUME}. */
+    public record ClosedBar(long open, long high, long low, long close, long volume) {}
+
     /** A backtest before its first tick. */
     public Backtest(BacktestTerms terms, TradingStrategy strategy, BacktestListener listener) {
         this.terms = terms;
@@ -64,6 +70,51 @@ public final class Backtest {
      * @throws IllegalArgumentException if the tick is older than the one before
      */
     public void tick(Instrument instrument, long time, long price, long size, int flags) {
+        advance(time);
+        Listing listing = listings.computeIfAbsent(instrument.symbol(), symbol -> new Listing(instrument));
+        if (TickFlags.isQuote(flags)) {
+            listing.venue.quote(time, price, size, flags);
+        } else if (TickFlags.kind(flags) == TickFlags.SPLIT) {
+            listing.split(BigDecimal.valueOf(price), BigDecimal.valueOf(size));
+        } else if (TickFlags.isTrade(flags) && TickFlags.setsLast(flags)) {
+            listing.mark(BigDecimal.valueOf(price, instrument.priceDecimals()));
+            listing.venue.trade(time, price, size);
+        }
+    }
+
+    /**
+     * A bar begins. A bar does not show when its prices traded, so all orders that arrive before its end trade at its
+     * open.
+     *
+     * @param end the first millisecond after the bar
+     * @param volume the volume of the whole bar, which bounds the fills, or {@link #NO_VOLUME}
+     */
+    public void barOpens(Instrument instrument, long time, long end, long open, long volume) {
+        advance(time);
+        Listing listing = listings.computeIfAbsent(instrument.symbol(), symbol -> new Listing(instrument));
+        listing.mark(BigDecimal.valueOf(open, instrument.priceDecimals()));
+        List<InFlight> arriving = inFlight.stream()
+                .filter(sent -> sent.listing().equals(listing) && sent.arrival() < end)
+                .toList();
+        inFlight.removeAll(arriving);
+        arriving.forEach(listing::execute);
+        listing.venue.trade(time, open, Math.max(0, volume));
+    }
+
+    /** A bar ends with this millisecond. Its range can fill resting orders, and its close values the position. */
+    public void barCloses(Instrument instrument, long time, ClosedBar bar) {
+        advance(time);
+        Listing listing = listings.computeIfAbsent(instrument.symbol(), symbol -> new Listing(instrument));
+        listing.venue.range(time, bar.low(), bar.high(), Math.max(0, bar.volume()));
+        listing.mark(BigDecimal.valueOf(bar.close(), instrument.priceDecimals()));
+    }
+
+    /**
+     * Moves the clock, for signals that follow no tick but the end of a bar.
+     *
+     * @throws IllegalArgumentException if the time is before that of the last tick
+     */
+    public void advance(long time) {
         if (time < now) {
             throw new IllegalArgumentException("time: '" + time + "' is not allowed, allowed is " + now + " or later");
         }
@@ -75,15 +126,6 @@ public final class Backtest {
         advanceInterval(time);
         advanceDay(time);
         now = time;
-        Listing listing = listings.computeIfAbsent(instrument.symbol(), symbol -> new Listing(instrument));
-        if (TickFlags.isQuote(flags)) {
-            listing.venue.quote(time, price, size, flags);
-        } else if (TickFlags.kind(flags) == TickFlags.SPLIT) {
-            listing.split(BigDecimal.valueOf(price), BigDecimal.valueOf(size));
-        } else if (TickFlags.isTrade(flags) && TickFlags.setsLast(flags)) {
-            listing.mark(BigDecimal.valueOf(price, instrument.priceDecimals()));
-            listing.venue.trade(time, price, size);
-        }
     }
 
     /** Sets the price at which an instrument is valued after the last tick, such as the mid if it has no trades. */

@@ -191,6 +191,16 @@ final class SimulatedVenue {
         }
     }
 
+    /** Fills the resting orders whose limits the prices of a bar have passed. */
+    void range(long time, long low, long high, long volume) {
+        if (!open.isEmpty()) {
+            now = time;
+            Offer traded = new Offer(low, volume);
+            offer(traded, Side.BUY, high - 1, TimeInForce.IOC);
+            offer(traded, Side.SELL, low + 1, TimeInForce.IOC);
+        }
+    }
+
     /** Sends the orders that are not in the book to it. The rest of a market order waits for the next offer. */
     private void take(Offer buyer, Offer seller) {
         for (OpenOrder order : List.copyOf(open.values())) {

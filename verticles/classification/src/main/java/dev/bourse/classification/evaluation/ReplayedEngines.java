@@ -36,6 +36,10 @@ public final class ReplayedEngines {
     private final StateView view = new StateView();
     private int size;
 
+    /** The state of an instrument at the close of a bar. Nobody changes the record. */
+    @SuppressWarnings("ArrayRecordComponent") // passes the array on and is never compared
+    public record ClosedState(Instrument instrument, long[] record) {}
+
     /** Receives the signals. */
     @FunctionalInterface
     public interface Listener {
@@ -62,6 +66,29 @@ public final class ReplayedEngines {
             flush();
             market.put(instrument.symbol(), record.clone());
         }
+        append(instrument, record);
+    }
+
+    /**
+     * Adds the states of bars that have closed at the same time. Each of them is evaluated with all of them in the
+     * market, so their order has no effect.
+     */
+    public void addTogether(List<ClosedState> states) {
+        int time = StateField.TIME.ordinal();
+        // A close by time has the sequence of the last tick, so only its time tells their signals apart.
+        boolean sameTime = size > 0
+                && states.stream().anyMatch(state -> state.record()[time] == records[(size - 1) * layout.stride() + time]);
+        List<ClosedState> seen = states.stream()
+                .filter(state -> watched.contains(state.instrument().symbol()))
+                .toList();
+        if (size > 0 && (sameTime || !seen.isEmpty())) {
+            flush();
+        }
+        seen.forEach(state -> market.put(state.instrument().symbol(), state.record()));
+        states.forEach(state -> append(state.instrument(), state.record()));
+    }
+
+    private void append(Instrument instrument, long[] record) {
         System.arraycopy(record, 0, records, size * layout.stride(), layout.stride());
         instruments[size++] = instrument.id();
         if (size == BATCH) {
@@ -84,7 +111,8 @@ public final class ReplayedEngines {
                 Signal next = results.get(engine).peek();
                 if (next != null
                         && next.instrument() == states.instrument(row)
-                        && next.cause().sequence() == states.value(row, StateField.SEQUENCE)) {
+                        && next.cause().sequence() == states.value(row, StateField.SEQUENCE)
+                        && next.cause().time() == states.value(row, StateField.TIME)) {
                     passIfChanged(engine, results.get(engine).remove(), row);
                 }
             }

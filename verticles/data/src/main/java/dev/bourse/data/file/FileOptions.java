@@ -2,11 +2,13 @@ package dev.bourse.data.file;
 
 import dev.bourse.data.layout.ColumnRole;
 import dev.bourse.data.layout.ReadHints;
+import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.file.BoundedInput;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.EnumSet;
@@ -45,12 +47,22 @@ public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalIn
                 choice(settings, "data.file.time-unit", ReadHints.Unit.class),
                 choice(settings, "data.file.date-order", ReadHints.DateOrder.class),
                 choice(settings, "data.file.decimal-mark", ReadHints.DecimalMark.class),
+                parsed(settings, "data.file.bar-length", FileOptions::barLength, "a time such as 5m, 1d, 1w or 1mo"),
+                choice(settings, "data.file.bar-time", ReadHints.BarStamp.class),
                 CalendarOptions.from(settings).calendar());
         return new FileOptions(
                 hints,
                 decimals(settings, "data.file.price-decimals"),
                 decimals(settings, "data.file.size-decimals"),
                 settings.integer(MAX_RATIO, BoundedInput.DEFAULT_RATIO, 1, 1_000_000));
+    }
+
+    private static BarSize barLength(String text) {
+        BarSize size = BarSize.parse(text);
+        if (!size.isTime() || size.nominalMillis() > Duration.ofDays(372).toMillis()) {
+            throw new IllegalArgumentException(text + " is no time of up to a year");
+        }
+        return size;
     }
 
     private static OptionalInt decimals(Settings settings, String key) {

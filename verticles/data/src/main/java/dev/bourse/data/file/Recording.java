@@ -11,12 +11,15 @@ import dev.bourse.data.record.TickSink;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.TickFlags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +40,9 @@ public final class Recording implements AutoCloseable {
     private final List<RecordedSymbol> symbols = new ArrayList<>();
     private final RowLedger ledger;
     private final ReadListener listener;
+    private long read;
     private long ticks;
+    private long openings;
     private Universe universe = Universe.EMPTY;
 
     private Recording(ReadListener listener) {
@@ -94,12 +99,16 @@ public final class Recording implements AutoCloseable {
 
     /** Passes all ticks to the sink, on the calling thread. */
     public void forEach(TickSink sink) throws IOException {
-        replay(tick -> sink.tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags));
+        replay(tick -> {
+            if (!TickFlags.opensBar(tick.flags)) {
+                sink.tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
+            }
+        });
     }
 
     /**
      * Passes on all ticks on the calling thread, while a second thread merges and converts the next ones. A tick is
-     * valid only during its call.
+     * valid only during its call. Only this method also passes on each {@link TickFlags#BAR_OPENING}.
      */
     public void replay(Consumer<FileTick> receiver) throws IOException {
         replay(receiver, null);
@@ -111,7 +120,7 @@ public final class Recording implements AutoCloseable {
      * @param second an executor with a single thread, or null for a new one
      */
     public void replay(Consumer<FileTick> receiver, @Nullable ExecutorService second) throws IOException {
-        long total = report().ticks();
+        long total = report().ticks() + openings;
         long done = 0;
         try (Prefetcher<Block> blocks = new Prefetcher<>(Block::new, from(0)::fill, second)) {
             for (Block block = blocks.next(); block.size > 0; block = blocks.next()) {
@@ -133,7 +142,8 @@ public final class Recording implements AutoCloseable {
     }
 
     private void load(List<Path> paths, FileOptions options) throws IOException {
-        try (FileLoader loader = new FileLoader(options, numbers, ledger, this::add)) {
+        try (BarRows bars = new BarRows(options.hints());
+                FileLoader loader = new FileLoader(options, numbers, ledger, tick -> take(tick, bars))) {
             for (Path path : paths) {
                 SourceFile.forEach(
                         path,
@@ -141,19 +151,54 @@ public final class Recording implements AutoCloseable {
                         listener,
                         file -> listener.understood(file.name(), loader.load(file)));
             }
+            addBars(bars);
             ledger.counters().ticks(ticks);
         }
         sorter.finish();
     }
 
-    private void add(FileTick tick) {
+    private void take(FileTick tick, BarRows bars) {
         while (tick.symbol >= symbols.size()) {
-            symbols.add(new RecordedSymbol(
-                    numbers.byId(symbols.size()).orElseThrow().symbol()));
+            symbols.add(new RecordedSymbol(nameOf(symbols.size())));
         }
-        symbols.get(tick.symbol).add(tick);
+        if (tick.local == FileTick.NOT_LOCAL) {
+            add(tick);
+        } else {
+            bars.add(tick);
+        }
+        progress("read", ++read, 0);
+    }
+
+    private String nameOf(int symbol) {
+        return numbers.byId(symbol).orElseThrow().symbol();
+    }
+
+    private void addBars(BarRows bars) throws IOException {
+        List<Integer> byName = IntStream.range(0, symbols.size())
+                .boxed()
+                .sorted(Comparator.comparing(this::nameOf))
+                .toList();
+        int[] ranks = new int[byName.size()];
+        for (int rank = 0; rank < ranks.length; rank++) {
+            ranks[byName.get(rank)] = rank;
+        }
+        List<String> notes = bars.finish(symbol -> ranks[symbol], this::add, (close, verdict) -> {
+            ledger.counters().ticks(1);
+            drop(close, verdict, "another bar has the same symbol and time, but other values");
+        });
+        if (!notes.isEmpty()) {
+            listener.understood("all files", notes);
+        }
+    }
+
+    private void add(FileTick tick) {
+        if (TickFlags.opensBar(tick.flags)) {
+            openings++;
+        } else {
+            symbols.get(tick.symbol).add(tick);
+            ticks++;
+        }
         sorter.add(tick);
-        progress("read", ++ticks, 0);
     }
 
     private void progress(String step, long done, long total) {
@@ -188,15 +233,15 @@ public final class Recording implements AutoCloseable {
             long done = 0;
             for (Cursor all = from(0); all.advance(); ) {
                 symbols.get(all.tick.symbol).matchCancel(all.tick);
-                progress("checked", ++done, ticks);
+                progress("checked", ++done, ticks + openings);
             }
         }
         if (symbols.stream().anyMatch(RecordedSymbol::mayLoseTicks)) {
             long done = 0;
             for (Cursor all = from(0); all.advance(); ) {
                 RecordVerdict verdict = all.evaluate();
-                progress("checked", ++done, ticks);
-                if (verdict != RecordVerdict.ACCEPTED) {
+                progress("checked", ++done, ticks + openings);
+                if (verdict != RecordVerdict.ACCEPTED && !TickFlags.opensBar(all.tick.flags)) {
                     drop(all.tick, verdict, detail(verdict, symbols.get(all.tick.symbol)));
                 }
             }
@@ -243,6 +288,9 @@ public final class Recording implements AutoCloseable {
         /** Passes the next tick to the sink. Returns false at the end. */
         public boolean next(TickSink sink) throws IOException {
             boolean found = advanceToAccepted();
+            while (found && TickFlags.opensBar(tick.flags)) {
+                found = advanceToAccepted();
+            }
             if (found) {
                 sink.tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
             }

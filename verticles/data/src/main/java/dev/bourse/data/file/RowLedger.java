@@ -41,13 +41,18 @@ final class RowLedger {
         return rowZero ^ row;
     }
 
+    /** The number of the file with a row. */
+    static int file(long origin) {
+        return (int) (origin >>> ROW_BITS);
+    }
+
     RecordCounters counters() {
         return counters;
     }
 
     /** Counts and reports a row that is dropped. */
     void reject(long origin, RecordVerdict verdict, String text, String detail) {
-        int file = (int) (origin >>> ROW_BITS);
+        int file = file(origin);
         long row = (reversed.get(file) ? ~origin : origin) & LAST_ROW;
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         Rejection rejection = Rejection.of(row, verdict, bytes, 0, bytes.length);

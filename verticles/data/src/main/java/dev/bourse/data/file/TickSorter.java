@@ -35,6 +35,7 @@ final class TickSorter implements AutoCloseable {
     private static final int FIELDS = 6;
 
     private final int runTicks;
+    private final boolean ranked;
     private final List<Run> runs = new ArrayList<>();
     private final long[] written = new long[FIELDS];
     private long[] ticks = new long[FIELDS * 1024];
@@ -50,7 +51,17 @@ final class TickSorter implements AutoCloseable {
     private record Run(long position, int ticks, long lastNanos) {}
 
     TickSorter(int runTicks) {
+        this(runTicks, true);
+    }
+
+    private TickSorter(int runTicks, boolean ranked) {
         this.runTicks = runTicks;
+        this.ranked = ranked;
+    }
+
+    /** Sorts by time and origin alone, so that the ticks of a row stay together and in their order. */
+    static TickSorter ofWholeRows(int runTicks) {
+        return new TickSorter(runTicks, false);
     }
 
     void add(FileTick tick) {
@@ -119,11 +130,11 @@ final class TickSorter implements AutoCloseable {
         }
     }
 
-    private static int compare(long[] one, int at, long[] other, int otherAt) {
+    private int compare(long[] one, int at, long[] other, int otherAt) {
         if (one[at + NANOS] != other[otherAt + NANOS]) {
             return Long.compare(one[at + NANOS], other[otherAt + NANOS]);
         }
-        int byRank = Long.compare(rank(one, at), rank(other, otherAt));
+        int byRank = ranked ? Long.compare(rank(one, at), rank(other, otherAt)) : 0;
         return byRank != 0 ? byRank : Long.compare(one[at + ORIGIN], other[otherAt + ORIGIN]);
     }
 

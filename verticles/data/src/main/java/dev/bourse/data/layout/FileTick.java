@@ -13,6 +13,9 @@ public final class FileTick {
     /** Nanoseconds of a millisecond. */
     public static final long MILLI = 1_000_000;
 
+    /** The {@link #local} time of a tick that keeps its time. */
+    public static final long NOT_LOCAL = Long.MIN_VALUE;
+
     /** Number of the symbol, in the order of their first rows. */
     public int symbol;
 
@@ -23,12 +26,18 @@ public final class FileTick {
     public long nanos;
 
     /**
+     * The time as the file's clocks show it, for a row of a bar or of a split. The date of a daily bar comes from it.
+     * Only valid while the file is read.
+     */
+    public long local = NOT_LOCAL;
+
+    /**
      * Above 0 and in their order for ids that are numbers. Below 0 for the hash of any other id. The id of a quote only
      * gives it its place among the trades.
      */
     public long id;
 
-    /** The file and the row, in the order that ticks of the same time have. */
+    /** The file and the row, in the order that ticks of the same time have. An opening has its bar's end here. */
     public long origin;
 
     public long price;
@@ -42,6 +51,11 @@ public final class FileTick {
     /** An id that names a trade, but leaves it at its place in the file. */
     public static long unorderedId(long bits) {
         return bits | Long.MIN_VALUE;
+    }
+
+    /** The first millisecond after the bar that this tick opens. */
+    public long barEnd() {
+        return Math.ceilDiv(origin, MILLI);
     }
 
     /** Milliseconds since 1970. */

@@ -15,10 +15,8 @@ import java.util.stream.Stream;
  * @param columns see {@link ColumnRole#parseColumns}
  * @param zone of times without one
  * @param timeUnit of times that count from midnight
- * @param days whether a time only names a day, by its midnight at the venue
  */
-record KnownLayout(
-        String name, Pattern sign, String columns, ZoneId zone, Optional<ReadHints.Unit> timeUnit, boolean days) {
+record KnownLayout(String name, Pattern sign, String columns, ZoneId zone, Optional<ReadHints.Unit> timeUnit) {
     static final KnownLayout NONE = of("", "", "");
 
     private static final String NEW_YORK = "America/New_York";
@@ -53,7 +51,7 @@ record KnownLayout(
             // A single trade has an open of 0, and its quote as high and low.
             of("Sierra Chart trades", SIERRA + "[^,]*,[^,]*,0(\\.0+)?,.*", "price=6,size=7"),
             of("Sierra Chart bars", SIERRA + ".*", "close=6"),
-            named("yfinance days", "Date Close Dividends", "").ofDays(),
+            named("yfinance days", "Date Close Dividends", ""),
             named("MetaTrader bars", "<TICKVOL> <VOL>", "size=<TICKVOL>"),
             of("yfinance", ".*\\|Price,.*\\|Ticker,.*", "time=1"),
             of("CryptoDataDownload", "(?i).*\\|unix,date,symbol,open,high,low,close,volume usd.*", "size=9"),
@@ -151,7 +149,7 @@ record KnownLayout(
     }
 
     private static KnownLayout of(String name, String sign, String columns) {
-        return new KnownLayout(name, Pattern.compile(sign), columns, ZoneId.of("UTC"), Optional.empty(), false);
+        return new KnownLayout(name, Pattern.compile(sign), columns, ZoneId.of("UTC"), Optional.empty());
     }
 
     /** A layout that has all of these names, in any order. */
@@ -172,14 +170,10 @@ record KnownLayout(
     }
 
     private KnownLayout in(String otherZone) {
-        return new KnownLayout(name, sign, columns, ZoneId.of(otherZone), timeUnit, days);
+        return new KnownLayout(name, sign, columns, ZoneId.of(otherZone), timeUnit);
     }
 
     private KnownLayout fromMidnight() {
-        return new KnownLayout(name, sign, columns, zone, Optional.of(ReadHints.Unit.MS), days);
-    }
-
-    private KnownLayout ofDays() {
-        return new KnownLayout(name, sign, columns, zone, timeUnit, true);
+        return new KnownLayout(name, sign, columns, zone, Optional.of(ReadHints.Unit.MS));
     }
 }

@@ -84,8 +84,7 @@ public final class PlainTrades {
                         .filter(layout::has)
                         .allMatch(role -> CODED.contains(role) || OTHERS.contains(role))
                 && !(layout.has(ColumnRole.SIDE) && layout.has(ColumnRole.MAKER_SIDE))
-                && !(layout.has(ColumnRole.CONDITIONS) && layout.has(ColumnRole.CONDITION_MASK))
-                && !layout.known().days();
+                && !(layout.has(ColumnRole.CONDITIONS) && layout.has(ColumnRole.CONDITION_MASK));
     }
 
     /** A role without a column is always 0, or an empty word. */

@@ -1,5 +1,6 @@
 package dev.bourse.data.layout;
 
+import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Decimals;
 import java.time.LocalDate;
@@ -15,6 +16,8 @@ import java.util.Optional;
  * @param zone zone of times that have none
  * @param date date of times of day
  * @param timeUnit unit of times that are numbers
+ * @param barLength the length of all bars
+ * @param barTime which moment of a bar its time is
  * @param calendar gives the start of a date without a time, if no zone is set
  */
 public record ReadHints(
@@ -25,7 +28,15 @@ public record ReadHints(
         Optional<Unit> timeUnit,
         Optional<DateOrder> dateOrder,
         Optional<DecimalMark> decimalMark,
+        Optional<BarSize> barLength,
+        Optional<BarStamp> barTime,
         TradingCalendar calendar) {
+
+    /** Whether the time in the row of a bar is its start or its end. */
+    public enum BarStamp {
+        START,
+        END
+    }
 
     /** The unit of a time that is a number. */
     public enum Unit {

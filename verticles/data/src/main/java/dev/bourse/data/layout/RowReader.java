@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the rows of one file into ticks, as its {@link Survey} has understood them. Used by one thread. */
@@ -37,6 +38,7 @@ public final class RowReader {
         private final SameSecond shortcut;
         private final RowTicks ticks;
         private final boolean hasReceiveTime;
+        private final boolean hasBarsOrSplits;
         private boolean described;
 
         Shape(Row first) {
@@ -47,6 +49,9 @@ public final class RowReader {
             ticks = new RowTicks(layout, new NumberText(survey.mark()), notes);
             hasReceiveTime =
                     layout.has(ColumnRole.TIME) && layout.name(ColumnRole.TIME).equals(Row.RECEIVED);
+            hasBarsOrSplits = layout.has(ColumnRole.CLOSE)
+                    || Stream.of(ColumnRole.PRICE, ColumnRole.BID, ColumnRole.ASK)
+                            .noneMatch(layout::has);
         }
     }
 
@@ -119,7 +124,8 @@ public final class RowReader {
     }
 
     private void emit(Shape shape, Row row, long origin, Consumer<FileTick> sink) {
-        long nanos = shape.shortcut.read(row);
+        long nanos = shape.hasBarsOrSplits ? shape.times.read(row) : shape.shortcut.read(row);
+        long local = shape.hasBarsOrSplits ? shape.times.local(nanos) : FileTick.NOT_LOCAL;
         int symbol = symbol(shape.layout, row);
         if (!shape.described) {
             describe(shape, row, nanos);
@@ -135,6 +141,7 @@ public final class RowReader {
             FileTick tick = shape.ticks.tick(index);
             tick.symbol = symbol;
             tick.nanos = nanos;
+            tick.local = local;
             tick.origin = origin;
             sink.accept(tick);
         }
@@ -183,8 +190,7 @@ public final class RowReader {
             notes.accept("no column has the symbol, it is " + symbolOfFile + " (--symbol)");
         }
         if (layout.has(ColumnRole.CLOSE)) {
-            notes.accept(
-                    "all prices of a bar get its time, so shorter bars have no meaning, and trades are not counted");
+            notes.accept("shorter bars than those of the file have no meaning, and trades are not counted");
         } else if (layout.has(ColumnRole.PRICE)
                 && !layout.has(ColumnRole.SIZE)
                 && !layout.has(ColumnRole.SIGNED_SIZE)) {

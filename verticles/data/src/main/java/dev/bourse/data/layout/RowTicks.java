@@ -27,6 +27,7 @@ final class RowTicks {
     /** The price of an empty side in the files of Databento. */
     private static final byte[] UNDEFINED = Long.toString(Long.MAX_VALUE).getBytes(StandardCharsets.US_ASCII);
 
+    private static final int BAR_PART = TickFlags.BAR_PART | TickFlags.NO_VOLUME;
     private static final int RATIO_DECIMALS = 12;
     private static final int MAX_OLD_SHARES = 1_000;
     private static final Pattern RATIO =
@@ -174,12 +175,14 @@ final class RowTicks {
                 rising ? ColumnRole.LOW : ColumnRole.HIGH,
                 rising ? ColumnRole.HIGH : ColumnRole.LOW)) {
             if (layout.has(role)) {
-                priced(row, role, TickFlags.NO_VOLUME);
+                priced(row, role, BAR_PART | (role == ColumnRole.OPEN ? 0 : TickFlags.NO_LAST));
             }
         }
-        FileTick last = priced(row, ColumnRole.CLOSE, TickFlags.NO_COUNT);
+        FileTick last = priced(row, ColumnRole.CLOSE, TickFlags.BAR_CLOSE | TickFlags.NO_COUNT);
         if (has(row, ColumnRole.SIZE)) {
             size(row, ColumnRole.SIZE, last);
+        } else {
+            last.flags |= TickFlags.NO_VOLUME;
         }
         // With ids, a bar counts once if two files overlap.
         for (int index = first; index < count && layout.has(ColumnRole.OPEN); index++) {

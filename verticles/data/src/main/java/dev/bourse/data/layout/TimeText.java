@@ -49,6 +49,7 @@ final class TimeText {
     private long lastNanos;
     private long localSecond = -1;
     private long localOffset;
+    private long written;
     private String form = "";
     private byte[] bytes = {};
     private int at;
@@ -119,12 +120,24 @@ final class TimeText {
         return unit.orElse(used) == used && count < END / used.nanos ? count * used.nanos : Cell.NOT_PLAIN;
     }
 
+    /**
+     * The time that was read last, as nanoseconds since 1970 on the file's clocks. A number or a time in UTC is moved to
+     * the file's zone, unless it is a midnight, which names its date.
+     */
+    long local(long nanos) {
+        if (written != FileTick.NOT_LOCAL || nanos % (DAY_SECONDS * SECOND) == 0) {
+            return written == FileTick.NOT_LOCAL ? nanos : written;
+        }
+        return nanos + zone.getRules().getOffset(Instant.EPOCH.plusNanos(nanos)).getTotalSeconds() * SECOND;
+    }
+
     /** Says how the last time was read. */
     String form() {
         return form.replace("ZONE", zone.getId());
     }
 
     private long parse(Row row) {
+        written = FileTick.NOT_LOCAL;
         select(row, ColumnRole.TIME);
         int digits = digitsAhead();
         boolean number = digits > 0
@@ -142,7 +155,8 @@ final class TimeText {
             return inZone(row, day, timeOfDay());
         }
         readDate();
-        if ((at == end || layout.known().days()) && hints.zone().isEmpty()) {
+        if (at == end && hints.zone().isEmpty()) {
+            written = date.toEpochDay() * DAY_SECONDS * SECOND;
             form = "dates of the trading calendar";
             return Duration.between(Instant.EPOCH, hints.calendar().bounds(date).start())
                     .toNanos();
@@ -246,7 +260,10 @@ final class TimeText {
             lastSecond = second;
             lastDay = day;
         }
-        return lastNanos + nanoOfDay % SECOND;
+        long nanos = lastNanos + nanoOfDay % SECOND;
+        long shown = day.toEpochDay() * DAY_SECONDS * SECOND + nanoOfDay;
+        written = shown == nanos ? FileTick.NOT_LOCAL : shown;
+        return nanos;
     }
 
     private long startOfSecond(Row row, LocalDate day, long second) {

@@ -86,7 +86,7 @@ final class RealFilesTest {
         assertThat(report.ticks()).isEqualTo(140_896);
         assertThat(report.rejected()).isEmpty();
         assertThat(sums).hasSize(56);
-        assertThat(Instant.ofEpochMilli(firstTime)).isEqualTo(Instant.parse("2003-01-02T00:00:00Z"));
+        assertThat(Instant.ofEpochMilli(firstTime)).isEqualTo(Instant.parse("2003-01-02T23:59:59.999Z"));
     }
 
     @Test

@@ -110,7 +110,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         }
     }
 
-    /** Notes that the bars before the newest one have changed. */
+    /** Notes that the completed bars have changed, or that there is a further one. */
     final void completedBarsChanged() {
         if (indicators != null) {
             indicators.invalidate();
@@ -121,13 +121,25 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         return indicators != null;
     }
 
-    /** Writes the indicators of the newest completed bar into a state record. Returns the index after them. */
-    final int writeIndicators(long[] record, int at) {
+    /** The end of the newest bar if time ends it, and that is after {@code closedUntil}. Else the largest long. */
+    final long nextClose(long closedUntil) {
+        return size.isTime() && !open.isEmpty() && open.getLast().end > closedUntil
+                ? open.getLast().end
+                : Long.MAX_VALUE;
+    }
+
+    /**
+     * Writes the indicators of the newest completed bar into a state record. Returns the index after them.
+     *
+     * @param closedUntil a bar of time is complete if it ends up to then, even if no later one has begun
+     */
+    final int writeIndicators(long[] record, int at, long closedUntil) {
         SeriesIndicators present = Objects.requireNonNull(indicators);
         if (present.isStale()) {
+            int forming = !size.isTime() || nextClose(closedUntil) != Long.MAX_VALUE ? 1 : 0;
             present.refresh(
                     open.stream()
-                            .limit(Math.max(0, open.size() - 1))
+                            .limit(Math.max(0, open.size() - forming))
                             .map(this::value)
                             .toList(),
                     scale);

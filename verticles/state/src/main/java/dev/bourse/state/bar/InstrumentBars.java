@@ -28,6 +28,9 @@ public final class InstrumentBars {
      */
     private final MutableBar pending = new MutableBar();
 
+    /** The bars of time that end up to this millisecond are complete. */
+    private long closedUntil;
+
     /** @param latenessMillis how much older than the newest tick a tick may be */
     public InstrumentBars(Instrument instrument, BarRules rules, MarketCalendar calendar, long latenessMillis) {
         Scale scale = Scale.of(instrument);
@@ -58,6 +61,30 @@ public final class InstrumentBars {
         for (ActivityBars series : ofActivity) {
             series.add(time, price, size, flags);
         }
+        if (time < closedUntil) {
+            flush();
+            Arrays.stream(withIndicators).forEach(BarSeries::completedBarsChanged);
+        }
+    }
+
+    /** The next time at which a bar with indicators ends, or the largest long if there is no such bar. */
+    public long nextClose() {
+        long next = Long.MAX_VALUE;
+        for (BarSeries series : withIndicators) {
+            next = Math.min(next, series.nextClose(closedUntil));
+        }
+        return next;
+    }
+
+    /** Time has reached this millisecond. The indicators now include the bars that end up to it. */
+    public void closeUntil(long end) {
+        for (BarSeries series : withIndicators) {
+            if (series.nextClose(closedUntil) <= end) {
+                flush();
+                series.completedBarsChanged();
+            }
+        }
+        closedUntil = Math.max(closedUntil, end);
     }
 
     /** Adds a trade that is beyond the lateness to the kept bars. The kept trades must have it already. */
@@ -171,7 +198,7 @@ public final class InstrumentBars {
     public void write(long[] record, int at) {
         int column = at;
         for (BarSeries series : withIndicators) {
-            column = series.writeIndicators(record, column);
+            column = series.writeIndicators(record, column, closedUntil);
         }
     }
 
@@ -179,6 +206,9 @@ public final class InstrumentBars {
     public void transfer(Snapshot snapshot, Scale scale) {
         for (BarSeries series : all()) {
             series.transfer(snapshot, scale);
+        }
+        if (snapshot.since(3)) {
+            closedUntil = snapshot.number("closed until", closedUntil);
         }
     }
 }

@@ -155,6 +155,21 @@ public final class InstrumentState {
         return outcome;
     }
 
+    /**
+     * Completes the bars that end up to a time which the market has reached, without a tick of this instrument.
+     *
+     * @return whether an indicator has a new bar. The record then has the last millisecond before that time, and the
+     *     sequence of the last tick
+     */
+    public boolean closeBars(long end) {
+        if (bars.nextClose() > end) {
+            return false;
+        }
+        bars.closeUntil(end);
+        appliedTime = Math.max(appliedTime, end - 1);
+        return hasTicks();
+    }
+
     private static boolean isValid(long time, long price, long size) {
         return time >= 0
                 && time < END_OF_TIME
@@ -202,7 +217,8 @@ public final class InstrumentState {
             bars.clear();
         }
         if (source != Source.TRADES) {
-            source = TickFlags.setsLast(flags) ? Source.TRADES : Source.CONDITIONAL_TRADES;
+            boolean setsLast = TickFlags.setsLast(flags) && !TickFlags.isBarPart(flags);
+            source = setsLast ? Source.TRADES : Source.CONDITIONAL_TRADES;
         }
         if (!barsOnly && trades.add(time, price, size, flags) && quotes != null) {
             quotes.tradedAt(time);
@@ -213,6 +229,12 @@ public final class InstrumentState {
             bars.add(time, price, size, flags);
         }
         newestTrade = Math.max(newestTrade, time);
+        if (TickFlags.isBarPart(flags)) {
+            return TickOutcome.HELD;
+        }
+        if (TickFlags.closesBar(flags)) {
+            bars.closeUntil(time + 1);
+        }
         return time == newestTrade ? TickOutcome.APPLIED : TickOutcome.CORRECTED;
     }
 
@@ -230,7 +252,7 @@ public final class InstrumentState {
             bars.add(time, mid, 0, TickFlags.NO_VOLUME);
             trades.add(time, mid, 0, TickFlags.NO_VOLUME);
         }
-        return TickOutcome.APPLIED;
+        return TickFlags.isBarPart(flags) ? TickOutcome.HELD : TickOutcome.APPLIED;
     }
 
     private Quotes quotes() {

@@ -35,7 +35,9 @@ final class Session {
             return;
         }
         range.add(time, price, flags);
-        count(1, price, size, flags);
+        if (!TickFlags.isBarPart(flags)) {
+            count(1, price, size, flags);
+        }
     }
 
     /** Removes a trade. Returns false if the prices are an estimate then. */

@@ -46,9 +46,12 @@ final class TradeStatistics implements KnownPrices {
         return session;
     }
 
-    /** Adds a trade. Returns whether its price is the last price now. */
+    /** Adds a trade. Returns whether its price is the last price now. Of a bar, only the close counts as a trade. */
     boolean add(long time, long price, long size, int flags) {
         session.add(calendar, time, price, size, flags);
+        if (TickFlags.isBarPart(flags)) {
+            return false;
+        }
         if (!TickFlags.setsLast(flags)) {
             ringOf(flags).insert(time, price, size, flags);
             return false;
