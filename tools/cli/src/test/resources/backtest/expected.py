@@ -17,47 +17,61 @@ CASH, CENT, DAY = Decimal(100_000), Decimal("0.01"), 86_400_000
 with open(sys.argv[1]) as file:
     ticks = [(int(t), s, Decimal(p), int(q)) for t, s, p, q in list(csv.reader(file))[1:]]
 symbols = {tick[1] for tick in ticks}
-
-
-def fills_of(symbol):
-    """Yields the index of the tick, the signed quantity, the price and the fee."""
-    prices, sent, direction, position, target, due = [], [], 0, 0, 0, 0
-    for index, (time, name, price, size) in enumerate(ticks):
-        if name != symbol:
-            continue
-        while sent and sent[0][0] + 250 < time:
-            target, due = sent.pop(0)[1], Decimal(0)
-        if quantity := max(-size, min(size, target - position)):
-            paid = price + (price * Decimal("0.00015")).quantize(CENT, ROUND_UP).copy_sign(quantity)
-            before, due = due, due + abs(quantity) * (paid * Decimal("0.00025") + Decimal("0.003"))
-            position += quantity
-            fee = due.quantize(CENT, ROUND_DOWN) - before.quantize(CENT, ROUND_DOWN)
-            yield index, (quantity, paid, fee)
-        if len(prices) >= 20:
-            now = (price > max(prices[-20:])) - (price < min(prices[-20:]))
-            if now != direction:
-                direction = now
-                sent.append((time, now * int(CASH / len(symbols) / price)))
-        prices.append(price)
-
-
-fills = dict(fill for symbol in symbols for fill in fills_of(symbol))
 cash, held, last, spent = CASH, dict.fromkeys(symbols, 0), {}, dict.fromkeys(symbols, 0)
 trades, trips, curve, closes = [], [], [CASH], {ticks[0][0] // DAY * DAY: CASH}
-for index, (time, symbol, last[symbol], _) in enumerate(ticks):
-    curve.append(cash + sum(held[each] * last[each] for each in last))
-    if index in fills:
-        quantity, price, fee = fills[index]
-        step = 1 if quantity > 0 else -1
-        for _ in range(abs(quantity)):
-            held[symbol] += step
-            spent[symbol] += step * price + fee / abs(quantity)
-            if held[symbol] == 0:
-                trips.append(round(-spent[symbol], 12))
-                spent[symbol] = 0
-        cash -= quantity * price + fee
-        curve.append(cash + sum(held[each] * last[each] for each in last))
-        trades.append(f"{time},{symbol},{abs(quantity)},{price:.2f},{fee},{held[symbol]}")
+prices, sent = {each: [] for each in symbols}, {each: [] for each in symbols}
+direction, wanted, due = (dict.fromkeys(symbols, 0) for _ in range(3))
+fills = []
+
+
+def equity_now():
+    return cash + sum(held[each] * last[each] for each in last)
+
+
+def fee_of(price):
+    return price * Decimal("0.00025") + Decimal("0.003")
+
+
+def fill(time, symbol, price, size):
+    """Trades what is still wanted, as far as the equity covers all positions and the size allows."""
+    global cash
+    step = 1 if wanted[symbol] > 0 else -1
+    slippage = (price * Decimal("0.00015")).quantize(CENT, ROUND_UP)
+    others = sum(abs(held[each] * last[each]) for each in last if each != symbol)
+    affordable = int((equity_now() - others - step * held[symbol] * price) / (price + slippage + fee_of(price)))
+    wanted[symbol] = step * min(abs(wanted[symbol]), max(affordable, -step * held[symbol], 0))
+    quantity = min(abs(wanted[symbol]), size)
+    if quantity == 0:
+        return
+    paid = price + step * slippage
+    before, due[symbol] = due[symbol], due[symbol] + quantity * fee_of(paid)
+    fee = due[symbol].quantize(CENT, ROUND_DOWN) - before.quantize(CENT, ROUND_DOWN)
+    for _ in range(quantity):
+        held[symbol] += step
+        spent[symbol] += step * paid + fee / quantity
+        if held[symbol] == 0:
+            trips.append(round(-spent[symbol], 12))
+            spent[symbol] = 0
+    wanted[symbol] -= step * quantity
+    cash -= step * quantity * paid + fee
+    curve.append(equity_now())
+    fills.append((quantity, paid, fee))
+    trades.append(f"{time},{symbol},{quantity},{paid:.2f},{fee},{held[symbol]}")
+
+
+for time, symbol, price, size in ticks:
+    while sent[symbol] and sent[symbol][0][0] + 250 < time:
+        wanted[symbol], due[symbol] = sent[symbol].pop(0)[1] - held[symbol], Decimal(0)
+    last[symbol] = price
+    curve.append(equity_now())
+    if wanted[symbol]:
+        fill(time, symbol, price, size)
+    if len(prices[symbol]) >= 20:
+        now = (price > max(prices[symbol][-20:])) - (price < min(prices[symbol][-20:]))
+        if now != direction[symbol]:
+            direction[symbol] = now
+            sent[symbol].append((time, now * int(equity_now() / len(symbols) / price)))
+    prices[symbol].append(price)
     closes[time // DAY * DAY + DAY] = curve[-1]
 
 peak = CASH
@@ -67,8 +81,8 @@ returns = [after / before - 1 for before, after in zip(days, days[1:])]
 wins = [trip for trip in trips if trip > 0]
 measures = [
     f"net_profit,{curve[-1] - CASH:.2f}",
-    f"fees,{sum(fee for _, _, fee in fills.values())}",
-    f"turnover,{sum(abs(quantity) * price for quantity, price, _ in fills.values()):.2f}",
+    f"fees,{sum(fee for _, _, fee in fills)}",
+    f"turnover,{sum(quantity * price for quantity, price, _ in fills):.2f}",
     f"max_drawdown_amount,{max(falls)[0]:.2f}",
     f"max_drawdown,{max(fall / top for fall, top in falls):.6f}",
     f"round_trips,{len(trips)}",

@@ -20,6 +20,9 @@ public final class TickFlags {
     /** Kind: a split. The price is the number of new shares for {@code size} old ones. Neither has decimals. */
     public static final int SPLIT = 4;
 
+    /** Kind: the dividend in a row of a file. The price is the amount. A recording keeps it apart from its ticks. */
+    public static final int DIVIDEND = 6;
+
     /**
      * Kind: a bar of a file begins. The price is its open, and the size its whole volume, unless it has
      * {@link #NO_VOLUME}. That is not known yet, so the tick only serves to fill orders, and no state takes it.

@@ -9,6 +9,8 @@ import dev.bourse.data.file.Recording;
 import dev.bourse.simulation.backtest.Backtest;
 import dev.bourse.simulation.backtest.BacktestResult;
 import dev.bourse.simulation.backtest.BacktestTerms;
+import dev.bourse.simulation.backtest.FileMarket;
+import dev.bourse.simulation.backtest.RecordedInstrument;
 import dev.bourse.simulation.backtest.TradingStrategy;
 import dev.bourse.simulation.backtest.report.ReportPage;
 import dev.bourse.tables.TableFormat;
@@ -66,6 +68,9 @@ public final class BacktestCommand implements Callable<Integer> {
     private final TradingOptions trading = new TradingOptions();
 
     @Mixin
+    private final AccountOptions account = new AccountOptions();
+
+    @Mixin
     private final AnalysisOptions analysis = new AnalysisOptions();
 
     @Mixin
@@ -83,55 +88,78 @@ public final class BacktestCommand implements Callable<Integer> {
         }
     }
 
-    private static void printUntraded(BacktestResult result, PrintWriter out) {
-        long untraded =
-                result.instruments().stream().filter(each -> each.orders() == 0).count();
-        if (untraded > 0) {
-            out.printf(
-                    "%nInstruments without an order: %d. They had no signal to trade, or their position is below the"
-                            + " smallest size (--size-decimals 8 allows fractions).%n",
-                    untraded);
-        }
-    }
-
     private int run(NamedEngines engines, PrintWriter out) throws IOException {
-        BacktestTerms terms = trading.terms(analysis.rules().calendar());
+        BacktestTerms plain = trading.terms(analysis.rules().calendar());
+        var period = new SignalReplay.Period(account.from(plain.calendar()), account.to(plain.calendar()));
         input.checkOutput(directory);
         try (ResultFolder results = new ResultFolder(directory);
                 InputReport report = new InputReport(
                         results.unfinished(), Objects.requireNonNull(spec).commandLine());
                 Recording recording = input.read(analysis.settings(), report)) {
-            TradingStrategy strategy = trading.strategy(
-                    engines.signalClasses(), recording.universe().size());
+            RecordingSurvey survey = RecordingSurvey.of(recording, plain.calendar());
+            List<RecordedInstrument> instruments = survey.instruments();
+            BacktestTerms terms = account.apply(
+                    plain,
+                    instruments.stream().map(each -> each.instrument().symbol()).toList());
             ReportPage page = new ReportPage();
+            TradingStrategy strategy;
             BacktestResult result;
+            List<String> traded;
             try (BacktestFiles files = new BacktestFiles(results.unfinished(), formats, page)) {
-                result = new SignalReplay(recording, analysis, engines, new Backtest(terms, strategy, files), page)
-                        .run();
+                FileMarket market = new FileMarket(instruments, terms, files);
+                traded = market.broker().account().investments();
+                strategy = trading.strategy(engines.signalClasses(), Math.max(1, traded.size()), account.invested());
+                Backtest backtest = new Backtest(market.broker(), terms, strategy);
+                result = new SignalReplay(recording, analysis, engines, market, backtest, period, page).run();
                 files.write(result);
             }
             int code = report.conclude(recording.report());
-            Map<String, String> described = trading.describe(strategy);
-            described.put(
-                    "Files",
-                    input.paths().stream()
-                            .map(path -> String.valueOf(path.getFileName()))
-                            .collect(Collectors.joining(", ")));
-            described.putAll(new TreeMap<>(analysis.settings()));
-            String html = page.html(
-                    "Backtest of " + Path.of(engine).getFileName(),
-                    described,
-                    result,
-                    terms.calendar().zone());
-            Files.writeString(results.unfinished().resolve(PAGE), html);
+            if (result.months().isEmpty() && (period.from() != 0 || period.to() != Long.MAX_VALUE)) {
+                throw new IllegalArgumentException("the files have no prices between --from and --to");
+            }
+            result = result.withWarnings(untraded(result, Set.copyOf(traded))).withWarnings(survey.warnings());
+            Map<String, String> described = describe(strategy);
+            String title = "Backtest of " + Path.of(engine).getFileName();
+            Files.writeString(
+                    results.unfinished().resolve(PAGE),
+                    page.html(title, described, result, terms.calendar().zone()));
             results.publish();
-            out.println();
-            described.forEach((name, text) -> out.printf(LINE, name, text));
-            out.println();
-            result.measures().forEach((measure, value) -> out.printf(LINE, measure.label(), measure.format(value)));
-            printUntraded(result, out);
-            out.printf("%nThe charts are in %s, and the tables beside it.%n", directory.resolve(PAGE));
+            print(described, result, out);
             return code;
         }
+    }
+
+    private static List<String> untraded(BacktestResult result, Set<String> traded) {
+        long untraded = result.instruments().stream()
+                .filter(each -> each.orders() == 0 && traded.contains(each.symbol()))
+                .count();
+        return untraded == 0
+                ? List.of()
+                : List.of("Instruments without an order: " + untraded + ". They had no signal to trade, or their"
+                        + " position is below the smallest size (see --quantity, --leverage and --size-decimals).");
+    }
+
+    private Map<String, String> describe(TradingStrategy strategy) {
+        Map<String, String> described = trading.describe(strategy);
+        described.putAll(account.describe());
+        described.put(
+                "Files",
+                input.paths().stream()
+                        .map(path -> String.valueOf(path.getFileName()))
+                        .collect(Collectors.joining(", ")));
+        described.putAll(new TreeMap<>(analysis.settings()));
+        return described;
+    }
+
+    private void print(Map<String, String> described, BacktestResult result, PrintWriter out) {
+        out.println();
+        described.forEach((name, text) -> out.printf(LINE, name, text));
+        out.println();
+        result.measures().forEach((measure, value) -> out.printf(LINE, measure.label(), measure.format(value)));
+        if (!result.warnings().isEmpty()) {
+            out.println();
+            result.warnings().forEach(warning -> out.println("warning   " + warning));
+        }
+        out.printf("%nThe charts are in %s, and the tables beside it.%n", directory.resolve(PAGE));
     }
 }

@@ -1,5 +1,6 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.market.message.Signal;
 import dev.bourse.simulation.backtest.BacktestListener;
 import dev.bourse.simulation.backtest.BacktestResult;
 import dev.bourse.simulation.backtest.Measure;
@@ -32,7 +33,8 @@ final class BacktestFiles implements BacktestListener, AutoCloseable {
             Column.decimal("equity"),
             Column.decimal("cash"),
             Column.decimal("exposure"),
-            Column.decimal("drawdown"));
+            Column.decimal("drawdown"),
+            Column.decimal("benchmark"));
     private static final List<Column> MEASURES = List.of(Column.text("measure"), Column.decimal("value"));
     private static final List<Column> INSTRUMENTS = List.of(
             Column.text("symbol"),
@@ -42,7 +44,10 @@ final class BacktestFiles implements BacktestListener, AutoCloseable {
             Column.integer("orders"),
             Column.integer("trades"),
             Column.decimal("position"),
-            Column.decimal("price_return"));
+            Column.decimal("price_return"),
+            Column.decimal("dividends"));
+    private static final List<Column> MONTHS = List.of(
+            Column.text("month"), Column.decimal("profit"), Column.decimal("return"), Column.decimal("benchmark_return"));
 
     private final Path directory;
     private final Set<TableFormat> formats;
@@ -63,7 +68,7 @@ final class BacktestFiles implements BacktestListener, AutoCloseable {
     public void filled(Fill fill, BigDecimal position) {
         page.filled(fill, position);
         trades.forEach(table -> table.integer(fill.time())
-                .text(fill.signal().symbol())
+                .text(fill.symbol())
                 .integer(fill.order())
                 .text(fill.quantity().signum() > 0 ? "buy" : "sell")
                 .decimal(fill.quantity().abs())
@@ -71,8 +76,8 @@ final class BacktestFiles implements BacktestListener, AutoCloseable {
                 .decimal(fill.fee())
                 .text(fill.maker() ? "maker" : "taker")
                 .decimal(position)
-                .integer(fill.signal().cause().time())
-                .text(fill.signal().signalClass())
+                .integer(fill.signal().map(signal -> signal.cause().time()).orElse(TableWriter.ABSENT))
+                .text(fill.signal().map(Signal::signalClass).orElse(""))
                 .endRow());
     }
 
@@ -84,6 +89,7 @@ final class BacktestFiles implements BacktestListener, AutoCloseable {
                 .decimal(valuation.cash())
                 .decimal(valuation.exposure())
                 .decimal(valuation.drawdown())
+                .decimal(valuation.benchmark())
                 .endRow());
     }
 
@@ -105,6 +111,16 @@ final class BacktestFiles implements BacktestListener, AutoCloseable {
                         .integer(each.trades())
                         .decimal(each.position())
                         .decimal(each.priceReturn().orElse(null))
+                        .decimal(each.dividends())
+                        .endRow();
+            }
+        }
+        for (TableWriter table : create("months", MONTHS)) {
+            for (BacktestResult.Month each : result.months()) {
+                table.text(each.month().toString())
+                        .decimal(each.profit())
+                        .decimal(each.ownReturn().orElse(null))
+                        .decimal(each.benchmarkReturn().orElse(null))
                         .endRow();
             }
         }

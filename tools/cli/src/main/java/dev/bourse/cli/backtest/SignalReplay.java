@@ -14,6 +14,8 @@ import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.simulation.backtest.Backtest;
 import dev.bourse.simulation.backtest.BacktestResult;
+import dev.bourse.simulation.backtest.ClosedBar;
+import dev.bourse.simulation.backtest.FileMarket;
 import dev.bourse.simulation.backtest.report.ReportPage;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -34,7 +36,9 @@ final class SignalReplay implements StateReplay.Listener {
     private static final int MAX_WAITING = 4_096;
 
     private final Recording recording;
+    private final FileMarket market;
     private final Backtest backtest;
+    private final Period period;
     private final ReportPage page;
     private final StateReplay states;
     private final ReplayedEngines engines;
@@ -42,6 +46,10 @@ final class SignalReplay implements StateReplay.Listener {
     private final Deque<Signal> signals = new ArrayDeque<>();
     private final BarParts parts = new BarParts();
     private @Nullable BigDecimal last;
+    private boolean started;
+
+    /** Trading begins at {@code from}, and the data ends before {@code to}. Both are milliseconds since 1970. */
+    record Period(long from, long to) {}
 
     /** Joins the ticks with which a bar ends. They come one after the other. */
     private static final class BarParts {
@@ -64,14 +72,16 @@ final class SignalReplay implements StateReplay.Listener {
             low = Math.min(low, tick.price);
         }
 
-        Backtest.ClosedBar close(FileTick tick) {
+        ClosedBar close(FileTick tick) {
             add(tick);
             nanos = -1;
-            return new Backtest.ClosedBar(open, high, low, tick.price, volume(tick));
+            return new ClosedBar(open, high, low, tick.price, volume(tick));
         }
     }
 
-    SignalReplay(Recording recording, AnalysisOptions options, NamedEngines named, Backtest backtest, ReportPage page) {
+    SignalReplay(Recording recording, AnalysisOptions options, NamedEngines named, FileMarket market, Backtest backtest, Period period, ReportPage page) {
+        this.market = market;
+        this.period = period;
         this.recording = recording;
         this.backtest = backtest;
         this.page = page;
@@ -87,10 +97,13 @@ final class SignalReplay implements StateReplay.Listener {
         recording.replay(this::apply);
         states.finish();
         trade();
-        return backtest.finish();
+        return market.finish();
     }
 
     private void apply(FileTick tick) {
+        if ((TickFlags.opensBar(tick.flags) ? tick.barEnd() - 1 : tick.millis()) >= period.to()) {
+            return;
+        }
         last = null;
         if (states.apply(tick, recording)) {
             add(recording.universe().byId(tick.instrument).orElseThrow(), tick);
@@ -106,12 +119,12 @@ final class SignalReplay implements StateReplay.Listener {
         if (TickFlags.opensBar(tick.flags)) {
             long end = tick.barEnd();
             long volume = volume(tick);
-            waiting.add(() -> backtest.barOpens(instrument, time, end, price, volume));
+            waiting.add(() -> at(time).barOpens(instrument, time, end, price, volume));
         } else if (TickFlags.closesBar(tick.flags)) {
-            Backtest.ClosedBar bar = parts.close(tick);
+            ClosedBar bar = parts.close(tick);
             waiting.add(() -> {
-                backtest.barCloses(instrument, time, bar);
-                page.price(instrument.symbol(), time, BigDecimal.valueOf(price, instrument.priceDecimals()));
+                at(time).barCloses(instrument, time, bar);
+                chart(instrument, time, BigDecimal.valueOf(price, instrument.priceDecimals()));
             });
         } else if (TickFlags.isTrade(tick.flags) && TickFlags.isBarPart(tick.flags)) {
             parts.add(tick);
@@ -120,19 +133,35 @@ final class SignalReplay implements StateReplay.Listener {
         }
     }
 
+    /** The market for an event. The strategy starts before the first one of the period. */
+    private FileMarket at(long time) {
+        if (!started && time >= period.from()) {
+            started = true;
+            market.advance(period.from());
+            backtest.start();
+        }
+        return market;
+    }
+
+    private void chart(Instrument instrument, long time, BigDecimal price) {
+        if (started) {
+            page.price(instrument.symbol(), time, price);
+        }
+    }
+
     private static long volume(FileTick tick) {
-        return TickFlags.countsVolume(tick.flags) ? tick.size : Backtest.NO_VOLUME;
+        return TickFlags.countsVolume(tick.flags) ? tick.size : FileMarket.NO_VOLUME;
     }
 
     private void addTick(Instrument instrument, long time, long price, long size, int flags) {
         SignalCause cause = new SignalCause(instrument.id(), states.sequence(instrument.id()));
         BigDecimal lastPrice = last;
         waiting.add(() -> {
-            backtest.tick(instrument, time, price, size, flags);
+            at(time).tick(instrument, time, price, size, flags);
             if (lastPrice != null) {
-                page.price(instrument.symbol(), time, lastPrice);
+                chart(instrument, time, lastPrice);
                 if (TickFlags.isQuote(flags)) {
-                    backtest.mark(instrument, lastPrice);
+                    market.mark(instrument, lastPrice);
                 }
             }
             passSignals(signal -> signal.cause().time() <= time
@@ -156,7 +185,7 @@ final class SignalReplay implements StateReplay.Listener {
                 .collect(Collectors.toSet());
         if (!causes.isEmpty()) {
             waiting.add(() -> {
-                backtest.advance(time);
+                at(time).advance(time);
                 passSignals(signal -> signal.cause().time() <= time
                         && causes.contains(new SignalCause(
                                 signal.instrument(), signal.cause().sequence())));

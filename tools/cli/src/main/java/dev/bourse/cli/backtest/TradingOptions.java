@@ -7,7 +7,6 @@ import dev.bourse.simulation.backtest.FollowSignals;
 import dev.bourse.simulation.backtest.TradingStrategy;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -55,7 +54,7 @@ final class TradingOptions {
     @Option(
             names = "--quantity",
             paramLabel = "N",
-            description = "Size of a position (default: an equal share of the cash).")
+            description = "Size of a position (default: an equal share of the equity).")
     private @Nullable BigDecimal quantity;
 
     @Option(names = "--strategy", paramLabel = "JAR", description = "Your own TradingStrategy.")
@@ -105,9 +104,10 @@ final class TradingOptions {
      * Creates the strategy.
      *
      * @param classes the classes of the engine
+     * @param invested how many times the equity all positions together are worth
      * @throws IllegalArgumentException if the options do not fit them
      */
-    TradingStrategy strategy(List<String> classes, int instruments) throws IOException {
+    TradingStrategy strategy(List<String> classes, int instruments, BigDecimal invested) throws IOException {
         if (jar != null) {
             try {
                 return load(jar);
@@ -130,12 +130,11 @@ final class TradingOptions {
             throw new IllegalArgumentException("--quantity: '" + fixed + "' is not allowed, allowed is more than 0");
         }
         boolean byName = longClasses.isEmpty() && shortClasses.isEmpty();
-        BigDecimal share = cash.divide(BigDecimal.valueOf(Math.max(1, instruments)), moneyDecimals, RoundingMode.DOWN);
         FollowSignals strategy = new FollowSignals(
                 byName ? among(free, USUAL_LONG) : longClasses,
                 byName ? among(free, USUAL_SHORT) : shortClasses,
                 holdClasses,
-                fixed == null ? FollowSignals.worth(share) : price -> fixed);
+                fixed == null ? FollowSignals.shareOfEquity(invested, instruments) : now -> fixed);
         if (strategy.longClasses().isEmpty() && strategy.shortClasses().isEmpty()) {
             throw new IllegalArgumentException("name some of the classes " + classes + " with --long or --short");
         }
@@ -150,7 +149,7 @@ final class TradingOptions {
             lines.put("Short in", String.join(", ", follow.shortClasses()));
             lines.put("Hold in", String.join(", ", follow.holdClasses()));
             lines.values().removeIf(String::isEmpty);
-            lines.put("Position", quantity == null ? "an equal share of the cash" : quantity.toPlainString());
+            lines.put("Position", quantity == null ? "an equal share of the equity" : quantity.toPlainString());
         } else {
             lines.put("Strategy", strategy.getClass().getName());
         }

@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 
 /** Passes signals to a {@link TradingStrategy}, and its instructions to a {@link Broker}. Used by one thread. */
 public final class Backtest {
@@ -24,29 +22,17 @@ public final class Backtest {
     private final Set<String> traded;
     private final Map<String, Signal> inForce = new TreeMap<>();
 
-    /** @param strategy creates the strategy for the number of instruments that it trades */
-    public Backtest(Broker broker, BacktestTerms terms, IntFunction<TradingStrategy> strategy) {
+    /** A backtest before its first signal. */
+    public Backtest(Broker broker, BacktestTerms terms, TradingStrategy strategy) {
         this.broker = broker;
         this.from = terms.from();
-        this.traded = broker.account().invested().stream()
-                .map(holding -> holding.instrument().symbol())
-                .collect(Collectors.toUnmodifiableSet());
-        this.strategy = strategy.apply(Math.max(1, traded.size()));
-    }
-
-    /** The strategy. */
-    public TradingStrategy strategy() {
-        return strategy;
-    }
-
-    /** Whether an instrument is there to be traded, and not only as a rate or as the benchmark. */
-    public boolean trades(String symbol) {
-        return traded.contains(symbol);
+        this.traded = Set.copyOf(broker.account().investments());
+        this.strategy = strategy;
     }
 
     /** Passes on a signal of the present moment. Before the start, only the newest of each instrument is kept. */
     public void signal(Signal signal) {
-        if (!trades(signal.symbol())) {
+        if (!traded.contains(signal.symbol())) {
             return;
         }
         if (broker.now() / MICROS < from) {

@@ -5,6 +5,7 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of a backtest. Amounts are in the account's currency.
@@ -15,6 +16,15 @@ import java.util.Optional;
  */
 public record BacktestResult(
         Map<Measure, BigDecimal> measures, List<Contribution> instruments, List<Month> months, List<String> warnings) {
+    /** This result with further warnings before its own, such as those about the data. */
+    public BacktestResult withWarnings(List<String> first) {
+        return new BacktestResult(
+                measures,
+                instruments,
+                months,
+                Stream.concat(first.stream(), warnings.stream()).toList());
+    }
+
     /**
      * The part of one instrument.
      *

@@ -134,23 +134,19 @@ public final class FileMarket {
         FileVenue venue = venues.get(id - 1);
         if (TickFlags.isQuote(flags)) {
             account.advance(time);
+            venue.payDividends(time);
             venue.quote(time, price, size, flags);
         } else if (TickFlags.kind(flags) == TickFlags.SPLIT) {
+            venue.resume();
             venue.split(price, size);
             broker.split(id, BigDecimal.valueOf(price), BigDecimal.valueOf(size));
-        } else if (TickFlags.isTrade(flags) && TickFlags.setsLast(flags)) {
+        } else if (TickFlags.isTrade(flags) && TickFlags.setsLast(flags) && venue.isPrice(price)) {
             account.advance(time);
+            venue.payDividends(time);
             venue.mark(price);
             account.measure();
             venue.trade(time, price, size);
         }
-    }
-
-    /** Pays a dividend for each unit that the account has now. A short position owes it. */
-    public void dividend(Instrument instrument, long time, BigDecimal amount) {
-        advance(time);
-        Holding holding = venue(instrument).holding();
-        account.change(holding, () -> holding.dividend(amount));
     }
 
     /** Sets the last price of an instrument after the last tick, such as the mid if it has no trades. */
@@ -220,6 +216,7 @@ public final class FileMarket {
                 opening -> opening.venue().holding().instrument().symbol()));
         for (Opening opening : openings) {
             account.advanceToBar(now, opening.end() - 1);
+            opening.venue().payDividends(opening.end() - 1);
             opening.venue().expectBar(now, opening.end());
         }
         broker.arriveBefore(id -> venues.get(id - 1).barEnd());

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,7 @@ final class FileVenue implements OrderRoute {
     private Offer bar = Offer.none();
     private Offer matching = Offer.none();
     private @Nullable BigDecimal fillPrice;
+    private Map.@Nullable Entry<Long, BigDecimal> dividend;
     private boolean crossesItself;
     private boolean priced;
     private boolean quoted;
@@ -79,6 +81,7 @@ final class FileVenue implements OrderRoute {
 
     FileVenue(RecordedInstrument recorded, FileBook.Grid grid, FileBook book, Broker broker, TradingCalendar calendar) {
         this.recorded = recorded;
+        this.dividend = recorded.dividends().firstEntry();
         this.grid = grid;
         this.book = book;
         this.broker = broker;
@@ -105,6 +108,20 @@ final class FileVenue implements OrderRoute {
     /** Sets the account's price. */
     void mark(long price) {
         broker.account().mark(holding, decimal(price));
+    }
+
+    /** A trade at 0 is a mistake of the file, unless the instrument also has prices below 0. */
+    boolean isPrice(long price) {
+        return price != 0 || grid.offset() != 0;
+    }
+
+    /** Pays the dividends up to a time for each unit that the account has now. A short position owes them. */
+    void payDividends(long time) {
+        while (dividend != null && dividend.getKey() <= time) {
+            BigDecimal amount = dividend.getValue();
+            broker.account().change(holding, () -> holding.dividend(amount));
+            dividend = recorded.dividends().higherEntry(dividend.getKey());
+        }
     }
 
     /** A split ends all quotes, because their prices are those of the old shares. */
@@ -288,6 +305,7 @@ final class FileVenue implements OrderRoute {
                     .sum();
             matching = offer;
             book.place(!buys, ticks, Math.min(offer.left, wanted), TimeInForce.IOC);
+            withdrawTakers();
         }
     }
 
@@ -308,17 +326,22 @@ final class FileVenue implements OrderRoute {
         boolean sent = true;
         for (int round = 0; sent && hasOrders(); round++) {
             sent = false;
-            for (OwnOrder order : List.copyOf(open)) {
-                if (order.isInCore() && order.fresh && isMarketable(order)) {
-                    broker.orders().withdraw(order);
-                }
-                order.fresh = false;
-            }
+            withdrawTakers();
             for (OwnOrder order : round < MAX_ROUNDS ? List.copyOf(open) : List.<OwnOrder>of()) {
                 if (!order.isInCore() && !order.terms.isForAuction()) {
                     sent |= meet(order, order.isBuy() ? seller : buyer);
                 }
             }
+        }
+    }
+
+    /** An order that was placed, changed or triggered at a limit through the market must not rest there. */
+    private void withdrawTakers() {
+        for (OwnOrder order : List.copyOf(open)) {
+            if (order.isInCore() && order.fresh && isMarketable(order)) {
+                broker.orders().withdraw(order);
+            }
+            order.fresh = false;
         }
     }
 
@@ -440,6 +463,9 @@ final class FileVenue implements OrderRoute {
 
     @Override
     public BigDecimal traded(BigDecimal inCore, long lots) {
+        if (barLength == 0) {
+            broker.account().advance(broker.now() / MICROS);
+        }
         matching.left -= matching.left == UNLIMITED ? 0 : lots;
         return fillPrice == null ? inCore : fillPrice;
     }

@@ -102,13 +102,13 @@ public final class TradingAccount {
         return ruinedAt != Long.MAX_VALUE;
     }
 
-    Holding holding(int instrumentId) {
-        return holdings.get(instrumentId - 1);
+    /** The symbols of the instruments that are not only there as a rate or as the benchmark. */
+    public List<String> investments() {
+        return invested.stream().map(holding -> holding.instrument().symbol()).toList();
     }
 
-    /** The instruments that are not only there as a rate or as the benchmark. */
-    List<Holding> invested() {
-        return invested;
+    Holding holding(int instrumentId) {
+        return holdings.get(instrumentId - 1);
     }
 
     BigDecimal margin() {

@@ -13,11 +13,10 @@ import dev.bourse.simulation.backtest.TradingStrategy.MarketOrder;
 import dev.bourse.simulation.backtest.TradingStrategy.Target;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The latency is 10 ms. Takers pay 10 basis points, and makers nothing. */
@@ -26,25 +25,29 @@ class BacktestTest implements BacktestListener {
     private static final BigDecimal TEN = BigDecimal.TEN;
 
     private final List<String> fills = new ArrayList<>();
-    private final Deque<Instruction> next = new ArrayDeque<>();
-    private final Backtest backtest = new Backtest(
-            new BacktestTerms(
-                    new BigDecimal(10_000),
-                    Duration.ofMillis(10),
-                    new BacktestTerms.Fees(TEN, BigDecimal.ZERO, BigDecimal.ZERO),
-                    BigDecimal.ZERO,
-                    2,
-                    Duration.ofMinutes(1),
-                    TradingCalendar.of(TradingCalendar.CONTINUOUS)),
-            (signal, situation) -> List.of(next.remove()),
-            this);
+    private final BacktestTerms terms = new BacktestTerms(
+            new BigDecimal(10_000),
+            Duration.ofMillis(10),
+            new BacktestTerms.Fees(TEN, BigDecimal.ZERO, BigDecimal.ZERO),
+            BigDecimal.ZERO,
+            2,
+            Duration.ofMinutes(1),
+            TradingCalendar.of(TradingCalendar.CONTINUOUS));
+    private FileMarket market = marketOf(ACME, 100_00);
+
+    private FileMarket marketOf(Instrument instrument, long price) {
+        return new FileMarket(
+                List.of(new RecordedInstrument(instrument, 0, price, price, price, true, new TreeMap<>())),
+                terms,
+                this);
+    }
 
     @Test
     void anOrderTradesOnlyWithRegularTradesAfterItsLatencyAndUpToTheirSize() {
         trade(0, 100_00, 50);
         send(new Target(TEN));
         trade(10, 90_00, 50);
-        backtest.tick(ACME, 11, 80_00, 50, TickFlags.VOLUME_ONLY);
+        market.tick(ACME, 11, 80_00, 50, TickFlags.VOLUME_ONLY);
         trade(11, 101_50, 4);
         trade(12, 102_50, 50);
 
@@ -93,7 +96,7 @@ class BacktestTest implements BacktestListener {
         send(new Target(TEN));
         trade(20, 100_00, 50);
         send(new Target(TEN.negate()));
-        backtest.tick(ACME, 40, 1, 3, TickFlags.SPLIT);
+        market.tick(ACME, 40, 1, 3, TickFlags.SPLIT);
         trade(50, 300_00, 50);
 
         assertThat(fills).endsWith("50: -6 at 300.00, fee 1.80");
@@ -104,29 +107,29 @@ class BacktestTest implements BacktestListener {
     @Test
     void aCheapCoinTradesMoreUnitsThanOneOrderOfTheBookHolds() {
         Instrument coin = new Instrument(0, "ACME", 8, 8, 1, 1, 0);
-        backtest.tick(coin, 0, 1_000, 0, TickFlags.TRADE);
+        market = marketOf(coin, 1_000);
+        market.tick(coin, 0, 1_000, 0, TickFlags.TRADE);
         send(new Target(new BigDecimal(500_000_000)));
-        backtest.tick(coin, 20, 1_000, 0, TickFlags.TRADE);
+        market.tick(coin, 20, 1_000, 0, TickFlags.TRADE);
 
         assertThat(fills).containsExactly("20: 500000000.00000000 at 0.00001000, fee 5.00");
     }
 
     private BigDecimal measure(Measure measure) {
-        return Objects.requireNonNull(backtest.finish().measures().get(measure));
+        return Objects.requireNonNull(market.finish().measures().get(measure));
     }
 
     private void trade(long time, long price, long size) {
-        backtest.tick(ACME, time, price, size, TickFlags.TRADE);
+        market.tick(ACME, time, price, size, TickFlags.TRADE);
     }
 
     private void quote(long time, long bid, long ask) {
-        backtest.tick(ACME, time, bid, 6, TickFlags.BID | TickFlags.ASK_FOLLOWS);
-        backtest.tick(ACME, time, ask, 6, TickFlags.ASK);
+        market.tick(ACME, time, bid, 6, TickFlags.BID | TickFlags.ASK_FOLLOWS);
+        market.tick(ACME, time, ask, 6, TickFlags.ASK);
     }
 
     private void send(Instruction instruction) {
-        next.add(instruction);
-        backtest.signal(
+        new Backtest(market.broker(), terms, (signal, situation) -> List.of(instruction)).signal(
                 new Signal(0, "ACME", new Signal.Source("test", "1"), "UP", 0, new Signal.Cause(1, 0), List.of()));
     }
 

@@ -13,10 +13,12 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.TickFlags;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -79,6 +81,11 @@ public final class Recording implements AutoCloseable {
     /** The splits of an instrument in the order of their times. */
     public List<Split> splits(Instrument instrument) {
         return symbolOf(instrument).splits();
+    }
+
+    /** The dividends for each unit of an instrument, by the start of their bar in milliseconds since 1970. */
+    public NavigableMap<Long, BigDecimal> dividends(Instrument instrument) {
+        return symbolOf(instrument).dividends();
     }
 
     /**
@@ -192,6 +199,10 @@ public final class Recording implements AutoCloseable {
     }
 
     private void add(FileTick tick) {
+        if (TickFlags.kind(tick.flags) == TickFlags.DIVIDEND) {
+            symbols.get(tick.symbol).addDividend(tick);
+            return;
+        }
         if (TickFlags.opensBar(tick.flags)) {
             openings++;
         } else {

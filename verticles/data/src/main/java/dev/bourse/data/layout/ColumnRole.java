@@ -43,6 +43,8 @@ public enum ColumnRole {
     SUSPICIOUS("suspicious"),
     /** New shares for one old share, from this row on. */
     SPLIT("split splitratio splitfactor splitcoefficient"),
+    /** The cash for each share that was held before this bar. */
+    DIVIDEND("dividend dividends dividendamount divcash exdividend cashdividend divamt"),
     BID("bid bidprice bestbid bestbidprice bidpx bidpx00 bp"),
     BID_SIZE("bidsize bidqty bidquantity bidamount bidvolume bestbidqty bestbidsize bidsz bidsz00 bidsiz bs"),
     ASK("ask askprice bestask bestaskprice askpx askpx00 offer offerprice ap"),

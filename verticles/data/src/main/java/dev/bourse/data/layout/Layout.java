@@ -26,7 +26,7 @@ final class Layout {
     private static final Pattern FACTOR_IN_NAME = Pattern.compile("x1(0{1,18})$");
     private static final Pattern NOT_THE_NAME = Pattern.compile("^hd|(x10+|utc|usdt?|ms|us|ns)$");
     private static final Set<String> OF_BOOKS = Set.of("bids", "asks", "changes", "issnapshot", "lastupdateid");
-    private static final List<ColumnRole> OF_BARS =
+    static final List<ColumnRole> OF_BARS =
             List.of(ColumnRole.OPEN, ColumnRole.HIGH, ColumnRole.LOW, ColumnRole.CLOSE);
 
     private final List<String> names;
@@ -215,11 +215,17 @@ final class Layout {
             openOfTheDay = stated.contains(ColumnRole.PRICE) ? NONE : column(ColumnRole.OPEN);
             columns[ColumnRole.SIZE.ordinal()] = maySumSizes() ? NONE : column(ColumnRole.SIZE);
         }
+        // Without an Adj Close, yfinance has taken the dividends out of the prices, so they would count twice.
+        boolean adjusted = plainNames.contains("stocksplits") && !plainNames.contains("adjclose");
+        if (!has(ColumnRole.CLOSE) || (adjusted && !stated.contains(ColumnRole.DIVIDEND))) {
+            columns[ColumnRole.DIVIDEND.ordinal()] = NONE;
+        }
         if (!has(ColumnRole.ID)) {
             columns[ColumnRole.VENUE.ordinal()] = NONE;
         }
         if (has(ColumnRole.PRICE) || (has(ColumnRole.BID) && !has(ColumnRole.OPEN))) {
             OF_BARS.forEach(role -> columns[role.ordinal()] = NONE);
+            columns[ColumnRole.DIVIDEND.ordinal()] = NONE;
         }
         if (has(ColumnRole.CLOSE) || (!has(ColumnRole.PRICE) && has(ColumnRole.BID))) {
             Stream.of(ColumnRole.KIND, ColumnRole.ID, ColumnRole.VENUE, ColumnRole.CONDITIONS)

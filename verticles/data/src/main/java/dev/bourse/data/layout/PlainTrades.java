@@ -145,6 +145,7 @@ public final class PlainTrades {
         long venue = venues == null ? 0 : venues.meaning();
         tick.id = venues == null ? number : CodedColumns.atVenue(number, (int) venue);
         return (tick.price | tick.size | tick.nanos | number | venue) >= 0
+                && (tick.price | tick.size) != 0
                 && Math.max(tick.price, tick.size) <= Instrument.MAX_PRICE;
     }
 

@@ -10,9 +10,11 @@ import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -35,6 +37,7 @@ public final class RecordedSymbol {
     private final Map<Long, TreeMap<Long, Long>> cancels = new HashMap<>();
 
     private final Map<Long, Split> splits = new TreeMap<>();
+    private final NavigableMap<Long, BigDecimal> dividends = new TreeMap<>();
     private boolean hasTrades;
     private boolean hasCancelTicks;
     private boolean mayRepeat;
@@ -65,6 +68,16 @@ public final class RecordedSymbol {
             prices.add(tick.price, tick.priceDecimals);
             sizes.add(tick.size, tick.sizeDecimals);
         }
+    }
+
+    /** Takes note of a dividend. It counts once if two files have it. */
+    public void addDividend(FileTick tick) {
+        dividends.putIfAbsent(tick.millis(), BigDecimal.valueOf(tick.price, tick.priceDecimals));
+    }
+
+    /** The dividends by their times in milliseconds since 1970. */
+    public NavigableMap<Long, BigDecimal> dividends() {
+        return Collections.unmodifiableNavigableMap(dividends);
     }
 
     /** A quote stays after a trade of the same time. A cancel goes last, unless it stays after such a trade anyway. */

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /** Makes the ticks of the rows of one layout, without their time and symbol. Used by one thread. */
 final class RowTicks {
-    /** A split, a quote and a bar. */
-    private static final int MAX_TICKS = 7;
+    /** A split, a dividend, a quote and a bar. */
+    private static final int MAX_TICKS = 8;
 
     /** A ratio with so many decimals can be a rounded fraction. */
     private static final int ROUNDED_DECIMALS = 6;
@@ -39,6 +39,7 @@ final class RowTicks {
     private final FileTick[] ticks =
             Stream.generate(FileTick::new).limit(MAX_TICKS).toArray(FileTick[]::new);
     private int count;
+    private boolean hadNegativeBar;
 
     RowTicks(Layout layout, NumberText numbers, Consumer<String> notes) {
         this.layout = layout;
@@ -72,13 +73,45 @@ final class RowTicks {
             split(row.text(layout.column(ColumnRole.PRICE))
                     + (has(row, ColumnRole.SIZE) ? ":" + row.text(layout.column(ColumnRole.SIZE)) : ""));
         }
+        if (has(row, ColumnRole.DIVIDEND) && units(row, ColumnRole.DIVIDEND, true) != 0) {
+            dividend(row);
+        }
+        if (layout.has(ColumnRole.CLOSE) && hasZeroForPrice(row)) {
+            return count == 0 ? RecordVerdict.NO_PRICE : RecordVerdict.ACCEPTED;
+        }
         quote(row);
         if (layout.has(ColumnRole.CLOSE)) {
             bar(row);
         } else if (kind != TickFlags.SPLIT && (count == 0 || hasNewTrade(row))) {
             trade(row, kind);
+            if (count == 1 && kind == TickFlags.TRADE && ticks[0].price == 0 && ticks[0].size == 0) {
+                return RecordVerdict.NO_PRICE;
+            }
         }
         return RecordVerdict.ACCEPTED;
+    }
+
+    private void dividend(Row row) {
+        if (priced(row, ColumnRole.DIVIDEND, TickFlags.DIVIDEND).price < 0) {
+            throw new InvalidRow(
+                    RecordVerdict.PRICE_RANGE,
+                    "dividend: '" + row.text(layout.column(ColumnRole.DIVIDEND)) + "' is negative");
+        }
+    }
+
+    /** Vendors write 0 for a price that they do not have. It is a real one only where prices also fall below 0. */
+    private boolean hasZeroForPrice(Row row) {
+        boolean any = false;
+        boolean all = true;
+        for (ColumnRole role : Layout.OF_BARS) {
+            if (layout.has(role)) {
+                long price = units(row, role, true);
+                hadNegativeBar |= price < 0;
+                any |= price == 0;
+                all &= price == 0;
+            }
+        }
+        return all || (any && !hadNegativeBar);
     }
 
     /** Beside a quote, a price of 0 without a size means that there was no trade. */

@@ -1,12 +1,13 @@
 package dev.bourse.simulation.backtest.report;
 
+import static dev.bourse.simulation.backtest.report.ReportTables.element;
+import static dev.bourse.simulation.backtest.report.ReportTables.escape;
+
 import dev.bourse.simulation.backtest.BacktestListener;
 import dev.bourse.simulation.backtest.BacktestResult;
 import dev.bourse.simulation.backtest.Measure;
 import java.math.BigDecimal;
 import java.time.ZoneId;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.stream.Collectors;
 /** Collects what happens in a backtest and writes it as one HTML page. Used by one thread. */
 public final class ReportPage implements BacktestListener {
     private static final int MAX_PRICE_CHARTS = 6;
-    private static final int MAX_TABLE_ROWS = 100;
     private static final int HIGH = 260;
     private static final int LOW = 150;
     private static final String HEAD = """
@@ -41,10 +41,17 @@ public final class ReportPage implements BacktestListener {
         .line { fill: none; stroke: var(--dim); stroke-linejoin: round }
         .equity .line { stroke: #3878e0; stroke-width: 1.6 } .drawdown .line { stroke: var(--down) }
         .buy { fill: var(--up) } .sell { fill: var(--down) }
+        .equity .compared { stroke: var(--dim); stroke-width: 1 } .own { color: #3878e0 }
+        .rows { overflow: auto; max-height: 32rem } .rows th { position: sticky; top: 0; background: Canvas }
+        td { white-space: nowrap } .gain { color: var(--up) } .loss { color: var(--down) }
+        .months td:nth-last-child(2) { font-weight: 600 }
+        .warnings { border-left: 3px solid #d99a1c; background: #d99a1c18; padding: .6rem 1rem .6rem 2rem }
         </style>
         """;
 
     private final TimeChart equity = new TimeChart();
+    private final TimeChart benchmark = new TimeChart();
+    private final ReportTables tables = new ReportTables();
     private final TimeChart drawdown = new TimeChart();
     private final TimeChart exposure = new TimeChart();
     private final Map<String, TimeChart> prices = new TreeMap<>();
@@ -62,6 +69,7 @@ public final class ReportPage implements BacktestListener {
     /** Marks the first fill of each order. */
     @Override
     public void filled(Fill fill, BigDecimal position) {
+        tables.add(fill, position);
         String symbol = fill.symbol();
         TimeChart chart = prices.get(symbol);
         if (chart != null && !Objects.equals(markedOrders.put(symbol, fill.order()), fill.order())) {
@@ -78,6 +86,7 @@ public final class ReportPage implements BacktestListener {
         from = Math.min(from, valuation.time());
         until = valuation.time();
         equity.add(until, valuation.equity());
+        benchmark.add(until, valuation.benchmark());
         drawdown.add(until, valuation.drawdown().negate());
         exposure.add(until, valuation.exposure());
     }
@@ -98,9 +107,11 @@ public final class ReportPage implements BacktestListener {
                         "p",
                         span.format(span.from(), "yyyy-MM-dd HH:mm") + " to "
                                 + span.format(until, "yyyy-MM-dd HH:mm, VV")))
+                .append(warnings(result.warnings()))
                 .append(list("measures", measures))
-                .append(element("h2", "Equity"))
-                .append(equity.svg("equity", span, HIGH))
+                .append("<h2>Equity <small><span class='own'>━ strategy</span> ─ ")
+                .append(escape(terms.getOrDefault("Benchmark", "buy and hold")) + "</small></h2>")
+                .append(equity.svg("equity", span, HIGH, benchmark))
                 .append(element("h2", "Drawdown"))
                 .append(drawdown.svg("drawdown", span, LOW))
                 .append(element("h2", "Exposure"))
@@ -109,47 +120,26 @@ public final class ReportPage implements BacktestListener {
                 .append(element("small", chart.showsMarkers() ? "▲ buy ▼ sell" : "too many orders to mark"))
                 .append("</h2>")
                 .append(chart.svg("price", span, HIGH)));
-        return page + table(result.instruments()) + element("h2", "Terms") + list("terms", terms) + "</html>\n";
+        return page
+                + ReportTables.months(result.months())
+                + ReportTables.instruments(result.instruments())
+                + tables.trades(span)
+                + element("h2", "Terms")
+                + list("terms", terms)
+                + "</html>\n";
     }
 
-    private static String table(List<BacktestResult.Contribution> instruments) {
-        String rows = instruments.stream()
-                .sorted(Comparator.comparing(each -> each.profit().abs().negate()))
-                .limit(MAX_TABLE_ROWS)
-                .sorted(Comparator.comparing(each -> each.profit().negate()))
-                .map(each -> row(
-                        "td",
-                        each.symbol(),
-                        Measure.NET_PROFIT.format(each.profit()),
-                        Measure.FEES.format(each.fees()),
-                        Measure.TURNOVER.format(each.turnover()),
-                        Measure.ORDERS.format(BigDecimal.valueOf(each.orders())),
-                        each.position().toPlainString(),
-                        each.priceReturn()
-                                .map(Measure.BUY_AND_HOLD_RETURN::format)
-                                .orElse("")))
-                .collect(Collectors.joining());
-        return element("h2", instruments.size() > MAX_TABLE_ROWS ? "Largest profits and losses" : "Instruments")
-                + "<table>"
-                + row("th", "Symbol", "Profit", "Fees", "Turnover", "Orders", "Final position", "Price return") + rows
-                + "</table>\n";
-    }
-
-    private static String row(String tag, String... cells) {
-        return Arrays.stream(cells).map(cell -> element(tag, cell)).collect(Collectors.joining("", "<tr>", "</tr>\n"));
+    private static String warnings(List<String> warnings) {
+        return warnings.isEmpty()
+                ? ""
+                : warnings.stream()
+                        .map(warning -> element("li", warning))
+                        .collect(Collectors.joining("", "<ul class='warnings' aria-label='Warnings'>", "</ul>\n"));
     }
 
     private static String list(String name, Map<String, String> values) {
         return values.entrySet().stream()
                 .map(each -> "<div>" + element("dt", each.getKey()) + element("dd", each.getValue()) + "</div>\n")
                 .collect(Collectors.joining("", "<dl class='" + name + "'>", "</dl>\n"));
-    }
-
-    private static String element(String tag, String text) {
-        return "<" + tag + ">" + escape(text) + "</" + tag + ">";
-    }
-
-    private static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;");
     }
 }

@@ -117,12 +117,18 @@ final class TimeChart {
 
     /** @param name the CSS class, and the name for screen readers */
     String svg(String name, Span span, int height) {
+        return svg(name, span, height, new TimeChart());
+    }
+
+    /** The chart with a second line behind its own. */
+    String svg(String name, Span span, int height, TimeChart compared) {
         if (points.isEmpty()) {
             return "";
         }
         List<Marker> shown = showsMarkers() ? markers : List.of();
         Axis axis = Axis.of(
-                Stream.concat(points.stream(), shown.stream().map(Marker::point))
+                Stream.of(points.stream(), compared.points.stream(), shown.stream().map(Marker::point))
+                        .flatMap(each -> each)
                         .mapToDouble(Point::value)
                         .summaryStatistics(),
                 height);
@@ -140,11 +146,8 @@ final class TimeChart {
                     "<text x='%.1f' y='%d' text-anchor='%s'>%s</text>",
                     span.x(time), height - 4, anchor, span.label(time));
         }
-        svg.format(
-                "<path class='line' d='M%.1f %.1f",
-                span.x(points.getFirst().time()), axis.y(points.getFirst().value()));
-        extremes().forEach(point -> svg.format("H%.1fV%.1f", span.x(point.time()), axis.y(point.value())));
-        svg.format("'/>");
+        compared.line(svg, "line compared", span, axis);
+        line(svg, "line", span, axis);
         for (Marker marker : shown) {
             svg.format(
                     "<path class='%s' d='M%.1f %.1fl4 %dh-8z'><title>%s %s</title></path>",
@@ -156,5 +159,14 @@ final class TimeChart {
                     marker.text());
         }
         return svg + "</svg>\n";
+    }
+
+    private void line(Formatter svg, String name, Span span, Axis axis) {
+        if (!points.isEmpty()) {
+            Point first = points.getFirst();
+            svg.format("<path class='%s' d='M%.1f %.1f", name, span.x(first.time()), axis.y(first.value()));
+            extremes().forEach(point -> svg.format("H%.1fV%.1f", span.x(point.time()), axis.y(point.value())));
+            svg.format("'/>");
+        }
     }
 }

@@ -1,0 +1,260 @@
+package dev.bourse.cli.backtest;
+
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.simulation.backtest.BacktestTerms;
+import dev.bourse.simulation.backtest.ContractTerms;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code backtest} for credit, contracts, currencies, the benchmark and the period. */
+final class AccountOptions {
+    /** Exchanges ask for about a tenth of a future's value as margin. */
+    private static final BigDecimal LEVERAGE_OF_FUTURES = BigDecimal.TEN;
+
+    private static final BigDecimal MAX_NUMBER = BigDecimal.TEN.pow(12);
+    private static final String NUMBER = "\\d{1,13}(\\.\\d{1,12})?|\\.\\d{1,12}";
+    private static final int MAX_DESCRIBED = 8;
+
+    @Option(
+            names = "--leverage",
+            paramLabel = "N",
+            description = "Positions may be worth N times the equity (default: 1, and 10 for futures).")
+    private @Nullable String leverage;
+
+    @Option(
+            names = "--multiplier",
+            paramLabel = "N",
+            description = "Value of one point of each instrument (default: 1, or that of a well-known future).")
+    private @Nullable String multiplier;
+
+    @Option(
+            names = "--instruments",
+            paramLabel = "FILE",
+            description = "CSV file with the columns symbol, multiplier, currency and leverage.")
+    private @Nullable Path instruments;
+
+    @Option(
+            names = "--currency",
+            paramLabel = "CODE",
+            description = "Currency of the account (default: that of the instruments).")
+    private @Nullable String currency;
+
+    @Option(
+            names = "--rate",
+            split = ",",
+            paramLabel = "CODE=RATE",
+            description = "Worth of another currency: EUR=1.08, or a symbol of the files as in EUR=EURUSD, JPY=1/USDJPY.")
+    private Map<String, String> rates = new TreeMap<>();
+
+    @Option(
+            names = "--benchmark",
+            paramLabel = "SYMBOL",
+            description = "The instrument to compare with (default: buy and hold all).")
+    private @Nullable String benchmark;
+
+    @Option(names = "--from", paramLabel = "TIME", description = "First date or time. Earlier data only warms up.")
+    private @Nullable String from;
+
+    @Option(names = "--to", paramLabel = "TIME", description = "Last date, or the time at which to stop.")
+    private @Nullable String to;
+
+    private final Map<String, String> described = new LinkedHashMap<>();
+
+    /** The first moment that counts, in milliseconds since 1970. */
+    long from(TradingCalendar calendar) {
+        return from == null ? 0 : time("--from", from, calendar, false);
+    }
+
+    /** The first moment that does not count any more. */
+    long to(TradingCalendar calendar) {
+        long end = to == null ? Long.MAX_VALUE : time("--to", to, calendar, true);
+        if (end <= from(calendar)) {
+            throw refused("--to", String.valueOf(to), "a time after --from");
+        }
+        return end;
+    }
+
+    /** How many times the equity the built-in strategy invests. */
+    BigDecimal invested() {
+        return leverage == null ? BigDecimal.ONE : positive("--leverage", leverage);
+    }
+
+    /**
+     * Adds the options to the terms for a market with these symbols.
+     *
+     * @throws IllegalArgumentException if an option is invalid, or a currency has no rate
+     */
+    BacktestTerms apply(BacktestTerms terms, List<String> symbols) throws IOException {
+        InstrumentFile file = instruments == null ? InstrumentFile.EMPTY : InstrumentFile.read(instruments);
+        if (file.missesAll(symbols)) {
+            throw refused("--instruments", String.valueOf(instruments), "a file with one of " + some(symbols));
+        }
+        if (benchmark != null && !symbols.contains(benchmark)) {
+            throw refused("--benchmark", benchmark, "one of " + some(symbols));
+        }
+        Map<String, ContractTerms.Rate> ofSymbols = rates(symbols, file);
+        Map<String, ContractTerms> contracts = new HashMap<>();
+        for (String symbol : symbols) {
+            BigDecimal point = file.multiplier(symbol)
+                    .or(() -> Optional.ofNullable(multiplier).map(text -> positive("--multiplier", text)))
+                    .or(() -> KnownSymbols.multiplier(symbol))
+                    .orElse(BigDecimal.ONE);
+            boolean future = leverage == null && point.compareTo(BigDecimal.ONE) != 0;
+            contracts.put(
+                    symbol,
+                    new ContractTerms(
+                            point,
+                            file.leverage(symbol).orElse(future ? LEVERAGE_OF_FUTURES : invested()),
+                            ofSymbols.getOrDefault(symbol, ContractTerms.SHARE.rate())));
+        }
+        describe(new TreeMap<>(contracts));
+        return terms.with(contracts, Optional.ofNullable(benchmark), from(terms.calendar()));
+    }
+
+    /** The options for people, by name. Call it after {@link #apply}. */
+    Map<String, String> describe() {
+        return described;
+    }
+
+    private void describe(Map<String, ContractTerms> contracts) {
+        described.put("Leverage", invested().toPlainString());
+        described.put(
+                "Contracts",
+                some(contracts.entrySet().stream()
+                        .filter(each -> each.getValue().multiplier().compareTo(BigDecimal.ONE) != 0
+                                || each.getValue().leverage().compareTo(invested()) != 0)
+                        .map(each -> each.getKey() + " at "
+                                + each.getValue().multiplier().toPlainString() + " a point with leverage "
+                                + each.getValue().leverage().toPlainString())
+                        .toList()));
+        described.put("Rates", some(rates.entrySet().stream().map(Object::toString).toList()));
+        described.put("Benchmark", Objects.requireNonNullElse(benchmark, ""));
+        described.put("From", Objects.requireNonNullElse(from, ""));
+        described.put("To", Objects.requireNonNullElse(to, ""));
+        described.values().removeIf(String::isEmpty);
+    }
+
+    /** A symbol that shows no currency has that of the account. Without --currency, that must be clear. */
+    private Map<String, ContractTerms.Rate> rates(List<String> symbols, InstrumentFile file) {
+        Map<String, ContractTerms.Rate> given = new TreeMap<>();
+        rates.forEach((code, text) -> given.put(currencyCode(code), rate(text, symbols)));
+        Map<String, List<String>> byCurrency = symbols.stream()
+                .filter(symbol -> given.values().stream()
+                        .noneMatch(rate -> rate instanceof ContractTerms.QuotedRate quoted
+                                && quoted.symbol().equals(symbol)))
+                .collect(Collectors.groupingBy(
+                        symbol -> file.currency(symbol)
+                                .or(() -> KnownSymbols.currency(symbol))
+                                .orElse(""),
+                        TreeMap::new,
+                        Collectors.toList()));
+        String own = currency == null ? onlyCurrency(byCurrency, given) : currencyCode(currency);
+        described.put("Currency", own);
+        Map<String, ContractTerms.Rate> ofSymbols = new HashMap<>();
+        byCurrency.forEach((code, ofCode) -> {
+            if (!code.isEmpty() && !code.equals(own)) {
+                ContractTerms.Rate rate = given.remove(code);
+                if (rate == null) {
+                    throw new IllegalArgumentException("the prices of " + some(ofCode) + " are in " + code
+                            + ", and the account is in " + own + ". Add --rate " + code
+                            + "=RATE, or correct the currency with --instruments");
+                }
+                ofCode.forEach(symbol -> ofSymbols.put(symbol, rate));
+            }
+        });
+        if (!given.isEmpty()) {
+            throw refused(
+                    "--rate",
+                    some(List.copyOf(given.keySet())),
+                    "a currency that an instrument has and the account has not (see --currency and --instruments)");
+        }
+        return ofSymbols;
+    }
+
+    private static String onlyCurrency(Map<String, List<String>> byCurrency, Map<String, ContractTerms.Rate> given) {
+        List<String> codes = byCurrency.keySet().stream()
+                .filter(code -> !given.containsKey(code))
+                .toList();
+        if (codes.size() > 1 && !codes.equals(List.of("", "USD"))) {
+            throw new IllegalArgumentException("the instruments have several currencies: "
+                    + codes.stream()
+                            .map(code -> byCurrency.getOrDefault(code, List.of()).getFirst()
+                                    + (code.isEmpty() ? " in an unknown one" : " in " + code))
+                            .collect(Collectors.joining(", "))
+                    + ". Name that of the account with --currency, and the worth of the others with --rate");
+        }
+        return codes.isEmpty() ? "" : codes.getLast();
+    }
+
+    private static ContractTerms.Rate rate(String text, List<String> symbols) {
+        boolean inverse = text.startsWith("1/");
+        String value = inverse ? text.substring(2) : text;
+        if (symbols.contains(value)) {
+            return new ContractTerms.QuotedRate(value, inverse);
+        }
+        if (!value.matches(NUMBER)) {
+            throw refused("--rate", text, "a number, or one of " + some(symbols));
+        }
+        BigDecimal number = positive("--rate", value);
+        return new ContractTerms.FixedRate(inverse ? BigDecimal.ONE.divide(number, MathContext.DECIMAL64) : number);
+    }
+
+    /** GBp is the usual way to write pence, so it must not become GBP. */
+    static String currencyCode(String text) {
+        return text.equals("GBp") ? "GBX" : text.toUpperCase(Locale.ROOT);
+    }
+
+    static BigDecimal positive(String field, String text) {
+        if (!text.matches(NUMBER)
+                || new BigDecimal(text).signum() == 0
+                || new BigDecimal(text).compareTo(MAX_NUMBER) > 0) {
+            throw refused(field, text, "a number above 0, up to 10^12");
+        }
+        return new BigDecimal(text);
+    }
+
+    static IllegalArgumentException refused(String field, Object value, String allowed) {
+        return new IllegalArgumentException(field + ": '" + value + "' is not allowed, allowed is " + allowed);
+    }
+
+    private static String some(List<String> texts) {
+        return texts.stream().limit(MAX_DESCRIBED).collect(Collectors.joining(", "))
+                + (texts.size() > MAX_DESCRIBED ? " and " + (texts.size() - MAX_DESCRIBED) + " more" : "");
+    }
+
+    /** A date is a day of the calendar, and a time without an offset is in its zone. */
+    private static long time(String option, String text, TradingCalendar calendar, boolean endOfDate) {
+        String iso = text.replace(' ', 'T');
+        try {
+            if (!iso.contains("T")) {
+                var day = calendar.bounds(LocalDate.parse(iso));
+                return (endOfDate ? day.end() : day.start()).toEpochMilli();
+            }
+            return (iso.matches(".*T.*[-+Z].*")
+                            ? OffsetDateTime.parse(iso).toInstant()
+                            : LocalDateTime.parse(iso).atZone(calendar.zone()).toInstant())
+                    .toEpochMilli();
+        } catch (DateTimeParseException invalid) {
+            IllegalArgumentException refused = refused(option, text, "a date or time such as 2025-03-04 or 2025-03-04T09:30");
+            refused.initCause(invalid);
+            throw refused;
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.bourse.cli.backtest;
+
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What the usual forms of symbols say about an instrument: the multiplier of a future, and the currency. */
+final class KnownSymbols {
+    /** Futures in dollars, by the dollars of one point as their exchanges quote it. Grains and meat are in cents. */
+    private static final Map<String, String> MULTIPLIERS = byKey(
+            "0.1 MBT",
+            "0.5 MYM",
+            "2 MNQ",
+            "5 MES YM M2K NKD",
+            "10 MGC CC",
+            "20 NQ",
+            "50 ES RTY PL ZC ZS ZW KE",
+            "100 GC MCL PA EMD ZM",
+            "375 KC",
+            "400 HE LE",
+            "500 QM CT GF",
+            "600 ZL",
+            "1000 CL BZ ZB DX",
+            "2500 QG",
+            "5000 SI",
+            "10000 NG",
+            "12500 M6E",
+            "25000 HG",
+            "42000 RB HO",
+            "62500 6B",
+            "100000 6A 6C 6N",
+            "125000 6E 6S",
+            "12500000 6J");
+
+    /** The suffixes of Yahoo Finance. London quotes in pence, Johannesburg in cents and Tel Aviv in agorot. */
+    private static final Map<String, String> SUFFIXES = byKey(
+            "EUR DE F PA AS BR MC LS MI VI IR HE AT",
+            "CAD TO V NE CN",
+            "CNY SS SZ",
+            "INR NS BO",
+            "KRW KS KQ",
+            "TWD TW TWO",
+            "JPY T",
+            "GBX L",
+            "HKD HK",
+            "CHF SW",
+            "AUD AX",
+            "NZD NZ",
+            "SGD SI",
+            "SEK ST",
+            "NOK OL",
+            "DKK CO",
+            "PLN WA",
+            "TRY IS",
+            "BRL SA",
+            "MXN MX",
+            "IDR JK",
+            "THB BK",
+            "MYR KL",
+            "SAR SR",
+            "ZAC JO",
+            "ILA TA");
+
+    /** ESH5, ESH25, ESH2025, ES=F, ES.c.0, ES1!, /ES and @ES. ES alone is a share. */
+    private static final List<Pattern> FUTURES = List.of(
+            Pattern.compile("[/@]?(\\w{2,3}?)[FGHJKMNQUVXZ](?:\\d{1,2}|\\d{4})(?:\\.(?:CME|CBT|NYM|CMX|NYB))?"),
+            Pattern.compile("(\\w{2,3})(?:=F|\\.[CNV]\\.\\d|\\d!)"),
+            Pattern.compile("[/@](\\w{2,3})"));
+
+    private static final String MONEY = "USD|EUR|JPY|GBP|CHF|CAD|AUD|NZD|CNY|CNH|HKD|SGD|SEK|NOK|KRW|TRY|BRL|MXN|ZAR|INR";
+    private static final Pattern PAIR =
+            Pattern.compile("(?:\\w{2,}?[-/_]|\\w{3,}?)(USDT|USDC|BTC|ETH|" + MONEY + ")(?:=X)?");
+    private static final Pattern AGAINST_DOLLAR = Pattern.compile("(" + MONEY + ")=X");
+
+    private KnownSymbols() {}
+
+    private static Map<String, String> byKey(String... lines) {
+        Map<String, String> values = new HashMap<>();
+        for (String line : lines) {
+            String[] words = line.split(" ", -1);
+            Arrays.stream(words).skip(1).forEach(key -> values.put(key, words[0]));
+        }
+        return Map.copyOf(values);
+    }
+
+    /** The multiplier, if the symbol is that of a well-known future. */
+    static Optional<BigDecimal> multiplier(String symbol) {
+        return FUTURES.stream()
+                .map(form -> form.matcher(symbol.toUpperCase(Locale.ROOT)))
+                .filter(Matcher::matches)
+                .flatMap(future -> Optional.ofNullable(MULTIPLIERS.get(future.group(1))).stream())
+                .map(BigDecimal::new)
+                .findFirst();
+    }
+
+    /** The currency of the prices, if the symbol shows it. Coins that are tied to the dollar count as dollars. */
+    static Optional<String> currency(String symbol) {
+        String upper = symbol.toUpperCase(Locale.ROOT);
+        if (multiplier(symbol).isPresent()) {
+            return Optional.of("USD");
+        }
+        for (Pattern form : List.of(PAIR, AGAINST_DOLLAR)) {
+            Matcher pair = form.matcher(upper);
+            if (pair.matches()) {
+                return Optional.of(pair.group(1).startsWith("USD") ? "USD" : pair.group(1));
+            }
+        }
+        int dot = upper.lastIndexOf('.');
+        return dot < 0 ? Optional.empty() : Optional.ofNullable(SUFFIXES.get(upper.substring(dot + 1)));
+    }
+}

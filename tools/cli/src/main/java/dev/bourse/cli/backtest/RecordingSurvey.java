@@ -1,0 +1,228 @@
+package dev.bourse.cli.backtest;
+
+import dev.bourse.data.file.Recording;
+import dev.bourse.data.layout.FileTick;
+import dev.bourse.data.record.FeedReport;
+import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.simulation.backtest.RecordedInstrument;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a recording once before any backtest. It finds the range of each instrument's prices, and what looks wrong in
+ * the data.
+ */
+final class RecordingSurvey {
+    /** A split of 3 for 2 is the smallest usual one. */
+    private static final double JUMP = 1.45;
+    /** Longer than the holidays of any large exchange. */
+    private static final long GAP = Duration.ofDays(14).toMillis();
+
+    private final Recording recording;
+    private final TradingCalendar calendar;
+    private final List<@Nullable Seen> byId = new ArrayList<>();
+    private final Map<Doubt, Found> doubts = new EnumMap<>(Doubt.class);
+    private long end;
+
+    private enum Doubt {
+        JUMP("Jumps of the price by a factor of 1.45 or more, as from a missing split or a wrong price"),
+        ZERO("Trades at a price of 0, which fill nothing"),
+        GAP("Gaps of more than 14 days"),
+        ENDED("Instruments that end more than 14 days before the others, and keep their last price"),
+        EMPTY_BAR("Bars with a volume of 0, in which nothing is filled"),
+        NO_VOLUME("Instruments without volumes, whose orders are filled in any size");
+
+        private final String text;
+
+        Doubt(String text) {
+            this.text = text;
+        }
+    }
+
+    private record Found(long count, String first) {}
+
+    private static final class Seen {
+        private final Instrument instrument;
+        private final long firstTime;
+        private long firstPrice;
+        private long lowest = Long.MAX_VALUE;
+        private long highest = Long.MIN_VALUE;
+        private double last;
+        private long lastTime;
+        private long barLength;
+        private boolean hasTrades;
+        private boolean hasSizes;
+        private boolean hasVolume;
+        private long emptyBars;
+        private long firstEmptyBar;
+        private long zeros;
+        private long firstZero;
+
+        Seen(Instrument instrument, long time) {
+            this.instrument = instrument;
+            this.firstTime = time;
+            this.lastTime = time;
+        }
+    }
+
+    private RecordingSurvey(Recording recording, TradingCalendar calendar) {
+        this.recording = recording;
+        this.calendar = calendar;
+    }
+
+    /** @param calendar gives the dates in the warnings */
+    static RecordingSurvey of(Recording recording, TradingCalendar calendar) throws IOException {
+        RecordingSurvey survey = new RecordingSurvey(recording, calendar);
+        recording.replay(survey::add);
+        survey.all().forEach(survey::conclude);
+        return survey;
+    }
+
+    /** The instruments that have ticks, by symbol. */
+    List<RecordedInstrument> instruments() {
+        return all().stream()
+                .map(seen -> new RecordedInstrument(
+                        seen.instrument,
+                        seen.firstTime,
+                        seen.firstPrice,
+                        seen.lowest,
+                        seen.highest,
+                        seen.hasVolume,
+                        recording.dividends(seen.instrument)))
+                .toList();
+    }
+
+    /** A sentence for each kind of doubtful data. */
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        FeedReport report = recording.report();
+        report.notTicks().forEach((verdict, count) -> {
+            if (verdict == RecordVerdict.NO_PRICE) {
+                warnings.add("Rows with zeros in place of prices, which were left out: " + count + ".");
+            } else if (verdict == RecordVerdict.REPEATED) {
+                warnings.add("Rows that repeat another one, and count once: " + count + ".");
+            }
+        });
+        report.rejected()
+                .forEach((verdict, count) -> warnings.add(rejected(verdict) + ": " + count + ". See rejects.csv."));
+        doubts.forEach((doubt, found) ->
+                warnings.add(doubt.text + ": " + found.count() + ". The first: " + found.first() + "."));
+        return warnings;
+    }
+
+    private static String rejected(RecordVerdict verdict) {
+        return switch (verdict) {
+            case PRICE_RANGE -> "Rows rejected for impossible prices, such as a close above the high";
+            case DUPLICATE -> "Rows rejected because another one has the same time and other values";
+            default -> "Rows rejected as " + verdict.label();
+        };
+    }
+
+    private List<Seen> all() {
+        return byId.stream()
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(seen -> seen.instrument.symbol()))
+                .toList();
+    }
+
+    private void add(FileTick tick) {
+        while (byId.size() <= tick.instrument) {
+            byId.add(null);
+        }
+        Seen seen = byId.get(tick.instrument);
+        if (seen == null) {
+            seen = new Seen(recording.universe().byId(tick.instrument).orElseThrow(), tick.millis());
+            byId.set(tick.instrument, seen);
+        }
+        end = tick.millis();
+        int flags = tick.flags;
+        if (TickFlags.kind(flags) == TickFlags.SPLIT) {
+            seen.last *= (double) tick.size / (double) tick.price;
+        } else if (TickFlags.opensBar(flags)) {
+            seen.barLength = Math.max(seen.barLength, tick.barEnd() - end);
+            seen.hasVolume |= tick.size > 0;
+            if (tick.size == 0 && TickFlags.countsVolume(flags) && seen.emptyBars++ == 0) {
+                seen.firstEmptyBar = tick.barEnd() - 1;
+            }
+        } else if (TickFlags.isQuote(flags) ? (flags & TickFlags.EMPTY) == 0 : isPrice(flags)) {
+            addPrice(seen, tick);
+        }
+    }
+
+    private static boolean isPrice(int flags) {
+        return TickFlags.isTrade(flags) && (TickFlags.setsLast(flags) || TickFlags.isOfBar(flags));
+    }
+
+    private void addPrice(Seen seen, FileTick tick) {
+        boolean trade = TickFlags.isTrade(tick.flags);
+        if (tick.price == 0) {
+            seen.firstZero = trade && seen.zeros++ == 0 ? end : seen.firstZero;
+            return;
+        }
+        seen.firstPrice = seen.firstPrice == 0 ? tick.price : seen.firstPrice;
+        seen.lowest = Math.min(seen.lowest, tick.price);
+        seen.highest = Math.max(seen.highest, tick.price);
+        seen.hasSizes |= tick.size > 0;
+        seen.hasTrades |= trade;
+        if (end - seen.lastTime > Math.max(GAP, 3 * seen.barLength)) {
+            note(Doubt.GAP, 1, () -> seen.instrument.symbol() + " from " + date(seen.lastTime) + " to " + date(end));
+        }
+        seen.lastTime = end;
+        if (trade || (!seen.hasTrades && TickFlags.kind(tick.flags) == TickFlags.BID)) {
+            double price = (double) tick.price;
+            if (seen.last > 0 && price > 0 && (price >= JUMP * seen.last || seen.last >= JUMP * price)) {
+                note(
+                        Doubt.JUMP,
+                        1,
+                        () -> seen.instrument.symbol() + " on " + date(end) + " from "
+                                + price(seen, Math.round(seen.last)) + " to " + price(seen, tick.price));
+            }
+            seen.last = price;
+        }
+    }
+
+    private void conclude(Seen seen) {
+        String symbol = seen.instrument.symbol();
+        if (seen.lowest > 0 && seen.zeros > 0) {
+            note(Doubt.ZERO, seen.zeros, () -> symbol + " on " + date(seen.firstZero));
+        }
+        if (seen.hasVolume && seen.emptyBars > 0) {
+            note(Doubt.EMPTY_BAR, seen.emptyBars, () -> symbol + " on " + date(seen.firstEmptyBar));
+        }
+        if (!seen.hasSizes && seen.firstPrice != 0) {
+            note(Doubt.NO_VOLUME, 1, () -> symbol);
+        }
+        if (end - seen.lastTime > Math.max(GAP, 3 * seen.barLength)) {
+            note(Doubt.ENDED, 1, () -> symbol + " on " + date(seen.lastTime));
+        }
+    }
+
+    private void note(Doubt doubt, long count, Supplier<String> example) {
+        Found before = doubts.get(doubt);
+        doubts.put(
+                doubt,
+                before == null ? new Found(count, example.get()) : new Found(before.count() + count, before.first()));
+    }
+
+    private LocalDate date(long time) {
+        return calendar.dateOf(Instant.ofEpochMilli(time));
+    }
+
+    private static String price(Seen seen, long units) {
+        return BigDecimal.valueOf(units, seen.instrument.priceDecimals()).toPlainString();
+    }
+}

@@ -1,0 +1,373 @@
+package dev.bourse.simulation.backtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.order.OrderChange;
+import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.protocol.OrderType;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.TickFlags;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The account has 10,000 and pays no fees. Each test begins after a daily bar at 100. */
+class FileMarketTest implements BacktestListener {
+    private static final Instrument ACME = new Instrument(0, "ACME", 0, 0, 1, 1, 0);
+    private static final Instrument OTHER = new Instrument(1, "OTHER", 0, 0, 1, 1, 0);
+    private static final long DAY = Duration.ofDays(1).toMillis();
+    private static final BacktestTerms TERMS = new BacktestTerms(
+            new BigDecimal(10_000),
+            Duration.ofMillis(10),
+            new BacktestTerms.Fees(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO),
+            BigDecimal.ZERO,
+            2,
+            Duration.ofDays(1),
+            TradingCalendar.of(TradingCalendar.CONTINUOUS));
+
+    private final List<Fill> fills = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
+    private final TreeMap<Long, BigDecimal> dividends = new TreeMap<>();
+    private long time;
+    private FileMarket market = begin(TERMS, 1);
+
+    private FileMarket begin(BacktestTerms terms, long lowest) {
+        time = 0;
+        market = new FileMarket(
+                List.of(
+                        new RecordedInstrument(ACME, 0, 100, lowest, 200, true, dividends),
+                        new RecordedInstrument(OTHER, 0, 100, 1, 200, true, new TreeMap<>())),
+                terms,
+                this);
+        bar(100, 100, 100, 100);
+        return market;
+    }
+
+    @Test
+    void allFillsOfABarShareItsVolume() {
+        place(atMarket(Side.BUY, 30));
+        place(limit(Side.BUY, 30, 95));
+        bar(101, 102, 90, 100, 40);
+        bar(99, 99, 90, 99, 0);
+        bar(98, 99, 94, 99, 1_000);
+
+        assertThat(events).containsExactly("1: 30 at 101", "2: 10 at 95", "2: 20 at 95");
+    }
+
+    @Test
+    void aLimitNeedsAPriceBeyondItAndGetsTheOpenAfterAGap() {
+        place(limit(Side.BUY, 10, 95));
+        bar(100, 101, 95, 100);
+        bar(90, 92, 88, 91);
+
+        assertThat(events).containsExactly("1: 10 at 90");
+    }
+
+    @Test
+    void aStopTradesAtItsPriceWithinABarAndAtTheOpenAfterAGap() {
+        place(stop(Side.SELL, 10, 95));
+        place(stop(Side.SELL, 10, 85));
+        bar(100, 101, 90, 92);
+        bar(80, 82, 78, 81);
+
+        assertThat(events).containsExactly("1: -10 at 95", "2: -10 at 80");
+    }
+
+    @Test
+    void aBarWithBothExitsOfABracketTakesTheLoss() {
+        for (long close : new long[] {85, 115}) {
+            begin(TERMS, 1);
+            place(bracket(atMarket(Side.BUY, 10), 110, 90));
+            bar(100, 120, 80, close);
+        }
+
+        assertThat(events).containsExactly("1: 10 at 100", "2: -10 at 90", "1: 10 at 100", "2: -10 at 90");
+    }
+
+    @Test
+    void anEntryWithinABarTakesNoProfitThatMayHaveComeBeforeIt() {
+        place(bracket(limit(Side.BUY, 10, 95), 105, 80));
+        bar(100, 110, 90, 101);
+        assertThat(events).containsExactly("1: 10 at 95");
+
+        bar(101, 110, 100, 101);
+        assertThat(events).endsWith("2: -10 at 105");
+    }
+
+    @Test
+    void aBreakoutIsStoppedOutBeforeItsProfit() {
+        place(bracket(stop(Side.BUY, 10, 105).type(OrderType.STOP_LIMIT).price(108), 115, 95));
+        bar(100, 120, 90, 118);
+
+        assertThat(events).containsExactly("1: 10 at 105", "2: -10 at 95");
+    }
+
+    @Test
+    void aTrailingStopFollowsTheHighs() {
+        place(atMarket(Side.BUY, 10));
+        place(stop(Side.SELL, 10, 0).set(OrderField.TRAILING_DISTANCE, 10));
+        bar(100, 120, 95, 118);
+        bar(118, 119, 100, 101);
+
+        assertThat(events).containsExactly("1: 10 at 100", "2: -10 at 110");
+    }
+
+    @Test
+    void aStopLossLeavesAnOwnBidFarBelowAlone() {
+        place(limit(Side.BUY, 10, 50));
+        place(stop(Side.SELL, 10, 95));
+        bar(100, 100, 90, 90);
+        bar(60, 60, 40, 45);
+
+        assertThat(events).containsExactly("2: -10 at 95", "1: 10 at 50");
+    }
+
+    @Test
+    void ordersEndByTheirTimeInForce() {
+        place(limit(Side.BUY, 10, 90).timeInForce(TimeInForce.DAY));
+        place(limit(Side.BUY, 20, 100).timeInForce(TimeInForce.FOK));
+        place(limit(Side.BUY, 20, 100).timeInForce(TimeInForce.IOC));
+        place(limit(Side.BUY, 10, 101).set(OrderField.POST_ONLY, 1));
+        place(limit(Side.BUY, 10, 90).timeInForce(TimeInForce.GFA));
+        bar(100, 100, 95, 100, 15);
+        place(atMarket(Side.SELL, 5).timeInForce(TimeInForce.CLS));
+        place(atMarket(Side.SELL, 5).timeInForce(TimeInForce.OPG));
+        bar(99, 100, 80, 97);
+
+        assertThat(events)
+                .containsExactly(
+                        "4: would-trade",
+                        "5: phase-refuses-order-type",
+                        "2: cannot-fill",
+                        "3: 15 at 100",
+                        "3: unfilled",
+                        "1: expired",
+                        "7: -5 at 99",
+                        "6: -5 at 97");
+    }
+
+    @Test
+    void aReplaceChangesTheOrderAndALateCancelIsRefused() {
+        long number = place(limit(Side.BUY, 10, 90).set(OrderField.DISPLAY_QUANTITY, 10));
+        bar(100, 100, 95, 100);
+        market.broker().replace(number, 120, 20, 0, OrderChange.NONE);
+        bar(103, 104, 100, 100);
+        market.broker().cancel(number);
+        bar(100, 100, 100, 100);
+
+        assertThat(events).containsExactly("1: 20 at 103", "1: unknown-order");
+        assertThat(market.broker().openOrders()).isEmpty();
+    }
+
+    @Test
+    void theRestOfALimitThroughTheMarketPaysOnlyPricesThatHaveTraded() {
+        trade(100, 50);
+        place(limit(Side.BUY, 10, 150));
+        place(stop(Side.BUY, 10, 105).type(OrderType.STOP_LIMIT).price(150));
+        trade(101, 4);
+        trade(102, 50);
+        trade(106, 50);
+        trade(107, 3);
+        trade(108, 50);
+
+        assertThat(events).containsExactly("1: 4 at 101", "1: 6 at 102", "2: 3 at 107", "2: 7 at 108");
+    }
+
+    @Test
+    void openOrdersUseUpTheCreditAndATargetTakesWhatIsLeft() {
+        place(NewOrder.of(2).price(50).quantity(100));
+        bar(100, 100, 100, 100);
+        place(limit(Side.BUY, 60, 90));
+        bar(100, 100, 100, 100);
+        market.broker().target(1, 100);
+        bar(125, 125, 125, 125);
+
+        assertThat(events).containsExactly("2: insufficient-funds", "3: 40 at 125");
+        assertThat(market.finish().warnings()).hasSize(2);
+    }
+
+    @Test
+    void aSaleAtTheOpenPaysForAPurchaseOfAnotherInstrument() {
+        market.broker().target(2, 100);
+        bar(100, 100, 100, 100);
+        place(atMarket(Side.BUY, 100));
+        market.broker().target(2, 0);
+        bar(100, 100, 100, 100);
+
+        assertThat(events).containsExactly("1: 100 at 100", "3: -100 at 100", "2: 100 at 100");
+    }
+
+    @Test
+    void aRuinedAccountIsClosed() {
+        market.broker().target(1, -100);
+        bar(100, 210, 100, 205);
+        place(atMarket(Side.SELL, 1));
+        bar(207, 207, 10, 10);
+
+        assertThat(events).containsExactly("1: -100 at 100", "2: account-closed", "3: 100 at 207");
+        assertThat(market.finish().warnings().getFirst()).startsWith("The account was ruined on 1970-01-02");
+    }
+
+    @Test
+    void aShortPositionOwesTheDividendAndABuyerOnThatDayGetsNone() {
+        dividends.put(2 * DAY, BigDecimal.TEN);
+        begin(TERMS, 1);
+        market.broker().target(1, -10);
+        bar(100, 100, 100, 100);
+        market.broker().target(1, 50);
+        bar(90, 90, 90, 90);
+
+        BacktestResult result = market.finish();
+        assertThat(result.measures().get(Measure.DIVIDENDS)).isEqualTo("-100.00");
+        assertThat(result.measures().get(Measure.NET_PROFIT)).isZero();
+        assertThat(result.measures().get(Measure.MAX_DRAWDOWN)).isZero();
+        assertThat(result.measures().get(Measure.BUY_AND_HOLD_RETURN)).isZero();
+    }
+
+    @Test
+    void aFutureInAnotherCurrencyTradesBelowZero() {
+        var future = new ContractTerms(BigDecimal.TWO, BigDecimal.TEN, new ContractTerms.QuotedRate("OTHER", true));
+        begin(TERMS.with(Map.of("ACME", future), Optional.empty(), 0), -40);
+        place(limit(Side.BUY, 100, -10));
+        place(stop(Side.SELL, 100, -30));
+        bar(5, 5, -40, -37);
+
+        assertThat(events).containsExactly("1: 100 at -10", "2: -100 at -30");
+        assertThat(market.finish().measures().get(Measure.NET_PROFIT)).isEqualTo("-40.00");
+    }
+
+    @Test
+    void pricesAndSizesWithEightDecimalsFitTheCore() {
+        Instrument coin = new Instrument(0, "COIN", 8, 8, 1, 1, 0);
+        long price = 60_000_12109375L;
+        market = new FileMarket(
+                List.of(new RecordedInstrument(coin, 0, price, price, price, true, new TreeMap<>())), TERMS, this);
+        market.tick(coin, 0, price, 0, TickFlags.TRADE);
+        BigDecimal lot = market.broker().instruments().getFirst().lot();
+        market.broker().target(1, new BigDecimal("0.123456").divide(lot).longValueExact());
+        market.tick(coin, 20, price, 0, TickFlags.TRADE);
+
+        assertThat(events).containsExactly("1: 0.12345600 at 60000.12109375");
+    }
+
+    @Test
+    void anyOrdersTradeOnlyWithinTheRangeAndTheVolumeOfTheirBar() {
+        Random random = new Random(3);
+        begin(TERMS.with(Map.of("ACME", leveraged()), Optional.empty(), 0), 1);
+        long close = 100;
+        long all = 0;
+        for (int day = 0; day < 3_000; day++) {
+            for (int orders = random.nextInt(4); orders > 0; orders--) {
+                place(anyOrder(random, close));
+            }
+            if (day % 7 == 0) {
+                market.broker().target(1, 0);
+            }
+            long open = Math.clamp(close + random.nextInt(-6, 7), 60, 140);
+            close = open + random.nextInt(-6, 7);
+            long high = Math.max(open, close) + random.nextInt(6);
+            long low = Math.min(open, close) - random.nextInt(6);
+            long volume = random.nextInt(30);
+            fills.clear();
+            bar(open, high, low, close, volume);
+
+            assertThat(fills).allMatch(fill -> fill.price().longValue() >= low && fill.price().longValue() <= high);
+            assertThat(fills.stream().mapToLong(fill -> fill.quantity().abs().longValue()).sum())
+                    .isLessThanOrEqualTo(volume);
+            all += fills.size();
+        }
+        assertThat(all).isGreaterThan(1_000);
+    }
+
+    private static ContractTerms leveraged() {
+        return new ContractTerms(new BigDecimal("0.01"), BigDecimal.TEN, ContractTerms.SHARE.rate());
+    }
+
+    private static NewOrder.Builder anyOrder(Random random, long last) {
+        Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
+        long sign = side == Side.BUY ? 1 : -1;
+        long lots = random.nextInt(1, 10);
+        long away = last + sign * random.nextInt(1, 8);
+        long price = last + random.nextInt(-8, 9);
+        return switch (random.nextInt(7)) {
+            case 0 -> atMarket(side, lots);
+            case 1 -> limit(side, lots, price).set(OrderField.DISPLAY_QUANTITY, 1);
+            case 2 -> stop(side, lots, away).type(OrderType.STOP_LIMIT).price(away + 30 * sign);
+            case 3 -> stop(Side.SELL, lots, 0).set(OrderField.TRAILING_BPS, 400);
+            case 4 -> bracket(limit(Side.BUY, lots, price), price + 3, price - 3);
+            case 5 -> limit(Side.SELL, lots, last + 4).set(OrderField.OCO_STOP_PRICE, last - 4);
+            default -> limit(side, lots, price).timeInForce(TimeInForce.DAY);
+        };
+    }
+
+    private static NewOrder.Builder atMarket(Side side, long lots) {
+        return NewOrder.of(1)
+                .side(side)
+                .type(OrderType.MARKET)
+                .timeInForce(TimeInForce.IOC)
+                .quantity(lots);
+    }
+
+    private static NewOrder.Builder limit(Side side, long lots, long price) {
+        return NewOrder.of(1).side(side).quantity(lots).price(price);
+    }
+
+    private static NewOrder.Builder stop(Side side, long lots, long stop) {
+        return NewOrder.of(1).side(side).type(OrderType.STOP).quantity(lots).set(OrderField.STOP_PRICE, stop);
+    }
+
+    private static NewOrder.Builder bracket(NewOrder.Builder entry, long profit, long loss) {
+        return entry.set(OrderField.TAKE_PROFIT_PRICE, profit).set(OrderField.STOP_LOSS_PRICE, loss);
+    }
+
+    private long place(NewOrder.Builder order) {
+        return market.broker().place(order.build());
+    }
+
+    private void trade(long price, long size) {
+        time += 1_000;
+        market.tick(ACME, time, price, size, TickFlags.TRADE);
+    }
+
+    private void bar(long open, long high, long low, long close) {
+        bar(open, high, low, close, 1_000);
+    }
+
+    /** The other instrument stays at 100. */
+    private void bar(long open, long high, long low, long close, long volume) {
+        market.barOpens(ACME, time, time + DAY, open, volume);
+        market.barOpens(OTHER, time, time + DAY, 100, 1_000);
+        time += DAY;
+        market.barCloses(ACME, time - 1, new ClosedBar(open, high, low, close, volume));
+        market.barCloses(OTHER, time - 1, new ClosedBar(100, 100, 100, 100, 1_000));
+        market.advance(time - 1);
+    }
+
+    @Override
+    public void filled(Fill fill, BigDecimal position) {
+        fills.add(fill);
+        events.add(fill.order() + ": " + fill.quantity() + " at " + fill.price());
+    }
+
+    @Override
+    public void ordered(OrderStatus status) {
+        if (!status.reason().isEmpty()) {
+            events.add(status.number() + ": " + status.reason());
+        }
+    }
+
+    @Override
+    public void valued(Valuation valuation) {
+        // The test of the command compares the equity.
+    }
+}
