@@ -3,6 +3,7 @@ package dev.bourse.classification;
 import dev.bourse.classification.checkpoint.ClassificationCheckpoint;
 import dev.bourse.classification.checkpoint.ClassificationCheckpoint.EngineIdentity;
 import dev.bourse.classification.log.ResultLog;
+import dev.bourse.classification.partition.EngineOffer;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.market.message.StateBatch;
@@ -40,6 +41,7 @@ final class ClassificationVerticle extends VerticleBase {
     private final ArrayDeque<StateBatch> waiting = new ArrayDeque<>();
 
     private final AsyncEngines later;
+    private final BarRequests barRequests;
     private final SignalExplainer explainer;
     private final ClassificationOptions options;
     private SignalDeduplicator deduplicator;
@@ -66,6 +68,7 @@ final class ClassificationVerticle extends VerticleBase {
         this.log = engines.log();
         this.classifiers = new PartitionClassifiers(node, options, engines);
         this.later = new AsyncEngines(node, engines, classifiers.heavy(), this::failed);
+        this.barRequests = new BarRequests(node.vertx().eventBus(), number);
         this.explainer = new SignalExplainer(node, engines, later, options.recent());
         this.history = new ClassificationHistory(node, number, options.recent(), engines.metrics());
     }
@@ -218,6 +221,7 @@ final class ClassificationVerticle extends VerticleBase {
             return;
         }
         classified = sequence;
+        barRequests.classified(states);
         List<Signal> further = deduplicator.cheap(sequence, signals);
         if (later.isEmpty()) {
             publish(states, further, signals, () -> acknowledge(states, began));
@@ -285,7 +289,8 @@ final class ClassificationVerticle extends VerticleBase {
     void offer(EngineRollout.View view) {
         context.runOnContext(ignored -> {
             if (!releasing && !stopped) {
-                later.offer(view, checkpointer, this::drain);
+                List<EngineOffer> offers = barRequests.request(view.offers(), later.registry().versions());
+                later.offer(new EngineRollout.View(offers, view.market()), checkpointer, this::drain);
             }
         });
     }

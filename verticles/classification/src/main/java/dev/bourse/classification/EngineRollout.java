@@ -8,6 +8,7 @@ import dev.bourse.classification.registry.PayloadFolder;
 import dev.bourse.classification.registry.RegistryEntry;
 import dev.bourse.classification.serving.EngineCalls;
 import dev.bourse.classification.serving.EngineServer;
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateLayout;
@@ -44,6 +45,7 @@ final class EngineRollout {
     private final EngineCalls calls;
     private final Consumer<View> partitions;
     private final Map<EngineVersion, Long> readySince = new HashMap<>();
+    private final Map<EngineVersion, List<BarInput>> barInputs = new HashMap<>();
     private Optional<Map<String, RegistryEntry>> entries = Optional.empty();
     private boolean listing;
     private boolean serving;
@@ -128,6 +130,7 @@ final class EngineRollout {
             entry.previous().ifPresent(versions::add);
         });
         readySince.keySet().retainAll(versions);
+        barInputs.keySet().retainAll(versions);
         folder.retain(versions)
                 .compose(deleted -> folder.storeList(found))
                 .onFailure(failure -> LOG.warn("classification: cannot update the folder of payloads", failure));
@@ -147,9 +150,12 @@ final class EngineRollout {
     /** Sends no states, which also makes the process of the engine load it. */
     private void probe(EngineVersion version) {
         StateBatch none = new StateBatch(new BatchHeader(-1, 0, 0, 0, 0, 0), layout, new int[0], new long[0]);
-        calls.tryOnce(version, EvaluationRequest.of(version.market(), Map.of(), none, id -> true))
+        calls.probe(version, EvaluationRequest.of(version.market(), Map.of(), none, id -> true))
                 .onComplete(
-                        ready -> readySince.putIfAbsent(version, node.clock().monotonicNanos()),
+                        needed -> {
+                            barInputs.put(version, needed);
+                            readySince.putIfAbsent(version, node.clock().monotonicNanos());
+                        },
                         failure -> readySince.remove(version));
     }
 
@@ -157,6 +163,6 @@ final class EngineRollout {
         Optional<Long> since = Optional.ofNullable(readySince.get(version));
         boolean compared = since.filter(ready -> node.clock().monotonicNanos() - ready >= shadowNanos)
                 .isPresent();
-        return new EngineOffer(version, since.isPresent(), compared);
+        return new EngineOffer(version, since.isPresent(), compared, barInputs.getOrDefault(version, List.of()));
     }
 }

@@ -55,6 +55,7 @@ final class StateCheckpointer {
     private boolean writing;
     private boolean inProgress;
     private boolean stopped;
+    private boolean hurried;
     private long lastApplied;
     private long appliedAtLastCheck;
 
@@ -113,9 +114,14 @@ final class StateCheckpointer {
     void applied(TickBatch batch) {
         lastApplied = batch.header().sequence();
         schedule.applied(batch.size());
-        if (!inProgress && schedule.due(clock.monotonicMillis())) {
+        if (!inProgress && (hurried || schedule.due(clock.monotonicMillis()))) {
             begin();
         }
+    }
+
+    /** Begins the next checkpoint as soon as that is possible. */
+    void hurry() {
+        hurried = true;
     }
 
     /**
@@ -139,6 +145,7 @@ final class StateCheckpointer {
         assert !inProgress && lastApplied > confirmed : "a checkpoint follows the confirmation of the one before";
         inProgress = true;
         writing = true;
+        hurried = false;
         step(actions.begin(), lastApplied, clock.monotonicNanos());
     }
 

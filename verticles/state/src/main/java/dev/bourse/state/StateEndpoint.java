@@ -1,5 +1,6 @@
 package dev.bourse.state;
 
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.platform.bus.Observers;
@@ -14,8 +15,10 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +31,7 @@ final class StateEndpoint {
     private final StateQueries queries;
     private final BooleanSupplier upToDate;
     private final Supplier<BatchHeader> last;
+    private final Consumer<List<BarInput>> requested;
     private final Observers<StateBatch> observers;
     private final MessageConsumer<JsonObject> consumer;
     private final Optional<CacheWriter> cache;
@@ -36,6 +40,7 @@ final class StateEndpoint {
      * @param sequence the newest batch of states
      * @param upToDate whether the states are up to date. Until then, observers and queries are rejected
      * @param last the header of the newest batch
+     * @param requested receives what the engines need from the bars
      */
     StateEndpoint(
             Node node,
@@ -44,7 +49,9 @@ final class StateEndpoint {
             long epoch,
             long sequence,
             BooleanSupplier upToDate,
-            Supplier<BatchHeader> last) {
+            Supplier<BatchHeader> last,
+            Consumer<List<BarInput>> requested) {
+        this.requested = requested;
         this.number = partition.partition();
         this.partition = partition;
         this.queries = new StateQueries(partition, rules);
@@ -71,7 +78,7 @@ final class StateEndpoint {
 
     /** A batch of states was sent to classification. */
     void sent(StateBatch states) {
-        observers.sent(states);
+        observers.sent(states.withoutBars());
     }
 
     /** The states are up to date, so observers can register. */
@@ -93,7 +100,8 @@ final class StateEndpoint {
             queries.answer(
                     message,
                     () -> partition.latest().batch(last.get()),
-                    last.get().watermark());
+                    last.get().watermark(),
+                    requested);
         } else {
             message.fail(Observers.NOT_READY, "partition " + number + " is not up to date yet, retry later");
         }

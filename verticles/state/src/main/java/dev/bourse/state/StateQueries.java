@@ -2,6 +2,7 @@ package dev.bourse.state;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.message.LookbackField;
 import dev.bourse.market.message.StateBatch;
@@ -18,6 +19,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,8 +57,9 @@ final class StateQueries {
      *
      * @param latest returns the newest record of each instrument
      * @param watermark all ticks before this time are applied
+     * @param requested receives what the engines need from the bars
      */
-    void answer(Message<JsonObject> message, Supplier<StateBatch> latest, long watermark) {
+    void answer(Message<JsonObject> message, Supplier<StateBatch> latest, long watermark, Consumer<List<BarInput>> requested) {
         JsonObject query = message.body();
         try {
             switch (query.getString("op", "")) {
@@ -64,11 +67,15 @@ final class StateQueries {
                 case "bars" -> message.reply(bars(query));
                 case "state" -> message.reply(values(query));
                 case "closes" -> ClosesQuery.answer(message, partition, watermark);
+                case "request" -> {
+                    requested.accept(barInputs(query.getJsonArray("inputs", new JsonArray())));
+                    message.reply(new JsonObject());
+                }
                 default ->
                     message.fail(
                             400,
                             "op: '" + query.getString("op")
-                                    + "' is not allowed, allowed are latest, bars, state and closes");
+                                    + "' is not allowed, allowed are latest, bars, state, closes and request");
             }
         } catch (Rejection rejection) {
             message.fail(rejection.code(), rejection.getMessage());
@@ -76,6 +83,21 @@ final class StateQueries {
             LOG.debug("state: rejecting a query that has a field of the wrong type", notThatType);
             message.fail(400, "a field has the wrong type: " + query.encode());
         }
+    }
+
+    private static List<BarInput> barInputs(JsonArray names) {
+        if (names.size() > BarInput.MAX_REQUESTED) {
+            throw new Rejection(
+                    400,
+                    "inputs: the engines name " + names.size() + " indicators and windows of bars, allowed are "
+                            + BarInput.MAX_REQUESTED);
+        }
+        return names.stream()
+                .map(name -> BarInput.named(String.valueOf(name))
+                        .orElseThrow(() -> new Rejection(
+                                400, "inputs: '" + name + "' is not allowed, allowed is one like rsi_14_5m or bars_20_5m")))
+                .distinct()
+                .toList();
     }
 
     /** Bars of one period, oldest first. */

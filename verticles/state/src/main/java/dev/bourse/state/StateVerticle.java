@@ -1,9 +1,11 @@
 package dev.bourse.state;
 
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.TickBatch;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.bus.BatchReceiver;
 import dev.bourse.platform.bus.BatchSender;
 import dev.bourse.platform.bus.InstrumentGate;
@@ -17,6 +19,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +50,9 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     private InstrumentGate gate;
 
     private @Nullable StateCheckpointer checkpointer;
+    /** What the engines need from the bars. */
+    private List<BarInput> requested = List.of();
+
     private long watermark = Long.MIN_VALUE;
     private boolean yielded;
     private volatile boolean started;
@@ -80,6 +86,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     private Future<?> begin(StateHistory.Restored restored) {
         partition = restored.partition();
         watermark = restored.watermark();
+        requested = partition.requested();
         reporter = metrics.reporter(partition.counts());
 
         gate = new InstrumentGate(vertx, node.partitions(), options.instrumentGrace(), this::knows, this::drain);
@@ -131,7 +138,26 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
                 term.epoch(),
                 sequence,
                 () -> receiver.caughtUp(),
-                () -> sender.last(watermark));
+                () -> sender.last(watermark),
+                this::request);
+    }
+
+    /**
+     * The inputs change only as a checkpoint begins. So whoever computes the states after it again starts from that
+     * checkpoint, and gives the engines the same values.
+     */
+    private void request(List<BarInput> inputs) {
+        requested = inputs;
+        if (checkpointer == null) {
+            partition.request(inputs);
+        } else if (!storable().equals(partition.requested())) {
+            checkpointer.hurry();
+        }
+    }
+
+    /** Checkpoints of version 2 have no room for the inputs. */
+    private List<BarInput> storable() {
+        return DataVersion.ofCluster() < 3 ? List.of() : requested;
     }
 
     @Override
@@ -267,6 +293,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
 
     @Override
     public StateCheckpoint begin() {
+        partition.request(storable());
         return new StateCheckpoint(partition, watermark);
     }
 

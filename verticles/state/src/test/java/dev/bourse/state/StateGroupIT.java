@@ -125,7 +125,7 @@ class StateGroupIT {
                 1,
                 0,
                 () -> false,
-                () -> new BatchHeader(unused, 1, 0, 0, 0, 0)));
+                () -> new BatchHeader(unused, 1, 0, 0, 0, 0), inputs -> {}));
         endpoint.registered().await();
         for (String op : List.of("latest", "bars", "state")) {
             JsonObject query =

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** An indicator over the bars of one size, such as {@code rsi:14@5m}. */
-public record BarIndicator(Indicator indicator, BarSize size) {
+public record BarIndicator(Indicator indicator, BarSize size) implements BarInput {
     /**
      * Reads an indicator, {@code @} and a size. Without a size, the bars are those of a minute.
      *
@@ -26,6 +26,7 @@ public record BarIndicator(Indicator indicator, BarSize size) {
     }
 
     /** The names of its columns in a state, such as {@code rsi_14_5m}. */
+    @Override
     public List<String> columns() {
         String suffix = "_" + size.toString().replace('.', 'p');
         return indicator.columns().stream().map(column -> column + suffix).toList();

@@ -120,7 +120,8 @@ public final class BatchCodec {
                 + lookbacks.size() * 4
                 + 2
                 + indicators.stream().mapToInt(text -> 1 + text.length).sum();
-        ByteBuffer out = start(STATES, batch, layoutBytes + size * 4 + records.length * 8);
+        byte[] bars = DataVersion.ofCluster() < 3 ? new byte[0] : batch.bars().encode();
+        ByteBuffer out = start(STATES, batch, layoutBytes + size * 4 + records.length * 8 + bars.length);
         out.put((byte) lookbacks.size());
         lookbacks.forEach(out::putInt);
         out.putShort((short) indicators.size());
@@ -130,7 +131,7 @@ public final class BatchCodec {
         }
         LongBuffer longs = out.asLongBuffer();
         longs.put(records);
-        return out.array();
+        return out.put(out.capacity() - bars.length, bars).array();
     }
 
     private static StateBatch decodeStates(ByteBuffer in, BatchHeader header, int size) {
@@ -150,13 +151,14 @@ public final class BatchCodec {
         for (int i = 0; i < size; i++) {
             instruments[i] = in.getInt();
         }
-        if (in.remaining() != (long) size * layout.stride() * Long.BYTES) {
+        if (in.remaining() < (long) size * layout.stride() * Long.BYTES) {
             throw new IllegalArgumentException(
                     in.remaining() + " bytes are not " + size + " state records of " + layout.stride() + " longs");
         }
         long[] records = new long[size * layout.stride()];
         in.asLongBuffer().get(records);
-        return new StateBatch(header, layout, instruments, records);
+        in.position(in.position() + records.length * Long.BYTES);
+        return new StateBatch(header, layout, instruments, records, BarValues.decode(in, size));
     }
 
     private static byte[] encodeSignals(SignalBatch batch) {

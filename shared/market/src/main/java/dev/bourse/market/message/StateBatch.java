@@ -12,10 +12,17 @@ public final class StateBatch implements Batch {
     private final int stride;
     private final int[] instruments;
     private final long[] records;
+    private final BarValues bars;
 
     /** Uses the arrays without a copy, so they must not be changed afterwards. */
     public StateBatch(BatchHeader header, StateLayout layout, int[] instruments, long[] records) {
+        this(header, layout, instruments, records, BarValues.NONE);
+    }
+
+    /** A batch with the values that engines have requested from the bars. */
+    public StateBatch(BatchHeader header, StateLayout layout, int[] instruments, long[] records, BarValues bars) {
         this.header = header;
+        this.bars = bars;
         this.layout = layout;
         this.stride = layout.stride();
         this.instruments = instruments;
@@ -58,6 +65,16 @@ public final class StateBatch implements Batch {
         System.arraycopy(records, index * stride, target, offset, stride);
     }
 
+    /** The values that engines have requested from the bars. */
+    public BarValues bars() {
+        return bars;
+    }
+
+    /** This batch for a reader that is no engine. */
+    public StateBatch withoutBars() {
+        return bars.inputs().isEmpty() ? this : new StateBatch(header, layout, instruments, records);
+    }
+
     long[] records() {
         return records;
     }
@@ -68,7 +85,8 @@ public final class StateBatch implements Batch {
                 && header.equals(that.header)
                 && layout.equals(that.layout)
                 && Arrays.equals(instruments, that.instruments)
-                && Arrays.equals(records, that.records);
+                && Arrays.equals(records, that.records)
+                && bars.equals(that.bars);
     }
 
     @Override

@@ -129,7 +129,8 @@ public final class StateColumns {
         };
     }
 
-    private static Unit unit(IndicatorKind kind) {
+    /** The unit of an indicator's lines. */
+    public static Unit unit(IndicatorKind kind) {
         return switch (kind.unit()) {
             case PRICE, DISTANCE -> Unit.FINE;
             case PERCENT -> Unit.PERCENT;

@@ -1,7 +1,12 @@
 package dev.bourse.market.message;
 
 import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.indicator.BarInput;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The order of the columns in a state record: those of {@link StateField}, then those of {@link LookbackField} for each
@@ -28,6 +33,27 @@ public record StateLayout(List<Integer> lookbacks, List<BarIndicator> indicators
     /** A layout without indicators. */
     public StateLayout(List<Integer> lookbacks) {
         this(lookbacks, List.of());
+    }
+
+    /**
+     * This layout with the lookbacks and indicators that have these columns. Other names change nothing.
+     *
+     * @throws IllegalArgumentException if there would be too many lookbacks, or one that is too long
+     */
+    public StateLayout withColumns(List<String> names) {
+        SortedSet<Integer> allLookbacks = new TreeSet<>(lookbacks);
+        List<BarIndicator> allIndicators = new ArrayList<>(indicators);
+        for (String name : names) {
+            for (LookbackField field : LookbackField.values()) {
+                if (name.matches(field.name().toLowerCase(Locale.ROOT) + "_[1-9]\\d{0,8}")) {
+                    allLookbacks.add(Integer.valueOf(name.substring(field.name().length() + 1)));
+                }
+            }
+            if (BarInput.named(name).orElse(null) instanceof BarIndicator indicator) {
+                allIndicators.add(indicator);
+            }
+        }
+        return new StateLayout(List.copyOf(allLookbacks), allIndicators);
     }
 
     /** The number of longs in a record. */

@@ -2,6 +2,7 @@ package dev.bourse.cli.analyse;
 
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.message.StateLayout;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.state.StateOptions;
 import dev.bourse.state.bar.BarRules;
@@ -47,6 +48,12 @@ public final class AnalysisOptions {
     private Map<String, String> settings = Map.of();
 
     private @Nullable StateOptions state;
+    private List<String> columns = List.of();
+
+    /** Makes the rules include the lookbacks and indicators that have these columns. */
+    void include(List<String> ofEngines) {
+        columns = ofEngines;
+    }
 
     /** The options as settings, in a new map. */
     public Map<String, String> settings() {
@@ -80,7 +87,17 @@ public final class AnalysisOptions {
                 bars.kept().keySet().forEach(size -> all.add(new BarIndicator(named.indicator(), size)));
             }
         }
-        return rules.with(bars.with(all));
+        StateLayout layout = new StateLayout(rules.lookbacks(), all).withColumns(columns);
+        int needed = layout.lookbacks().isEmpty() ? 0 : layout.lookbacks().getLast() + 1;
+        return new StateRules(
+                settings.containsKey("state.ticks") ? rules.ticks() : Math.max(rules.ticks(), needed),
+                layout.lookbacks(),
+                rules.latenessMillis(),
+                rules.shortTicks(),
+                rules.longTicks(),
+                rules.windowBuckets(),
+                rules.calendar(),
+                bars.with(layout.indicators()));
     }
 
     private static <T> T parse(String option, String text, Function<String, T> parser) {

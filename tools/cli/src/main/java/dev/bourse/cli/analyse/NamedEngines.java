@@ -33,7 +33,8 @@ public final class NamedEngines implements AutoCloseable {
     private NamedEngines() {}
 
     /**
-     * Loads engines. The id of a file's engine is the file's name without its extension.
+     * Loads engines. The id of a file's engine is the file's name without its extension. From now on, the
+     * options include the columns that the engines name.
      *
      * @param names if there are none, the setting {@code classification.engines} applies
      * @throws IllegalArgumentException if a setting is invalid or an engine cannot be loaded
@@ -60,6 +61,9 @@ public final class NamedEngines implements AutoCloseable {
                     engines.addClass(name.toLowerCase(Locale.ROOT), configured.payloads(), calendar);
                 }
             }
+            options.include(engines.all.stream()
+                    .flatMap(engine -> engine.columns().stream())
+                    .toList());
             return engines;
         } catch (IllegalArgumentException invalid) {
             engines.close();
@@ -121,7 +125,8 @@ public final class NamedEngines implements AutoCloseable {
                         "an engine needs the instrument '" + symbol + "', which is not in the files");
             }
         }
-        return new ReplayedEngines(all, states.layout(), listener);
+        states.request(ReplayedEngines.barInputs(all, states.layout()));
+        return new ReplayedEngines(all, states.layout(), states::writeRequested, listener);
     }
 
     @Override

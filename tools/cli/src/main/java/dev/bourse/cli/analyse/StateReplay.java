@@ -3,6 +3,7 @@ package dev.bourse.cli.analyse;
 import dev.bourse.data.file.Recording;
 import dev.bourse.data.layout.FileTick;
 import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.StateField;
@@ -102,6 +103,16 @@ public final class StateReplay {
 
     StateLayout layout() {
         return layout;
+    }
+
+    /** Computes these inputs of engines, too. */
+    void request(List<BarInput> inputs) {
+        Arrays.stream(states).forEach(partition -> partition.request(inputs));
+    }
+
+    /** Writes the current values of the requested inputs of an instrument that has ticks. */
+    void writeRequested(Instrument instrument, long[][] values, int at) {
+        Objects.requireNonNull(byId[instrument.id()]).bars().writeRequested(values, at);
     }
 
     /** The number of an instrument's last tick. */

@@ -97,7 +97,7 @@ class BacktestCommandIT {
     }
 
     @Test
-    void anEngineReadsAnIndicator() throws IOException {
+    void anEngineReadsAnIndicatorThatOnlyItNames() throws IOException {
         Path file = Files.writeString(folder.resolve("A.csv"), """
             time,price,size
             2026-03-02T10:00:00Z,10,1
@@ -111,9 +111,37 @@ class BacktestCommandIT {
                 return "UP" if state.last > state.sma_2_1m else "DOWN", state.sma_2_1m
             """);
 
-        Path out = run(new AnalyseCommand(), file, "--bars 1m --indicators sma:2 --engines " + engine);
+        Path out = run(new AnalyseCommand(), file, "--bars 1h --engines " + engine);
 
         assertThat(columns(out, "signals", 5, 6, 7)).containsExactly("DOWN,15.0000,12");
+    }
+
+    @Test
+    void anEngineReadsALookbackAndTheLastBarsButNeverOneThatStillForms() throws IOException {
+        Path file = Files.writeString(folder.resolve("A.csv"), """
+            time,price,size
+            2026-03-02T10:00:00Z,10.1,1
+            2026-03-02T10:00:10Z,11,2
+            2026-03-02T10:00:20Z,9,3
+            2026-03-02T10:00:30Z,9.5,4
+            2026-03-02T10:01:00Z,20,1
+            2026-03-02T10:02:00Z,12,1
+            2026-03-02T10:02:30Z,13,1
+            """);
+        Path engine = program("""
+            INPUTS = ["bars_2_1m", "maximum_3"]
+            def classify(state):
+                bars = state.bars_2_1m
+                assert {name: list(bars[name]) for name in bars.keys()} == {
+                    "time": [1772445600000, 1772445660000], "open": [10.1, 20], "high": [11, 20], "low": [9, 20],
+                    "close": [9.5, 20], "volume": [10, 1]}
+                bars.close[0] = 0
+                return "UP" if state.last == 12 else "DOWN", state.maximum_3 * 0.5
+            """);
+
+        Path out = run(new AnalyseCommand(), file, "--engines " + engine);
+
+        assertThat(columns(out, "signals", 5, 6)).containsExactly("UP,10.0000", "DOWN,10.0000");
     }
 
     @Test

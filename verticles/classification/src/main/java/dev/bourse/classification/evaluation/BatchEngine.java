@@ -1,6 +1,8 @@
 package dev.bourse.classification.evaluation;
 
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.StateLayout;
 import java.util.List;
 
 /**
@@ -19,6 +21,16 @@ public interface BatchEngine extends AutoCloseable {
 
     /** The symbols of the other instruments whose states it needs. */
     List<String> market();
+
+    /** The columns that it names, of any instrument. */
+    default List<String> columns() {
+        return List.of();
+    }
+
+    /** What it reads from the bars of the evaluated instrument, unless that is in the columns of this layout. */
+    default List<BarInput> barInputs(StateLayout layout) {
+        return List.of();
+    }
 
     /**
      * Evaluates the states and returns the class of each in the form of a signal. Leaves out a state without a class,

@@ -1,6 +1,7 @@
 package dev.bourse.classification.evaluation;
 
 import dev.bourse.classification.engine.StateView;
+import dev.bourse.market.message.BarValues;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
@@ -48,7 +49,9 @@ public record EvaluationRequest(StateBatch batch, int market) {
             states.copyRecord(state, records, row * stride);
             row++;
         }
-        return new EvaluationRequest(new StateBatch(states.header(), layout, instruments, records), symbols.size());
+        BarValues bars = states.bars().select(symbols.size(), rows);
+        return new EvaluationRequest(
+                new StateBatch(states.header(), layout, instruments, records, bars), symbols.size());
     }
 
     private static int[] rows(StateBatch states, IntPredicate known) {

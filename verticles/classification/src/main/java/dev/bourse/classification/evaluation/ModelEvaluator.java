@@ -4,6 +4,7 @@ import dev.bourse.classification.engine.StateView;
 import dev.bourse.classification.model.Model;
 import dev.bourse.classification.model.ModelRows;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.Signal;
@@ -71,13 +72,35 @@ public final class ModelEvaluator implements BatchEngine {
         return market;
     }
 
-    /** @throws IllegalArgumentException if states with this layout lack an input of the model */
-    public void require(StateLayout layout) {
-        bind(layout);
+    @Override
+    public List<String> columns() {
+        return inputs.stream().map(ModelInput::column).toList();
     }
 
-    private List<ModelInput.Bound> bind(StateLayout layout) {
-        return inputs.stream().map(input -> input.bind(layout, market)).toList();
+    @Override
+    public List<BarInput> barInputs(StateLayout layout) {
+        return inputs.stream()
+                .flatMap(input -> input.request(layout).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** @throws IllegalArgumentException if states with this layout lack an input of the model */
+    public void require(StateLayout layout) {
+        bind(layout, List.of());
+        if (!model.readsBars() && inputs.stream().anyMatch(ModelInput::isWindow)) {
+            throw new IllegalArgumentException(
+                    "the inputs " + model.inputs() + " are not allowed, only a program in Python can read bars");
+        }
+        int requested = barInputs(layout).size();
+        if (requested > BarInput.MAX_REQUESTED) {
+            throw new IllegalArgumentException("the inputs name " + requested
+                    + " indicators and windows of bars, allowed are " + BarInput.MAX_REQUESTED);
+        }
+    }
+
+    private List<ModelInput.Bound> bind(StateLayout layout, List<BarInput> requested) {
+        return inputs.stream().map(input -> input.bind(layout, requested, market)).toList();
     }
 
     @Override
@@ -88,7 +111,8 @@ public final class ModelEvaluator implements BatchEngine {
             require(states.layout());
             return List.of();
         }
-        Rows read = new Rows(request, bind(states.layout()), instruments.get(), new MarketPhase(calendar));
+        List<ModelInput.Bound> bound = bind(states.layout(), states.bars().inputs());
+        Rows read = new Rows(request, bound, instruments.get(), new MarketPhase(calendar));
         int[] classes = new int[rows];
         long[] strengths = new long[rows];
         model.classify(read, classes, strengths);
@@ -145,7 +169,21 @@ public final class ModelEvaluator implements BatchEngine {
         public long value(int row, int input) {
             show(row);
             ModelInput.Bound column = bound.get(input);
-            return column.column() < 0 ? phase.at(view.value(StateField.TIME)).ordinal() : column.value(view, others);
+            return switch (column.place()) {
+                case RECORD -> column.value(view, others);
+                case PHASE -> phase.at(view.value(StateField.TIME)).ordinal();
+                case WINDOW -> StateField.ABSENT;
+                case LINE -> {
+                    long[] lines = states.bars().of(first + row, column.requested());
+                    yield lines.length == 0 ? StateField.ABSENT : lines[column.column()];
+                }
+            };
+        }
+
+        @Override
+        public long[] bars(int row, int input) {
+            ModelInput.Bound column = bound.get(input);
+            return states.bars().of(first + row, column.place() == ModelInput.Place.WINDOW ? column.requested() : -1);
         }
 
         @Override
@@ -162,7 +200,9 @@ public final class ModelEvaluator implements BatchEngine {
                     signalClass,
                     strength,
                     new Signal.Cause(view.value(StateField.SEQUENCE), view.value(StateField.TIME)),
-                    IntStream.range(0, Math.min(MOST_INPUTS, bound.size()))
+                    IntStream.range(0, bound.size())
+                            .filter(input -> bound.get(input).place() != ModelInput.Place.WINDOW)
+                            .limit(MOST_INPUTS)
                             .mapToObj(input ->
                                     new Signal.Input(bound.get(input).name(), value(row, input), decimals(row, input)))
                             .toList());

@@ -1,13 +1,18 @@
 package dev.bourse.classification.evaluation;
 
 import dev.bourse.classification.engine.StateView;
+import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.indicator.BarInput;
+import dev.bourse.market.indicator.BarWindow;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.BarValues;
 import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * An input of a model, which is a column of a state. {@code last} belongs to the state that is evaluated, and
@@ -17,19 +22,40 @@ import java.util.Optional;
  * @param name the name in the model
  * @param symbol the other instrument, if there is one
  * @param column the name of the column
+ * @param bars what the name describes, if it is computed from bars
  */
-record ModelInput(String name, Optional<String> symbol, String column) {
+record ModelInput(String name, Optional<String> symbol, String column, Optional<BarInput> bars) {
     static final String PHASE = "phase";
 
     static ModelInput of(String name) {
         int dot = name.lastIndexOf('.');
-        return dot < 0
-                ? new ModelInput(name, Optional.empty(), name)
-                : new ModelInput(name, Optional.of(name.substring(0, dot)), name.substring(dot + 1));
+        String column = name.substring(dot + 1);
+        Optional<String> symbol = dot < 0 ? Optional.empty() : Optional.of(name.substring(0, dot));
+        return new ModelInput(name, symbol, column, BarInput.named(column));
+    }
+
+    boolean isWindow() {
+        return bars.filter(BarWindow.class::isInstance).isPresent();
+    }
+
+    /** What the states must bring for this input beside records of this layout. */
+    Optional<BarInput> request(StateLayout layout) {
+        return bars.filter(input -> symbol.isEmpty()
+                && !(input instanceof BarIndicator indicator && layout.indicators().contains(indicator)));
     }
 
     boolean isPhase() {
         return symbol.isEmpty() && column.equals(PHASE);
+    }
+
+    /** Where the value of an input is. */
+    enum Place {
+        RECORD,
+        PHASE,
+        /** An indicator among the {@link BarValues}. */
+        LINE,
+        /** A window among the {@link BarValues}. */
+        WINDOW
     }
 
     /**
@@ -37,10 +63,11 @@ record ModelInput(String name, Optional<String> symbol, String column) {
      *
      * @param name the name in the model
      * @param market the index of the other instrument, or -1 for the instrument that is evaluated
-     * @param column the index of the column, or -1 for the phase
+     * @param requested the index among the inputs of the {@link BarValues}, or -1 if it is not there
+     * @param column the index of the column or of the line
      * @param unit the unit of its values
      */
-    record Bound(String name, int market, int column, StateColumns.Unit unit) {
+    record Bound(String name, Place place, int market, int requested, int column, StateColumns.Unit unit) {
         long value(StateView own, StateView[] others) {
             return (market < 0 ? own : others[market]).value(column);
         }
@@ -54,21 +81,49 @@ record ModelInput(String name, Optional<String> symbol, String column) {
     }
 
     /**
-     * Finds the input in states with this layout.
+     * Finds the input in states with this layout. One from bars that the states do not bring yet has no value.
      *
+     * @param requested the inputs that the states bring
      * @param symbols the other instruments of the model
      * @throws IllegalArgumentException if there is no such column
      */
-    Bound bind(StateLayout layout, List<String> symbols) {
+    Bound bind(StateLayout layout, List<BarInput> requested, List<String> symbols) {
         if (isPhase()) {
-            return new Bound(name, -1, -1, StateColumns.Unit.NUMBER);
+            return new Bound(name, Place.PHASE, -1, -1, -1, StateColumns.Unit.NUMBER);
         }
-        StateColumns columns = new StateColumns(layout);
-        StateColumns.Column found = columns.find(column)
-                .orElseThrow(() -> new IllegalArgumentException("the input '" + name + "' is not allowed, allowed are "
-                        + PHASE + " and the columns of the states, " + names(columns)
-                        + ", the setting state.indicators adds columns"));
-        return new Bound(name, symbol.map(symbols::indexOf).orElse(-1), found.index(), found.unit());
+        Optional<BarInput> request = request(layout);
+        if (request.isPresent()) {
+            int index = requested.indexOf(request.get());
+            return request.get() instanceof BarIndicator lines
+                    ? new Bound(
+                            name,
+                            Place.LINE,
+                            -1,
+                            index,
+                            lines.columns().indexOf(column),
+                            StateColumns.unit(lines.indicator().kind()))
+                    : new Bound(name, Place.WINDOW, -1, index, -1, StateColumns.Unit.NUMBER);
+        }
+        StateColumns.Column found = new StateColumns(layout)
+                .find(column)
+                .orElseThrow(() -> new IllegalArgumentException("the input '" + name + "' " + refusal(layout)));
+        return new Bound(name, Place.RECORD, symbol.map(symbols::indexOf).orElse(-1), -1, found.index(), found.unit());
+    }
+
+    private String refusal(StateLayout layout) {
+        if (isWindow()) {
+            return "is not allowed, allowed are the bars of the instrument that is evaluated, " + column;
+        }
+        StateLayout needed = layout.withColumns(List.of(column));
+        if (needed.equals(layout)) {
+            return "is not allowed, allowed are " + PHASE + ", an indicator with all parameters and the size of its"
+                    + " bars such as rsi_14_5m, 1 to " + BarWindow.MAX_BARS + " bars such as bars_20_5m,"
+                    + " and the columns of the states, " + names(new StateColumns(layout));
+        }
+        List<?> values = bars.isPresent() ? needed.indicators() : needed.lookbacks();
+        return "needs the setting state." + (bars.isPresent() ? "indicators=" : "lookbacks=")
+                + values.stream().map(String::valueOf).collect(Collectors.joining(","))
+                + " in the state and classification groups";
     }
 
     private static String names(StateColumns columns) {

@@ -1,7 +1,9 @@
 package dev.bourse.classification.evaluation;
 
 import dev.bourse.classification.engine.StateView;
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BarValues;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.StateBatch;
@@ -10,9 +12,11 @@ import dev.bourse.market.message.StateLayout;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +27,9 @@ import java.util.Set;
  */
 public final class ReplayedEngines {
     private static final int BATCH = 1_024;
+    /** States are evaluated earlier if their windows of bars have this many numbers. */
+    private static final int MAX_BAR_NUMBERS = 1 << 20;
+
     private static final BatchHeader HEADER = new BatchHeader(0, 0, 0, 0, 0, 0);
 
     private final List<BatchEngine> engines;
@@ -34,7 +41,19 @@ public final class ReplayedEngines {
     private final int[] instruments = new int[BATCH];
     private final long[] records;
     private final StateView view = new StateView();
+    private final List<BarInput> requested;
+    private final BarSource source;
+    private final long[][] bars;
+    private final Set<long[]> distinctBars = Collections.newSetFromMap(new IdentityHashMap<>());
+    private int barNumbers;
     private int size;
+
+    /** Has the inputs that the engines {@linkplain #barInputs need from the bars}. */
+    @FunctionalInterface
+    public interface BarSource {
+        /** Writes the current value of each input of an instrument, from {@code at} on. */
+        void write(Instrument instrument, long[][] values, int at);
+    }
 
     /** Receives the signals. */
     @FunctionalInterface
@@ -44,16 +63,27 @@ public final class ReplayedEngines {
     }
 
     /** @throws IllegalArgumentException if states with this layout lack values that an engine needs */
-    public ReplayedEngines(List<BatchEngine> engines, StateLayout layout, Listener listener) {
+    public ReplayedEngines(List<BatchEngine> engines, StateLayout layout, BarSource source, Listener listener) {
         this.engines = List.copyOf(engines);
         this.layout = layout;
         this.listener = listener;
         this.records = new long[BATCH * layout.stride()];
+        this.requested = barInputs(engines, layout);
+        this.source = source;
+        this.bars = new long[BATCH * requested.size()][];
         for (BatchEngine engine : engines) {
             classes.add(new HashMap<>());
             watched.addAll(engine.market());
         }
         flush();
+    }
+
+    /** What these engines need from the bars beside records of this layout. */
+    public static List<BarInput> barInputs(List<BatchEngine> engines, StateLayout layout) {
+        return engines.stream()
+                .flatMap(engine -> engine.barInputs(layout).stream())
+                .distinct()
+                .toList();
     }
 
     /** Adds a copy of the next state. Its signals come at the latest with {@link #flush}. */
@@ -63,8 +93,13 @@ public final class ReplayedEngines {
             market.put(instrument.symbol(), record.clone());
         }
         System.arraycopy(record, 0, records, size * layout.stride(), layout.stride());
+        int at = size * requested.size();
+        source.write(instrument, bars, at);
+        for (int index = at; index < at + requested.size(); index++) {
+            barNumbers += distinctBars.add(bars[index]) ? bars[index].length : 0;
+        }
         instruments[size++] = instrument.id();
-        if (size == BATCH) {
+        if (size == BATCH || barNumbers > MAX_BAR_NUMBERS) {
             flush();
         }
     }
@@ -72,7 +107,11 @@ public final class ReplayedEngines {
     /** Evaluates the states that wait. */
     public void flush() {
         StateBatch states = new StateBatch(
-                HEADER, layout, Arrays.copyOf(instruments, size), Arrays.copyOf(records, size * layout.stride()));
+                HEADER, layout, Arrays.copyOf(instruments, size), Arrays.copyOf(records, size * layout.stride()),
+                new BarValues(requested, Arrays.copyOf(bars, size * requested.size())));
+        Arrays.fill(bars, 0, size * requested.size(), new long[0]);
+        distinctBars.clear();
+        barNumbers = 0;
         size = 0;
         List<Deque<Signal>> results = new ArrayList<>();
         for (BatchEngine engine : engines) {

@@ -11,6 +11,11 @@ public interface Model extends AutoCloseable {
     /** The names of the inputs, in the order of the columns of a row. */
     List<String> inputs();
 
+    /** Whether an input may be a window of bars. */
+    default boolean readsBars() {
+        return false;
+    }
+
     /** The names of the classes. */
     List<String> classes();
 

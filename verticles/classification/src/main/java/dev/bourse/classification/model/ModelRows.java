@@ -16,6 +16,14 @@ public interface ModelRows {
     /** The decimals of a value. */
     int decimals(int row, int input);
 
+    /**
+     * The {@linkplain dev.bourse.market.indicator.BarWindow#values arrays} of an input that is a window of bars. They
+     * are empty for other inputs, and while there are too few bars. Rows with the same bars often have the same object.
+     */
+    default long[] bars(int row, int input) {
+        return new long[0];
+    }
+
     /** A value as the nearest float, or {@link Float#NaN} if it is absent. */
     default float asFloat(int row, int input) {
         long value = value(row, input);

@@ -1,5 +1,6 @@
 package dev.bourse.classification.partition;
 
+import dev.bourse.market.message.BarValues;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.StateBatch;
@@ -21,6 +22,7 @@ public final class SignalStates {
     private Signal[] kept = {};
     private Origin[] origins = {};
     private long[] records = {};
+    private BarValues[] bars = {};
 
     /** The room for each record, which is that of the widest one so far. */
     private int width;
@@ -58,6 +60,7 @@ public final class SignalStates {
             row = rowOf(signal, states, row);
             kept[next] = signal;
             origins[next] = origin;
+            bars[next] = states.bars().select(0, row);
             states.copyRecord(row, records, next * width);
             size = Math.max(size, next + 1);
             next = next + 1 == capacity ? 0 : next + 1;
@@ -77,7 +80,7 @@ public final class SignalStates {
         Origin origin = origins[index];
         long[] record = Arrays.copyOfRange(records, index * width, index * width + origin.layout.stride());
         return new Seen(
-                new StateBatch(origin.header, origin.layout, new int[] {signal.instrument()}, record),
+                new StateBatch(origin.header, origin.layout, new int[] {signal.instrument()}, record, bars[index]),
                 origin.market,
                 origin.versions.stream()
                         .filter(version ->
@@ -91,6 +94,7 @@ public final class SignalStates {
         }
         kept = Arrays.copyOf(kept, Math.min(capacity, 2 * signals));
         origins = Arrays.copyOf(origins, kept.length);
+        bars = Arrays.copyOf(bars, kept.length);
         int wider = Math.max(width, stride);
         long[] moved = new long[kept.length * wider];
         for (int index = 0; index < size; index++) {

@@ -8,13 +8,19 @@ import dev.bourse.platform.time.Clock;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +37,7 @@ public final class PythonModel implements Model {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
     private final String engine;
-    private final String source;
+    private final JsonObject load;
     private final PythonOptions options;
     private final Clock clock;
     private final Runnable restarted;
@@ -44,10 +50,10 @@ public final class PythonModel implements Model {
     private long pausedUntilNanos = Long.MIN_VALUE;
     private String failure = "";
 
-    private PythonModel(String engine, String source, PythonOptions options, Clock clock, Runnable restarted)
+    private PythonModel(String engine, JsonObject load, PythonOptions options, Clock clock, Runnable restarted)
             throws IOException {
         this.engine = engine;
-        this.source = source;
+        this.load = load;
         this.options = options;
         this.clock = clock;
         this.restarted = restarted;
@@ -59,6 +65,7 @@ public final class PythonModel implements Model {
     /**
      * Starts a program. Blocks until it is loaded.
      *
+     * @param file a user's file, which can import its neighbours, or a payload from {@link #bundle}
      * @param restarted called each time that its process is replaced
      * @throws IllegalArgumentException if programs are not allowed, or if this one does not load
      */
@@ -73,17 +80,42 @@ public final class PythonModel implements Model {
                 throw new IllegalArgumentException(
                         "the program has " + Files.size(file) + " bytes, allowed are " + MAX_SOURCE_BYTES);
             }
-            return new PythonModel(engine, Files.readString(file), options, clock, restarted);
+            JsonObject load = JsonObject.of("protocol", PROTOCOL, "engine", engine, "source", Files.readString(file));
+            if (isSourceFile(file)) {
+                Path real = file.toRealPath();
+                load.put("folder", String.valueOf(real.getParent())).put("file", String.valueOf(real.getFileName()));
+            }
+            return new PythonModel(engine, load, options, clock, restarted);
         } catch (IOException failed) {
+            String interpreter = " (classification.python is " + options.interpreter() + ")";
             throw new IllegalArgumentException(
-                    failed.getMessage() + " (classification.python is " + options.interpreter() + ")", failed);
+                    String.valueOf(failed.getMessage()).replaceFirst("(?m)$", Matcher.quoteReplacement(interpreter)),
+                    failed);
         }
+    }
+
+    /** Whether the name is that of a program. A user's file with any other name is never run. */
+    public static boolean isSourceFile(Path file) {
+        return file.toString().endsWith(".py");
+    }
+
+    /**
+     * The program together with the neighbouring modules that it imports, as one text. Without such modules, it is the
+     * text of the program.
+     *
+     * @throws IllegalArgumentException if a module cannot be read
+     */
+    public String bundle() {
+        JsonObject answer = call("{\"bundle\":true}");
+        if (answer.containsKey("error")) {
+            throw new IllegalArgumentException(answer.getString("error"));
+        }
+        return answer.getString("bundle");
     }
 
     private JsonObject start() throws IOException {
         PythonProcess started = PythonProcess.start(options.interpreter(), START_TIMEOUT);
         process = Optional.of(started);
-        JsonObject load = JsonObject.of("protocol", PROTOCOL, "engine", engine, "source", source);
         JsonObject answer = started.call(load.encode(), START_TIMEOUT);
         if (closed || answer.containsKey("error")) {
             started.close();
@@ -99,6 +131,11 @@ public final class PythonModel implements Model {
     @Override
     public List<String> inputs() {
         return inputs;
+    }
+
+    @Override
+    public boolean readsBars() {
+        return true;
     }
 
     @Override
@@ -131,19 +168,31 @@ public final class PythonModel implements Model {
     /** Symbols have no characters that JSON escapes. */
     private String request(ModelRows rows, int first, int end) {
         StringBuilder json = new StringBuilder("{\"states\":[");
+        Map<long[], Integer> numbers = new IdentityHashMap<>();
+        StringJoiner windows = new StringJoiner("\",\"", ",\"bars\":[\"", "\"]").setEmptyValue("");
         for (int row = first; row < end; row++) {
             json.append(row == first ? "[\"" : ",[\"").append(rows.symbol(row)).append('"');
             for (int input = 0; input < inputs.size(); input++) {
                 long value = rows.value(row, input);
-                if (value == StateField.ABSENT) {
-                    json.append(",null");
-                } else {
+                if (value != StateField.ABSENT) {
                     json.append(',').append(value).append('e').append(-rows.decimals(row, input));
+                    continue;
                 }
+                long[] bars = rows.bars(row, input);
+                if (bars.length > 0 && numbers.putIfAbsent(bars, numbers.size()) == null) {
+                    windows.add(base64(bars));
+                }
+                json.append(',').append(numbers.get(bars));
             }
             json.append(']');
         }
-        return json.append("]}").toString();
+        return json.append(']').append(windows).append('}').toString();
+    }
+
+    private static String base64(long[] numbers) {
+        ByteBuffer bytes = ByteBuffer.allocate(numbers.length * Long.BYTES).order(ByteOrder.nativeOrder());
+        bytes.asLongBuffer().put(numbers);
+        return Base64.getEncoder().encodeToString(bytes.array());
     }
 
     /** After two failures in a row, calls fail at once for some time. So they leave the workers to other engines. */

@@ -4,7 +4,6 @@ import dev.bourse.platform.process.ChildProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.StandardProtocolFamily;
@@ -16,10 +15,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +38,13 @@ final class PythonProcess implements AutoCloseable {
     private static final Pattern INHERITED =
             Pattern.compile("PATH|HOME|TMPDIR|LANG|LC_.*|LD_LIBRARY_PATH|VIRTUAL_ENV|CONDA_PREFIX|PYENV_.*|PYTHON.*");
 
+    /** The time that a process has to write its stack, and this one to read it. */
+    private static final Duration LAST_WORDS = Duration.ofSeconds(2);
+
+    private static final int MAX_STACK_LINES = 200;
+    private static final Pattern FRAME = Pattern.compile(" +File \"(.*)\", line (\\d+) in (.*)");
+    private static final Pattern OF_HOST = Pattern.compile(".*/bourse-engine\\d+/host\\.py|<frozen importlib.*");
+
     private final Process process;
     private final SocketChannel socket;
     private final BufferedReader answers;
@@ -41,6 +52,15 @@ final class PythonProcess implements AutoCloseable {
     @FunctionalInterface
     private interface Blocking<T> {
         T run() throws IOException;
+    }
+
+    /** The end of a process, with what it has said about the place. The text may be empty. */
+    private static final class Ended extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Ended(String traceback) {
+            super(traceback);
+        }
     }
 
     private PythonProcess(Process process, SocketChannel socket) {
@@ -65,9 +85,9 @@ final class PythonProcess implements AutoCloseable {
             // Otherwise, the order of sets differs from process to process.
             command.environment().put("PYTHONHASHSEED", "0");
             Process process = ChildProcess.withoutLog(command);
-            closeAtExit(process, server);
+            closeAtExit(process, server, Duration.ZERO);
             SocketChannel socket = within(limit, process, server::accept);
-            closeAtExit(process, socket);
+            closeAtExit(process, socket, LAST_WORDS);
             return new PythonProcess(process, socket);
         } finally {
             Files.deleteIfExists(address);
@@ -82,11 +102,30 @@ final class PythonProcess implements AutoCloseable {
             Channels.newOutputStream(socket).write((request + '\n').getBytes(StandardCharsets.UTF_8));
             String answer = answers.readLine();
             // A process that is killed while it writes leaves a part of a line.
-            if (answer == null || !answer.endsWith("}")) {
-                throw new EOFException();
+            if (answer == null || !answer.startsWith("{") || !answer.endsWith("}")) {
+                throw new Ended(traceback(answer));
             }
             return answer;
         }));
+    }
+
+    /** Reads the stack that Python writes at a signal, and returns the program's part in the order of a traceback. */
+    private String traceback(@Nullable String first) {
+        Deque<String> frames = new ArrayDeque<>();
+        String line = first;
+        try {
+            for (int count = 0; line != null && count < MAX_STACK_LINES; count++) {
+                Matcher frame = FRAME.matcher(line);
+                if (frame.matches() && !OF_HOST.matcher(frame.group(1)).matches()) {
+                    frames.addFirst(frame.replaceFirst("  File \"$1\", line $2, in $3"));
+                }
+                line = answers.readLine();
+            }
+        } catch (IOException closed) {
+            LOG.debug("the stack of process {} may be incomplete", process.pid(), closed);
+        }
+        String cause = first != null && first.startsWith("Fatal Python error") ? "\n" + first : "";
+        return frames.isEmpty() ? cause : "\nTraceback (most recent call last):\n" + String.join("\n", frames) + cause;
     }
 
     private static <T> T within(Duration limit, Process process, Blocking<T> step) throws IOException {
@@ -94,7 +133,9 @@ final class PythonProcess implements AutoCloseable {
                 new CompletableFuture<Boolean>().completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS);
         var _ = late.thenAccept(isLate -> {
             if (isLate) {
-                process.destroyForcibly();
+                // Unlike the process, its handle leaves the standard input open, whose end would come before the stack.
+                process.toHandle().destroy();
+                after(LAST_WORDS).execute(process::destroyForcibly);
             }
         });
         try {
@@ -102,21 +143,27 @@ final class PythonProcess implements AutoCloseable {
         } catch (IOException broken) {
             process.destroyForcibly();
             String reason = late.isDone() ? "did not answer within " + limit.toMillis() + " ms" : "has ended";
-            throw new IOException("the Python process " + reason, broken);
+            String traceback = broken instanceof Ended ? broken.getMessage() : "";
+            throw new IOException("the Python process " + reason + traceback, broken);
         } finally {
             late.complete(false);
         }
     }
 
     /** Wakes the thread that waits for the process. */
-    private static void closeAtExit(Process process, Closeable channel) {
-        var _ = process.onExit().thenRun(() -> {
+    private static void closeAtExit(Process process, Closeable channel, Duration delay) {
+        Runnable close = () -> {
             try {
                 channel.close();
             } catch (IOException failed) {
                 LOG.debug("cannot close the socket of process {}", process.pid(), failed);
             }
-        });
+        };
+        var _ = process.onExit().thenRunAsync(close, after(delay));
+    }
+
+    private static Executor after(Duration delay) {
+        return CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Kills the process without waiting for its end. */

@@ -1,11 +1,14 @@
 package dev.bourse.classification.registry;
 
 import dev.bourse.classification.evaluation.BatchEngine;
+import dev.bourse.classification.evaluation.ModelEvaluator;
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.classification.payload.EngineLoader;
+import dev.bourse.classification.python.PythonModel;
 import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.StateLayout;
 import dev.bourse.platform.config.CommandSettings;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
@@ -26,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -106,8 +110,30 @@ public final class EngineCommand implements Runnable {
         if (Files.size(file) == 0) {
             throw new IllegalArgumentException(file + " is empty, allowed is a file with a payload");
         }
-        try (Connection connection = connect();
-                FileChannel channel = FileChannel.open(file)) {
+        try (Connection connection = connect()) {
+            if (PythonModel.isSourceFile(file)) {
+                storeProgram(connection, id, file);
+            } else {
+                store(connection, id, file);
+            }
+        }
+    }
+
+    /** The payload of a program includes its neighbours, so a change of one of them gives a new version. */
+    private void storeProgram(Connection connection, String id, Path file) throws IOException {
+        if (EngineLoader.fromClassPath().knows(id)) {
+            throw new IllegalArgumentException("the id '" + id + "' belongs to a Java engine, choose another one");
+        }
+        Path payload = Files.createTempFile("bourse-" + id, PayloadFolder.SUFFIX);
+        try (PythonModel program = PythonModel.open(id, file, connection.python(), Clock.SYSTEM, () -> {})) {
+            store(connection, id, Files.writeString(payload, program.bundle()));
+        } finally {
+            Files.delete(payload);
+        }
+    }
+
+    private void store(Connection connection, String id, Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
             EngineVersion version = read(id, file, connection.python());
             long[] percent = {0};
             join(connection
@@ -130,12 +156,12 @@ public final class EngineCommand implements Runnable {
     /** Loads the engine once, so that a payload that cannot be used is not stored. */
     private static EngineVersion read(String id, Path file, PythonOptions python) throws IOException {
         EngineLoader factories = EngineLoader.fromClassPath();
-        if (factories.knows(id) && PayloadLoader.isPython(file)) {
-            throw new IllegalArgumentException("the id '" + id + "' belongs to a Java engine, choose another one");
-        }
         PayloadLoader loader = new PayloadLoader(
                 factories, () -> Universe.EMPTY, TradingCalendar.of(TradingCalendar.CONTINUOUS), python, () -> {});
         try (BatchEngine engine = loader.load(id, file)) {
+            if (engine instanceof ModelEvaluator model) {
+                model.require(new StateLayout(List.of()).withColumns(model.columns()));
+            }
             return new EngineVersion(
                     id,
                     engine.version(),

@@ -27,8 +27,6 @@ import java.util.function.Supplier;
  * must be a Python program or a trained model. Blocks while it loads. Safe for all threads.
  */
 public final class PayloadLoader {
-    private static final String PYTHON = ".py";
-
     private final EngineLoader factories;
     private final Supplier<Universe> instruments;
     private final TradingCalendar calendar;
@@ -68,15 +66,10 @@ public final class PayloadLoader {
         }
     }
 
-    /** Whether the name is that of a program. A user's file with any other name is never run. */
-    static boolean isPython(Path file) {
-        return file.toString().endsWith(PYTHON);
-    }
-
     /** A payload of the registry has lost its name. Programs are text, and models begin with a control character. */
     private boolean isProgram(String engine, Path file) throws IOException {
         if (!file.toString().endsWith(PayloadFolder.SUFFIX) || factories.knows(engine)) {
-            return isPython(file);
+            return PythonModel.isSourceFile(file);
         }
         try (InputStream payload = Files.newInputStream(file)) {
             int first = payload.read();

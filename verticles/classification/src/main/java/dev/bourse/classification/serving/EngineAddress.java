@@ -1,6 +1,7 @@
 package dev.bourse.classification.serving;
 
 import dev.bourse.classification.partition.EngineVersion;
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.platform.partition.Partitions;
 import io.vertx.core.MultiMap;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -27,6 +28,7 @@ final class EngineAddress {
     private static final String SHA256 = "sha256";
     private static final String BYTES = "bytes";
     private static final String MARKET = "market";
+    private static final String BAR_INPUTS = "bar-inputs";
 
     private EngineAddress() {}
 
@@ -59,6 +61,19 @@ final class EngineAddress {
                 List.of(),
                 "",
                 List.of());
+    }
+
+    /** The answer to a request without states names what the engine needs from the bars. */
+    static DeliveryOptions answer(List<BarInput> inputs) {
+        DeliveryOptions options = new DeliveryOptions();
+        inputs.forEach(input -> options.addHeader(BAR_INPUTS, input.name()));
+        return options;
+    }
+
+    static List<BarInput> barInputs(MultiMap headers) {
+        return headers.getAll(BAR_INPUTS).stream()
+                .flatMap(name -> BarInput.named(name).stream())
+                .toList();
     }
 
     static int market(MultiMap headers) {

@@ -2,6 +2,7 @@ package dev.bourse.classification.serving;
 
 import dev.bourse.classification.evaluation.EvaluationRequest;
 import dev.bourse.classification.partition.EngineVersion;
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.flow.Backoff;
@@ -10,6 +11,7 @@ import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -72,12 +74,20 @@ public final class EngineCalls {
 
     /** Evaluates states, or fails if the engine is not ready. */
     public Future<List<Signal>> tryOnce(EngineVersion version, EvaluationRequest request) {
+        return send(version, request).map(answer -> answer.body().signals());
+    }
+
+    /** Sends a request without states. Returns what the engine needs from the bars, or fails if it is not ready. */
+    public Future<List<BarInput>> probe(EngineVersion version, EvaluationRequest request) {
+        return send(version, request).map(answer -> EngineAddress.barInputs(answer.headers()));
+    }
+
+    private Future<Message<SignalBatch>> send(EngineVersion version, EvaluationRequest request) {
         return vertx.eventBus()
-                .<SignalBatch>request(
+                .request(
                         EngineAddress.of(EngineAddress.slot(version.engine(), partitions)),
                         request.batch(),
-                        EngineAddress.request(version, request.market(), TIMEOUT_MILLIS))
-                .map(answer -> answer.body().signals());
+                        EngineAddress.request(version, request.market(), TIMEOUT_MILLIS));
     }
 
     /** Another process runs the engines of this slot now, so it gets the open calls. */

@@ -7,6 +7,7 @@ import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.classification.registry.EngineRegistry;
 import dev.bourse.classification.registry.PayloadFolder;
 import dev.bourse.classification.registry.PayloadLoader;
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.market.message.StateBatch;
@@ -148,7 +149,7 @@ public final class EngineServer implements PartitionOwner {
         served.engine
                 .compose(engine -> workers.executeBlocking(() -> evaluate(engine, request, arrived), false))
                 .onComplete(
-                        results -> message.reply(new SignalBatch(request.batch().header(), results)), failure -> {
+                        results -> answer(message, served.engine.result(), request, results), failure -> {
                             boolean isTemporary = failure instanceof UnknownInstrumentException
                                     || failure instanceof TimeoutException;
                             if (!isTemporary) {
@@ -157,6 +158,13 @@ public final class EngineServer implements PartitionOwner {
                             message.fail(
                                     isTemporary ? EngineAddress.NOT_READY : EngineAddress.FAILED, failure.getMessage());
                         });
+    }
+
+    private static void answer(
+            Message<StateBatch> message, BatchEngine engine, EvaluationRequest request, List<Signal> results) {
+        StateBatch states = request.batch();
+        List<BarInput> needed = states.size() == request.market() ? engine.barInputs(states.layout()) : List.of();
+        message.reply(new SignalBatch(states.header(), results), EngineAddress.answer(needed));
     }
 
     private List<Signal> evaluate(BatchEngine engine, EvaluationRequest request, long arrivedNanos)

@@ -1,6 +1,13 @@
 """Runs one engine for Bourse. docs/reference/protocol/engine.md describes the messages."""
 
+import ast
+import base64
+import faulthandler
+import importlib.machinery
+import importlib.util
 import json
+import linecache
+import operator
 import os
 import re
 import signal
@@ -9,12 +16,176 @@ import sys
 import threading
 import traceback
 import types
+from array import array
 from decimal import Decimal
 
 NO_RESULT = (-1, 0)
 FULL_STRENGTH = 10_000
 STATES_BETWEEN_CHECKS = 1_000
+LONGEST_TEXT = 8_000
 NAME = re.compile(r"[A-Za-z0-9_.-]{1,32}")
+WINDOW = re.compile(r"bars_\d+_\w+")
+# Begins the last line of a stored program that has neighbours. JSON with their texts follows.
+BUNDLE = "\n# Modules for Bourse: "
+
+
+class Number(Decimal):
+    """An exact decimal number. Together with a float, it counts as the nearest float."""
+
+    __slots__ = ()
+    __hash__ = Decimal.__hash__
+
+    def __array__(self, dtype=None, copy=None):
+        return sys.modules["numpy"].array(float(self), dtype)
+
+
+def as_number(value):
+    if type(value) is tuple:
+        return tuple(map(as_number, value))
+    return Number(value) if type(value) is Decimal else value
+
+
+def with_floats(exact, inexact):
+    def method(self, other, *more):
+        if isinstance(other, float):
+            return inexact(float(self), other)
+        result = exact(self, other, *more)
+        return result if type(result) is bool else as_number(result)
+    return method
+
+
+def keeping_type(exact):
+    return lambda *arguments, **named: as_number(exact(*arguments, **named))
+
+
+def define_operations():
+    for name in "add sub mul truediv floordiv mod pow divmod eq ne lt le gt ge".split():
+        plain = getattr(operator, name, divmod)
+        reflected = lambda own, other, plain=plain: plain(other, own)
+        for method, inexact in (f"__{name}__", plain), (f"__r{name}__", reflected):
+            if hasattr(Decimal, method):
+                setattr(Number, method, with_floats(getattr(Decimal, method), inexact))
+    for name in ("__neg__ __pos__ __abs__ __round__ copy_abs copy_negate copy_sign exp fma ln log10"
+                 " max min normalize quantize scaleb sqrt to_integral to_integral_value").split():
+        setattr(Number, name, keeping_type(getattr(Decimal, name)))
+
+
+class Bars:
+    """Closed bars, oldest first. Each state has its own arrays, so a program may change them."""
+
+    __slots__ = ("time", "open", "high", "low", "close", "volume")
+
+    def __init__(self, columns):
+        self.time, self.open, self.high, self.low, self.close, self.volume = (
+            column[:] for column in columns)
+
+    @staticmethod
+    def columns(text):
+        data = base64.b64decode(text)
+        size = len(data) // 6
+        return [array(kind, data[at * size:(at + 1) * size]) for at, kind in enumerate("qddddd")]
+
+    def __len__(self):
+        return len(self.time)
+
+    def __getitem__(self, name):
+        if name not in self.__slots__:
+            raise KeyError(f"{name!r} is no array of bars, allowed are {self.__slots__}")
+        return getattr(self, name)
+
+    def keys(self):
+        return self.__slots__
+
+    def __repr__(self):
+        return f"<{len(self)} bars>"
+
+
+class Sources:
+    """Imports the neighbours of a program, from its folder or from the texts stored with it."""
+
+    def __init__(self, load):
+        self.folder = load.get("folder")
+        self.file = load.get("file", load["engine"] + ".py")
+        self.program = load["source"]
+        self.texts = {}
+        program, found, bundle = self.program.rpartition(BUNDLE)
+        if found and self.folder is None:
+            stored = json.loads(bundle)
+            self.program, self.file, self.texts = program, stored["file"], stored["modules"]
+        self.stored = set(self.texts)
+        # As in Python, a folder without __init__.py hides no installed package.
+        sys.meta_path.insert(sys.meta_path.index(importlib.machinery.PathFinder), self)
+        sys.meta_path.append(types.SimpleNamespace(find_spec=self.find_folder))
+
+    def path(self, file):
+        return os.path.join(self.folder or "", file)
+
+    def file_of(self, module):
+        """The file of a neighbour. The program is none, so statistics.py can import statistics."""
+        stem = module.replace(".", "/")
+        for file in stem + "/__init__.py", stem + ".py":
+            exists = os.path.isfile(self.path(file)) if self.folder else file in self.stored
+            if exists and file != self.file:
+                return file
+        return None
+
+    def text(self, file):
+        if file not in self.texts:
+            with open(self.path(file), "rb") as source:
+                self.texts[file] = importlib.util.decode_source(source.read())
+        return self.texts[file]
+
+    def find_spec(self, module, path=None, target=None):
+        parent = sys.modules.get(module.rpartition(".")[0])
+        if parent and getattr(parent, "__loader__", None) is not self:
+            return None
+        file = self.file_of(module)
+        return file and importlib.machinery.ModuleSpec(
+            module, self, origin=file, is_package=file.endswith("/__init__.py"))
+
+    def find_folder(self, module, path=None, target=None):
+        folder = module.replace(".", "/") + "/"
+        if (os.path.isdir(self.path(folder)) if self.folder
+                else any(file.startswith(folder) for file in self.stored)):
+            return importlib.machinery.ModuleSpec(module, self, is_package=True)
+        return None
+
+    def create_module(self, spec):
+        return None
+
+    def exec_module(self, module):
+        if module.__spec__.origin:
+            self.run(module, module.__spec__.origin, self.text(module.__spec__.origin))
+
+    def run(self, module, file, text):
+        path = module.__file__ = self.path(file)
+        text = text.lstrip("\ufeff")
+        linecache.cache[path] = (len(text), None, [line + "\n" for line in text.split("\n")], path)
+        exec(compile(text, path, "exec"), module.__dict__)
+
+    def bundle(self):
+        """The program with the neighbours that it has imported, or that a function can import."""
+        waiting = [(self.file, self.program), *self.texts.items()]
+        while waiting:
+            file, text = waiting.pop()
+            for module in imports(ast.parse(text.lstrip("\ufeff"), self.path(file)), file):
+                found = self.file_of(module)
+                if found and found not in self.texts:
+                    waiting.append((found, self.text(found)))
+        stored = json.dumps({"file": self.file, "modules": self.texts}, sort_keys=True)
+        return self.program + BUNDLE + stored + "\n" if self.texts else self.program
+
+
+def imports(tree, file):
+    """The names of all modules and packages that the statements of a file can import."""
+    for node in ast.walk(tree):
+        if isinstance(node, (ast.Import, ast.ImportFrom)):
+            level = getattr(node, "level", 0)
+            start = file.split("/")[:-level] if level else []
+            start += node.module.split(".") if getattr(node, "module", None) else []
+            for alias in node.names:
+                parts = start + alias.name.split(".")
+                yield from (".".join(parts[:end + 1]) for end in range(len(parts)))
 
 
 class State:
@@ -22,6 +193,9 @@ class State:
 
     def __init__(self, values):
         self.__dict__ = values
+
+    def __getattr__(self, name):
+        raise AttributeError(f"the state has no {name!r}, add it to INPUTS")
 
     def __getitem__(self, name):
         return self.__dict__[name]
@@ -33,10 +207,10 @@ class State:
 class Engine:
     """A program with the function classify and the constants that describe it."""
 
-    def __init__(self, file, source):
-        module = sys.modules["engine"] = types.ModuleType("engine")
-        exec(compile(source.lstrip("\ufeff"), file, "exec"), module.__dict__)
-        self.file = file
+    def __init__(self, sources):
+        module = sys.modules["__engine__"] = types.ModuleType("__engine__")
+        sources.run(module, sources.file, sources.program)
+        self.sources = sources
         self.classify = getattr(module, "classify", None)
         self.classes = texts(module, "CLASSES")
         self.resting = getattr(module, "RESTING", None) or ""
@@ -45,6 +219,8 @@ class Engine:
         self.inputs = list(dict.fromkeys(["last", *texts(module, "INPUTS"), *optional]))
         self.names = ["symbol", *self.inputs]
         self.required = [at for at, name in enumerate(self.names) if at and name not in optional]
+        self.of_bars = [at for at, name in enumerate(self.names) if WINDOW.fullmatch(name)]
+        self.bars = []
         self.until_check = 0
         self.validate()
 
@@ -62,8 +238,9 @@ class Engine:
     def description(self):
         return {name: getattr(self, name) for name in ("inputs", "classes", "resting", "version")}
 
-    def evaluate(self, rows):
+    def evaluate(self, rows, bars):
         """Now and then, evaluates a state again to find programs that are not repeatable."""
+        self.bars = [Bars.columns(text) for text in bars]
         results = []
         try:
             for row in rows:
@@ -75,12 +252,16 @@ class Engine:
                     raise ValueError("the same state gave two results, classify must not"
                                      " depend on earlier states, the clock or random numbers")
                 self.until_check = STATES_BETWEEN_CHECKS
-        except Exception as error:
-            return {"error": f"{explain(error, self.file)}, at {self.state(row)}"}
+        except BaseException as error:
+            return explain(error, self.sources, f", at {self.state(row)}")
         return {"results": results}
 
     def state(self, row):
-        return State(dict(zip(self.names, row)))
+        values = dict(zip(self.names, row))
+        for at in self.of_bars:
+            if row[at] is not None:
+                values[self.names[at]] = Bars(self.bars[row[at]])
+        return State(values)
 
     def result(self, row):
         for at in self.required:
@@ -104,29 +285,51 @@ def texts(module, name):
     return list(value)
 
 
-def explain(error, file):
-    """One line with the error and its place in the program."""
-    frames = [each for each in traceback.extract_tb(error.__traceback__) if each.filename == file]
-    place = f"{file}, line {frames[-1].lineno}" if frames else file
-    return f"{place}: {type(error).__name__}: {error}"
+def explain(error, sources, state=""):
+    """A line with the error and its place in the program, then the traceback without this host."""
+    own = {sources.path(file) for file in [sources.file, *sources.texts]}
+    report = traceback.TracebackException.from_exception(error)
+    places = [(each.filename, each.lineno) for each in report.stack if each.filename in own]
+    if isinstance(error, SyntaxError) and error.filename in own:
+        places.append((error.filename, error.lineno))
+    place = "%s, line %s" % places[-1] if places else sources.path(sources.file)
+    try:
+        reason = str(error)[:LONGEST_TEXT]
+    except Exception:
+        reason = "its text cannot be shown"
+    text = f"{place}: {type(error).__name__}: {reason}{state}"
+    if places:
+        report.stack[:] = [each for each in report.stack if each.filename != __file__
+                           and not each.filename.startswith("<frozen importlib")]
+        lines = "".join(report.format()).rstrip()
+        half = LONGEST_TEXT // 2
+        text += "\n" + (lines if len(lines) <= LONGEST_TEXT else f"{lines[:half]}\n...\n{lines[-half:]}")
+    return {"error": text}
 
 
 def answers(requests):
-    load = next(requests)
-    file = load["engine"] + ".py"
+    sources = Sources(next(requests))
     try:
-        engine = Engine(file, load["source"])
-    except Exception as error:
-        yield {"error": explain(error, file)}
+        engine = Engine(sources)
+    except BaseException as error:
+        yield explain(error, sources)
         next(requests, None)
         return
     yield engine.description()
     for request in requests:
-        yield engine.evaluate(request["states"])
+        if "states" in request:
+            yield engine.evaluate(request["states"], request.get("bars", []))
+            continue
+        try:
+            answer = {"bundle": sources.bundle()}
+        except Exception as error:
+            answer = explain(error, sources)
+        yield answer
 
 
 def end_with_parent():
     """Ends this process when the pipe from Bourse closes, even if the program is in a loop."""
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
     os.read(0, 1)
     os._exit(0)
 
@@ -136,13 +339,17 @@ def main(address):
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     threading.Thread(target=end_with_parent, daemon=True).start()
     sys.stdout = sys.stderr
+    define_operations()
     # The folder of this file is deleted soon. Another user could create it again, with modules.
     folder = os.path.dirname(os.path.realpath(__file__))
     sys.path[:] = [each for each in sys.path if each != folder]
     with socket.socket(socket.AF_UNIX) as connection:
         connection.connect(address)
+        # These write the stack even while a library holds the interpreter's lock.
+        faulthandler.enable(connection, all_threads=False)
+        faulthandler.register(signal.SIGTERM, connection, all_threads=False, chain=True)
         lines = (line for line in connection.makefile("rb") if line.endswith(b"\n"))
-        for answer in answers(json.loads(line, parse_float=Decimal) for line in lines):
+        for answer in answers(json.loads(line, parse_float=Number) for line in lines):
             connection.sendall(json.dumps(answer, separators=(",", ":")).encode() + b"\n")
 
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -53,6 +54,76 @@ class PythonModelIT {
     }
 
     @Test
+    void inputsWorkWithFloatsAndStayExactWithoutThem() throws IOException {
+        try (Model model = open(OPTIONS, """
+            import math, statistics
+            from decimal import Decimal
+            INPUTS = ["bid"]
+            def classify(state):
+                last, bid = state.last, state.bid
+                assert last - bid == Decimal("0.1") and Decimal("100.1") == last and isinstance(last, Decimal)
+                assert last == 100.1 and not last > 100.1 and not 100.1 < last and last in {Decimal("100.1")}
+                assert (last * 0.5, 1.0 - last, last / 2.0, 2.0 ** (last - bid)) == (50.05, 1 - 100.1, 50.05, 2 ** 0.1)
+                for exact in -last, abs(last), round(last, 1), last.sqrt(), 2 * last, divmod(last, 3)[1], sum([last, bid]):
+                    assert isinstance(exact, Decimal) and type(exact * 1.5) is float
+                assert statistics.mean([last, bid]) * 1.0 == 100.05 and math.log(last) > 0
+                return "UP", (last - bid) * 2.5
+            """)) {
+            assertThat(TextRows.of("A 100.10 100.00").classifiedBy(model)).containsExactly("UP 2500");
+        }
+    }
+
+    @Test
+    void aBundleRunsWithoutItsFolderAndChangesWithANeighbourThatItImports() throws IOException {
+        Files.createDirectories(folder.resolve("rules/deep"));
+        Files.writeString(folder.resolve("rules/__init__.py"), "from .deep import limits");
+        Files.writeString(folder.resolve("rules/deep/limits.py"), "LIMIT = 1");
+        Files.writeString(folder.resolve("engine.py"), "def side(above):\n    return 'UP' if above else 1 / 0");
+        Files.writeString(folder.resolve("unused.py"), "SECRET = 1");
+        String source = """
+            import rules
+            def classify(state):
+                from engine import side
+                return side(state.last > rules.limits.LIMIT)
+            """;
+        String first;
+        try (PythonModel model = open(OPTIONS, source)) {
+            first = model.bundle();
+            assertThat(ONE_STATE.classifiedBy(model)).containsExactly("UP 0");
+        }
+        Files.writeString(folder.resolve("rules/deep/limits.py"), "LIMIT = 2");
+        try (PythonModel model = open(OPTIONS, source)) {
+            assertThat(model.bundle()).isNotEqualTo(first).doesNotContain("SECRET");
+        }
+
+        Path payload = Files.writeString(folder.resolve("stored.payload"), first);
+        try (Model model = PythonModel.open("stored", payload, OPTIONS, () -> 0, () -> {})) {
+            assertThat(ONE_STATE.classifiedBy(model)).containsExactly("UP 0");
+            assertThatThrownBy(() -> TextRows.of("A 0.5").classifiedBy(model))
+                    .hasMessageStartingWith("engine.py, line 2: ZeroDivisionError: division by zero, at symbol=A")
+                    .hasMessageContaining("File \"test.py\", line 6, in classify\n    return side(")
+                    .hasMessageNotContaining("host.py");
+        }
+    }
+
+    /** The program sends itself the signal that Bourse sends after the timeout, so that no time has to pass. */
+    @Test
+    void aProcessThatIsEndedOrCrashesTellsWhereItWas() throws IOException {
+        for (String signal : List.of("SIGTERM", "SIGABRT")) {
+            try (Model model = open(OPTIONS, """
+                import resource
+                resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+                def wait(): signal.raise_signal(signal.%s)
+                def classify(state): wait()
+                """.formatted(signal))) {
+                assertThatThrownBy(() -> ONE_STATE.classifiedBy(model))
+                        .hasMessageFindingMatch("test.py\", line 6, in classify\n.*test.py\", line 5, in wait")
+                        .hasMessageNotContaining("host.py");
+            }
+        }
+    }
+
+    @Test
     void aProcessThatIsKilledDuringARequestIsReplacedAndNoResultIsLost() throws IOException {
         Path once = Files.createFile(folder.resolve("once"));
         try (Model model = open(OPTIONS, """
@@ -77,7 +148,7 @@ class PythonModelIT {
         try (Model model = open(impatient, "def classify(state): os.kill(os.getpid(), signal.SIGSTOP)")) {
             for (int call = 0; call < 3; call++) {
                 assertThatThrownBy(() -> ONE_STATE.classifiedBy(model))
-                        .hasMessage("the Python process did not answer within 20 ms");
+                        .hasMessageStartingWith("the Python process did not answer within 20 ms");
             }
             assertThat(restarts).hasValue(1);
         }
@@ -89,6 +160,9 @@ class PythonModelIT {
         def classify(state): return "LEFT"             | classify returned 'LEFT', allowed are None and ['UP',
         def classify(state): return CLASSES.pop()      | the same state gave two results
         def classify(state): return "UP", float("nan") | the strength is nan
+        def classify(state): raise SystemExit(3)       | line 3: SystemExit: 3, at symbol=ACME
+        def classify(state): state.bid                 | the state has no 'bid', add it to INPUTS
+        raise KeyboardInterrupt                        | test.py", line 3, in <module>
         def classify(state)                            | SyntaxError
         def evaluate(state): pass                      | the function classify(state) is missing
         """)
@@ -109,7 +183,7 @@ class PythonModelIT {
         assertThat(SharedSettings.refusal("classification.python", "sh")).isPresent();
     }
 
-    private Model open(PythonOptions options, String source) throws IOException {
+    private PythonModel open(PythonOptions options, String source) throws IOException {
         Path file =
                 Files.writeString(folder.resolve("test.py"), "import os, signal\nCLASSES = ['UP', 'DOWN']\n" + source);
         return PythonModel.open("test", file, options, () -> 0, restarts::incrementAndGet);

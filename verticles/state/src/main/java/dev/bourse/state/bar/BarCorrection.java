@@ -12,6 +12,7 @@ import java.util.Optional;
  */
 public final class BarCorrection implements KnownPrices {
     private final List<BarSeries> all;
+    private final List<BarSeries> requested;
     private final KnownPrices keptTrades;
     private final ScaledTrade trade;
     /** The series of time that no longer have the trade and are exact. */
@@ -19,9 +20,13 @@ public final class BarCorrection implements KnownPrices {
     /** Those whose prices are an estimate. */
     private final List<BarSeries> estimated = new ArrayList<>();
 
-    /** @param all in the order of their sizes */
-    BarCorrection(List<BarSeries> all, ScaledTrade trade, KnownPrices keptTrades) {
+    /**
+     * @param all in the order of their sizes
+     * @param requested series that are corrected afterwards, and have no effect on the results
+     */
+    BarCorrection(List<BarSeries> all, List<BarSeries> requested, ScaledTrade trade, KnownPrices keptTrades) {
         this.all = all;
+        this.requested = requested;
         this.trade = trade;
         this.keptTrades = keptTrades;
     }
@@ -47,6 +52,7 @@ public final class BarCorrection implements KnownPrices {
             }
             allExact &= exact;
         }
+        requested.forEach(series -> new BarCorrection(List.of(series), List.of(), trade, this).apply());
         return allExact;
     }
 

@@ -31,6 +31,8 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
     /** The microsecond after the start of the last evicted bar. */
     private long keptFrom = Long.MIN_VALUE;
 
+    private long revision;
+
     BarSeries(BarSize size, BarRules rules, Scale scale) {
         this.size = size;
         this.capacity = Objects.requireNonNull(rules.kept().get(size));
@@ -105,6 +107,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         MutableBar bar = open.removeFirst();
         closed.add(bar);
         spare = bar;
+        revision++;
         if (indicators != null) {
             indicators.close(value(bar));
         }
@@ -112,9 +115,23 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
 
     /** Notes that the bars before the newest one have changed. */
     final void completedBarsChanged() {
+        revision++;
         if (indicators != null) {
             indicators.invalidate();
         }
+    }
+
+    /** A number that changes whenever the {@link #completed} bars may have changed. */
+    final long revision() {
+        return revision;
+    }
+
+    /** The kept bars that the indicators of a state have seen, oldest first. */
+    final List<Bar> completed() {
+        List<MutableBar> bars = unpack();
+        return bars.subList(0, bars.size() - Math.min(1, open.size())).stream()
+                .map(this::value)
+                .toList();
     }
 
     final boolean hasIndicators() {
@@ -172,6 +189,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
     /** Keeps these {@linkplain #unpack unpacked} bars only, and computes the indicators again. */
     final void replace(List<MutableBar> bars, Scale newScale) {
         scale = newScale;
+        revision++;
         closed = new ClosedBars();
         if (indicators != null) {
             indicators.rewind();

@@ -4,13 +4,16 @@ import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarJoin;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The bars of all sizes of one instrument, and their indicators. Used by one thread. */
 public final class InstrumentBars {
@@ -18,10 +21,15 @@ public final class InstrumentBars {
 
     private final Instrument instrument;
     private final MarketCalendar calendar;
-    private final BarSeries[] all;
+    private final long latenessMillis;
+    private final List<BarSeries> ofRules;
     private final BarSeries[] withIndicators;
-    private final TimeBars[] ofTime;
-    private final ActivityBars[] ofActivity;
+    private List<RequestedSeries> requested = List.of();
+    /** The series of the rules, then the requested ones. */
+    private BarSeries[] all = {};
+
+    private TimeBars[] ofTime = {};
+    private ActivityBars[] ofActivity = {};
     /**
      * Most trades belong to the newest bar of every series of time. They are added once to this bar, whose interval is
      * the one that those bars have in common. {@link #flush} moves them into the series.
@@ -33,16 +41,65 @@ public final class InstrumentBars {
         Scale scale = Scale.of(instrument);
         this.instrument = instrument;
         this.calendar = calendar;
-        this.all = rules.kept().keySet().stream()
-                .map(size -> size.isTime()
-                        ? new TimeBars(size, rules, scale, calendar, latenessMillis)
-                        : new ActivityBars(size, rules, scale, calendar))
+        this.latenessMillis = latenessMillis;
+        this.ofRules = rules.kept().keySet().stream()
+                .map(size -> series(size, rules, scale))
+                .toList();
+        this.withIndicators = ofRules.stream().filter(BarSeries::hasIndicators).toArray(BarSeries[]::new);
+        arrange();
+    }
+
+    private BarSeries series(BarSize size, BarRules rules, Scale scale) {
+        return size.isTime()
+                ? new TimeBars(size, rules, scale, calendar, latenessMillis)
+                : new ActivityBars(size, rules, scale, calendar);
+    }
+
+    private void arrange() {
+        all = Stream.concat(ofRules.stream(), requested.stream().map(RequestedSeries::series))
                 .toArray(BarSeries[]::new);
-        this.ofTime = Arrays.stream(all).filter(TimeBars.class::isInstance).toArray(TimeBars[]::new);
-        this.ofActivity =
-                Arrays.stream(all).filter(ActivityBars.class::isInstance).toArray(ActivityBars[]::new);
-        this.withIndicators =
-                Arrays.stream(all).filter(BarSeries::hasIndicators).toArray(BarSeries[]::new);
+        ofTime = Arrays.stream(all).filter(TimeBars.class::isInstance).toArray(TimeBars[]::new);
+        ofActivity = Arrays.stream(all).filter(ActivityBars.class::isInstance).toArray(ActivityBars[]::new);
+    }
+
+    /**
+     * From now on, computes these inputs of engines and no others. A new one over time begins with the kept bars that
+     * reach back furthest and fit its size.
+     *
+     * @param scale the current decimals of the instrument
+     */
+    public void request(List<BarInput> inputs, Scale scale) {
+        flush();
+        requested = inputs.stream()
+                .map(input -> requested.stream()
+                        .filter(known -> known.input().equals(input))
+                        .findFirst()
+                        .orElseGet(() -> begin(input, scale)))
+                .toList();
+        arrange();
+    }
+
+    private RequestedSeries begin(BarInput input, Scale scale) {
+        BarSeries series = series(input.size(), RequestedSeries.rules(input), scale);
+        if (series instanceof TimeBars empty) {
+            List<TimeBars> sources = Arrays.stream(ofTime)
+                    .filter(ofRules::contains)
+                    .sorted(Comparator.comparingLong(TimeBars::keptFrom))
+                    .toList();
+            for (TimeBars source : sources) {
+                if (empty.fillFrom(source)) {
+                    break;
+                }
+            }
+        }
+        return new RequestedSeries(input, series);
+    }
+
+    /** Writes the {@linkplain dev.bourse.market.message.BarValues value} of each requested input, from {@code at} on. */
+    public void writeRequested(long[][] values, int at) {
+        for (int index = 0; index < requested.size(); index++) {
+            values[at + index] = requested.get(index).values();
+        }
     }
 
     /** Adds a trade that is within the lateness. {@link TickFlags} say what it counts for. */
@@ -92,6 +149,12 @@ public final class InstrumentBars {
         return all;
     }
 
+    /** The series that others can see, with all trades in them. */
+    private List<BarSeries> ofRules() {
+        flush();
+        return ofRules;
+    }
+
     /**
      * Multiplies the prices and sizes of all kept bars. Further ticks have the new scale.
      *
@@ -118,7 +181,7 @@ public final class InstrumentBars {
 
     /** Prepares the removal of a cancelled trade. */
     public BarCorrection cancel(ScaledTrade trade, KnownPrices keptTrades) {
-        return new BarCorrection(List.of(all()), trade, keptTrades);
+        return new BarCorrection(ofRules(), requested.stream().map(RequestedSeries::series).toList(), trade, keptTrades);
     }
 
     /**
@@ -132,7 +195,7 @@ public final class InstrumentBars {
     }
 
     private Optional<List<Bar>> joined(BarSize size, int limit) {
-        for (BarSeries parts : Arrays.asList(all()).reversed()) {
+        for (BarSeries parts : ofRules().reversed()) {
             if (size.isMultipleOf(parts.size())) {
                 BarJoin join = new BarJoin(calendar.trading(), size);
                 parts.newest(Integer.MAX_VALUE).forEach(join::add);
@@ -145,7 +208,7 @@ public final class InstrumentBars {
     }
 
     private Optional<BarSeries> find(BarSize size) {
-        for (BarSeries series : all()) {
+        for (BarSeries series : ofRules()) {
             if (series.size().equals(size)) {
                 return Optional.of(series);
             }
@@ -155,14 +218,14 @@ public final class InstrumentBars {
 
     /** Passes each bar to the listener when it leaves the memory. {@link #forEach} gives the remaining ones. */
     public void onEviction(BarListener listener) {
-        for (BarSeries series : all()) {
+        for (BarSeries series : ofRules()) {
             series.onEviction(bar -> listener.bar(instrument, series.size(), bar));
         }
     }
 
     /** Passes all kept bars to the listener. */
     public void forEach(BarListener listener) {
-        for (BarSeries series : all()) {
+        for (BarSeries series : ofRules()) {
             series.newest(Integer.MAX_VALUE).forEach(bar -> listener.bar(instrument, series.size(), bar));
         }
     }

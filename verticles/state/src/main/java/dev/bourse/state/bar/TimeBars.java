@@ -54,6 +54,31 @@ final class TimeBars extends BarSeries {
         replace(bars, scale());
     }
 
+    /**
+     * Fills this empty series with the kept bars of another one, if each of them lies within one bar of this size.
+     * Returns whether they do.
+     */
+    boolean fillFrom(TimeBars parts) {
+        List<MutableBar> bars = parts.unpack();
+        if (!(size().equals(parts.size()) || size().isMultipleOf(parts.size()))
+                || bars.stream().anyMatch(bar -> startAt(bar.start) != startAt(bar.end - 1))) {
+            return false;
+        }
+        for (MutableBar part : bars) {
+            // A bar would be wrong without its first parts.
+            MutableBar bar = intervals.start(part.start) * 1_000 < parts.keptFrom() ? null : barAt(part.start);
+            if (bar != null) {
+                bar.merge(part);
+            }
+        }
+        return true;
+    }
+
+    private long startAt(long time) {
+        long start = intervals.start(time);
+        return time >= start && time < intervals.end() ? start : Long.MIN_VALUE;
+    }
+
     /** Cuts the interval of another bar to that of the newest open bar. It is empty if there is none. */
     void narrowToNewest(MutableBar other) {
         MutableBar bar = newest;

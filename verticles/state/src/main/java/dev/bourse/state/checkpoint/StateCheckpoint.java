@@ -1,14 +1,17 @@
 package dev.bourse.state.checkpoint;
 
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.snapshot.ByteSnapshot;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.state.partition.StatePartition;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * The state of a partition's owner as bytes: the watermark, the closes, the rules, then each instrument with its state.
+ * The state of a partition's owner as bytes: the watermark, the closes, the rules, the inputs of engines, then each instrument with its state.
  * A restored partition gives the same results for further ticks as the original.
  *
  * <p>A checkpoint is written in steps, so that it does not block its thread. The partition must not change until the
@@ -42,6 +45,18 @@ public final class StateCheckpoint {
         snapshot.expect("the fingerprint of the rules", partition.rules().fingerprint());
         snapshot.expect("the partition", partition.partition());
         snapshot.expect("the number of partitions", partition.partitions().count());
+        if (snapshot.since(3)) {
+            List<BarInput> loaded = new ArrayList<>();
+            snapshot.values(
+                    "inputs of engines",
+                    partition.requested().stream().map(BarInput::name).toList(),
+                    String.class,
+                    name -> loaded.add(BarInput.named(name)
+                            .orElseThrow(() -> new IllegalArgumentException("'" + name + "' is no input from bars"))));
+            if (snapshot.isLoading()) {
+                partition.request(loaded);
+            }
+        }
         instrumentsLeft = snapshot.count("instruments", partition.size());
     }
 

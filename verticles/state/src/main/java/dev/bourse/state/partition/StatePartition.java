@@ -1,6 +1,8 @@
 package dev.bourse.state.partition;
 
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BarValues;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateLayout;
@@ -12,6 +14,7 @@ import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,6 +34,7 @@ public final class StatePartition {
     /** The number of the batch of states with the last change of each slot. */
     private long[] changedBy = new long[16];
 
+    private List<BarInput> requested = List.of();
     private int size;
     private long removals;
     private long missing;
@@ -64,6 +68,19 @@ public final class StatePartition {
         return counts;
     }
 
+    /** What the batches of states bring for engines, beside the records. */
+    public List<BarInput> requested() {
+        return requested;
+    }
+
+    /** From now on, the batches of states bring these inputs. Nothing else changes by that. */
+    public void request(List<BarInput> inputs) {
+        if (!inputs.equals(requested)) {
+            requested = List.copyOf(inputs);
+            forEach(state -> state.bars().request(requested, state.scale()));
+        }
+    }
+
     /** The number of instruments. */
     public int size() {
         return size;
@@ -86,6 +103,7 @@ public final class StatePartition {
         }
         if (slots[slot] == null) {
             slots[slot] = new InstrumentState(instrument, rules, calendar);
+            slots[slot].bars().request(requested, slots[slot].scale());
             changedBy[slot] = 0;
             size++;
         } else if (!slots[slot].instrument().symbol().equals(instrument.symbol())) {
@@ -154,6 +172,7 @@ public final class StatePartition {
     public Applied apply(TickBatch ticks, long number) {
         int[] instruments = new int[ticks.size()];
         long[] records = new long[ticks.size() * stride];
+        long[][] bars = new long[ticks.size() * requested.size()][];
         long epoch = ticks.header().epoch();
         int applied = 0;
         for (int i = 0; i < instruments.length; i++) {
@@ -162,13 +181,15 @@ public final class StatePartition {
                     epoch, instrument, ticks.sequence(i), ticks.time(i), ticks.price(i), ticks.size(i), ticks.flags(i));
             if (changed != null) {
                 changed.write(records, applied * stride);
+                changed.bars().writeRequested(bars, applied * requested.size());
                 closes.add(changed, ticks.flags(i), records, applied * stride);
                 changedBy[partitions.slot(instrument)] = number;
                 instruments[applied++] = instrument;
             }
         }
         counts.publish(missing);
-        return new Applied(layout, trim(instruments, applied), trim(records, applied * stride));
+        BarValues values = new BarValues(requested, Arrays.copyOf(bars, applied * requested.size()));
+        return new Applied(layout, trim(instruments, applied), trim(records, applied * stride), values);
     }
 
     /** The newest record of each instrument that has ticks, in the order of the ids. */
@@ -191,7 +212,7 @@ public final class StatePartition {
                 instruments[count++] = state.instrument().id();
             }
         }
-        return new Applied(layout, trim(instruments, count), trim(records, count * stride));
+        return new Applied(layout, trim(instruments, count), trim(records, count * stride), BarValues.NONE);
     }
 
     /** The number of instruments in {@link #changedAfter}. */
@@ -215,12 +236,13 @@ public final class StatePartition {
      *
      * @param instruments instrument of each record
      * @param records the records one after another
+     * @param bars the inputs that engines have requested
      */
     @SuppressWarnings("ArrayRecordComponent") // passes the arrays to a batch and is never compared
-    public record Applied(StateLayout layout, int[] instruments, long[] records) {
+    public record Applied(StateLayout layout, int[] instruments, long[] records, BarValues bars) {
         /** The records as a batch. */
         public StateBatch batch(BatchHeader header) {
-            return new StateBatch(header, layout, instruments, records);
+            return new StateBatch(header, layout, instruments, records, bars);
         }
     }
 

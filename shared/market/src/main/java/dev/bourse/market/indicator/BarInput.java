@@ -1,0 +1,44 @@
+package dev.bourse.market.indicator;
+
+import dev.bourse.market.bar.BarSize;
+import java.util.List;
+import java.util.Optional;
+
+/** What an engine can read from the completed bars of one size. Its name says all that is needed to compute it. */
+public sealed interface BarInput permits BarIndicator, BarWindow {
+    /** The most inputs that are computed on the request of engines. */
+    int MAX_REQUESTED = 64;
+
+    /** The size of the bars. */
+    BarSize size();
+
+    /** The names under which engines read it, one for each of its lines. */
+    List<String> columns();
+
+    /** A name that {@link #named} reads. */
+    default String name() {
+        return columns().getFirst();
+    }
+
+    /** The input that has a column with exactly this name, such as {@code macd_signal_12_26_9_5m}. */
+    static Optional<BarInput> named(String column) {
+        List<String> words = List.of(column.replaceAll("(?<=\\d)p(?=\\d)", ".").split("_", -1));
+        if (words.size() < 2) {
+            return Optional.empty();
+        }
+        List<String> numbers = words.subList(1, words.size() - 1).stream()
+                .filter(word -> !word.matches("[a-z]+"))
+                .toList();
+        try {
+            BarSize size = BarSize.parse(words.getLast());
+            BarInput input = words.getFirst().equals(BarWindow.WORD)
+                    ? new BarWindow(Integer.parseInt(String.join("_", numbers)), size)
+                    : new BarIndicator(
+                            Indicator.parse(words.getFirst() + (numbers.isEmpty() ? "" : ":") + String.join(":", numbers)),
+                            size);
+            return Optional.of(input).filter(found -> found.columns().contains(column));
+        } catch (IllegalArgumentException noSuchInput) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.bourse.classification;
+
+import dev.bourse.classification.partition.EngineOffer;
+import dev.bourse.classification.partition.EngineVersion;
+import dev.bourse.market.indicator.BarInput;
+import dev.bourse.market.message.StateBatch;
+import dev.bourse.platform.bus.Stage;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells a partition of the state group which indicators and windows of bars the engines need. An engine starts only
+ * when the states bring them. Used on the partition's context.
+ */
+final class BarRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(BarRequests.class);
+    private static final int REFUSED = 400;
+
+    private final EventBus bus;
+    private final int partition;
+    private List<BarInput> present = List.of();
+    private String refusal = "";
+
+    BarRequests(EventBus bus, int partition) {
+        this.bus = bus;
+        this.partition = partition;
+    }
+
+    /** Notes what the states bring that are classified now. */
+    void classified(StateBatch states) {
+        present = states.bars().inputs();
+    }
+
+    /**
+     * Requests the inputs of the offered engines. Call it regularly, since a new owner of the states may not know them.
+     *
+     * @param running the versions in use. Nothing is given up while one of them may need more than the offers say
+     * @return the offers as they apply to this partition
+     */
+    List<EngineOffer> request(List<EngineOffer> offers, List<EngineVersion> running) {
+        List<EngineVersion> known = offers.stream()
+                .filter(EngineOffer::ready)
+                .map(EngineOffer::version)
+                .toList();
+        Set<BarInput> wanted = new LinkedHashSet<>(known.containsAll(running) ? List.of() : present);
+        offers.forEach(offer -> wanted.addAll(offer.barInputs()));
+        if (!wanted.isEmpty() || !present.isEmpty()) {
+            JsonArray names = new JsonArray(wanted.stream().map(BarInput::name).sorted().toList());
+            bus.request(Stage.STATES.query(partition), JsonObject.of("op", "request", "inputs", names))
+                    .onComplete(accepted -> refusal = "", this::failed);
+        }
+        return offers.stream().map(offer -> offer.given(present)).toList();
+    }
+
+    private void failed(Throwable failure) {
+        String reason = String.valueOf(failure.getMessage());
+        if (failure instanceof ReplyException reply && reply.failureCode() == REFUSED && !reason.equals(refusal)) {
+            refusal = reason;
+            LOG.error("classification: partition {}: new engines that read bars cannot start: {}", partition, reason);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package dev.bourse.state.bar;
+
+import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.indicator.BarInput;
+import dev.bourse.market.indicator.BarWindow;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The bars behind one input that an engine has requested. Each input has a series of its own, so it can come and go
+ * without any effect on the other inputs, or on the bars of the rules. Used by one thread.
+ */
+final class RequestedSeries {
+    private final BarInput input;
+    private final BarSeries series;
+    /** Batches of states share this array, so it is replaced and never changed. */
+    private long[] values = {};
+
+    private final long[] lines;
+    private long revision = -1;
+
+    RequestedSeries(BarInput input, BarSeries series) {
+        this.input = input;
+        this.series = series;
+        this.lines = new long[input.columns().size()];
+    }
+
+    /** The rules of an input's series. A window keeps more than it shows, for bars without prices and cancelled ones. */
+    static BarRules rules(BarInput input) {
+        BarRules none = BarRules.DEFAULT.only(List.of());
+        return switch (input) {
+            case BarIndicator indicator -> none.with(List.of(indicator));
+            case BarWindow window -> none.plus(List.of(window.size() + ":" + (window.count() * 5 / 4 + 16)));
+        };
+    }
+
+    BarInput input() {
+        return input;
+    }
+
+    BarSeries series() {
+        return series;
+    }
+
+    /** The value at the newest completed bar. It is the same object until it changes. */
+    long[] values() {
+        if (!(input instanceof BarWindow window)) {
+            series.writeIndicators(lines, 0);
+            values = Arrays.equals(lines, values) ? values : lines.clone();
+        } else if (revision != series.revision()) {
+            revision = series.revision();
+            values = window.values(series.completed());
+        }
+        return values;
+    }
+}
