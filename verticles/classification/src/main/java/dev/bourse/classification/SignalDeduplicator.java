@@ -35,6 +35,11 @@ final class SignalDeduplicator {
         return sequence > published.heavy() ? signals : ofNewEngines(signals);
     }
 
+    /** Whether a previous owner has published the signals of the heavy engines for a batch of states. */
+    boolean isRepeated(long sequence) {
+        return sequence <= published.heavy();
+    }
+
     /** The progress after the signals that were returned last are published. */
     SignalProgress progress() {
         return progress;

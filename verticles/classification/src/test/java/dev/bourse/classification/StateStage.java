@@ -5,6 +5,7 @@ import dev.bourse.market.message.LookbackField;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
 import dev.bourse.platform.bus.BatchSender;
@@ -74,6 +75,15 @@ final class StateStage {
 
     /** Sends a batch. Without states it only advances the watermark. */
     void send(State... states) {
+        send(false, states);
+    }
+
+    /** Sends states with which bars close. */
+    void sendCloses(State... states) {
+        send(true, states);
+    }
+
+    private void send(boolean closes, State... states) {
         int stride = LAYOUT.stride();
         long[] records = new long[states.length * stride];
         Arrays.fill(records, StateField.ABSENT);
@@ -86,6 +96,9 @@ final class StateStage {
             records[at + StateField.LAST.ordinal()] = states[i].last();
             records[at + LAYOUT.column(20, LookbackField.MAXIMUM)] = 110;
             records[at + LAYOUT.column(20, LookbackField.MINIMUM)] = 100;
+            if (closes) {
+                StateDecimals.markClose(records, at);
+            }
         }
         onContext(() -> {
             sender.send(WATERMARK, 1, header -> new StateBatch(header, LAYOUT, instruments, records));
