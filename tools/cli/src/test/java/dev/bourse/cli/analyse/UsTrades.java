@@ -49,15 +49,20 @@ public final class UsTrades {
 
     /** Returns the path of the file. If it is missing, the test is skipped. */
     public static Path file() {
+        return shared(NAME);
+    }
+
+    /** Returns the path of any file of real data, in the same way. */
+    public static Path shared(String name) {
         String folder = System.getenv("BOURSE_DATA");
         Path root = Path.of(Objects.requireNonNullElse(System.getProperty("bourse.root"), "."));
         Path data = folder != null ? Path.of(folder) : root.resolve("../shared/data");
         for (Path candidate : List.of(data, root.resolve("../../shared/data"))) {
-            if (Files.isReadable(candidate.resolve(NAME))) {
-                return candidate.resolve(NAME);
+            if (Files.isReadable(candidate.resolve(name))) {
+                return candidate.resolve(name);
             }
         }
-        Assumptions.abort("no " + NAME + " in " + data + ", set its folder with BOURSE_DATA");
+        Assumptions.abort("no " + name + " in " + data + ", set its folder with BOURSE_DATA");
         return data;
     }
 

@@ -60,10 +60,11 @@ final class BarSpacing {
         private long shortest = Long.MAX_VALUE;
         private long repeats;
         private long earliestOfDay = DAY;
+        private boolean onlyMidnights = true;
 
-        /** The length of a symbol that has longer bars than the others of its file, or else 0. */
+        /** The least length of the symbol's bars, whatever the other symbols of its file have. */
         long ownLength() {
-            return repeats >= MIN_REPEATS && 2 * repeats > steps ? shortest : 0;
+            return repeats >= MIN_REPEATS && 2 * repeats > steps ? shortest : onlyMidnights && steps > 0 ? DAY : 0;
         }
 
         /** A midnight east of Greenwich is the day before in UTC, and so is the start of a day of futures. */
@@ -94,6 +95,7 @@ final class BarSpacing {
         if (own.step > 0 && (nanos > own.last || own.lastFile != file)) {
             count(file, own.step);
         }
+        own.onlyMidnights &= local % DAY == 0;
         own.last = nanos;
         own.lastFile = file;
         own.weekdays.add(dateOf(local).getDayOfWeek());
