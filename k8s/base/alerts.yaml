@@ -67,7 +67,7 @@ spec:
             description: Receivers request the missing batches again, which takes time. Check the network between the pods.
         - alert: BourseFeedRejects
           expr: |-
-            sum by (namespace, feed) (rate(bourse_feed_records_total{verdict!~"accepted|header|blank|book|quote|reference|not_printable|empty_cross|broken_trade|repeated"}[5m]))
+            sum by (namespace, feed) (rate(bourse_feed_records_total{verdict!~"accepted|header|blank|book|quote|reference|not_printable|empty_cross|broken_trade|repeated|no_price"}[5m]))
               / sum by (namespace, feed) (rate(bourse_feed_records_total[5m])) > 0.01
           for: 5m
           labels:

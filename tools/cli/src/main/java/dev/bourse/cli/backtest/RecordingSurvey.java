@@ -32,6 +32,8 @@ final class RecordingSurvey {
     /** Longer than the holidays of any large exchange. */
     private static final long GAP = Duration.ofDays(14).toMillis();
 
+    private static final int MAX_EXAMPLES = 5;
+
     private final Recording recording;
     private final TradingCalendar calendar;
     private final List<@Nullable Seen> byId = new ArrayList<>();
@@ -53,7 +55,11 @@ final class RecordingSurvey {
         }
     }
 
-    private record Found(long count, String first) {}
+    private static final class Found {
+        private final List<String> examples = new ArrayList<>();
+        private long count;
+        private boolean more;
+    }
 
     private static final class Seen {
         private final Instrument instrument;
@@ -120,7 +126,7 @@ final class RecordingSurvey {
         report.rejected()
                 .forEach((verdict, count) -> warnings.add(rejected(verdict) + ": " + count + ". See rejects.csv."));
         doubts.forEach((doubt, found) ->
-                warnings.add(doubt.text + ": " + found.count() + ". The first: " + found.first() + "."));
+                warnings.add(doubt.text + ": " + found.count + " (" + String.join("; ", found.examples) + (found.more ? "; ...)." : ").")));
         return warnings;
     }
 
@@ -198,10 +204,10 @@ final class RecordingSurvey {
     private void conclude(Seen seen) {
         String symbol = seen.instrument.symbol();
         if (seen.lowest > 0 && seen.zeros > 0) {
-            note(Doubt.ZERO, seen.zeros, () -> symbol + " on " + date(seen.firstZero));
+            note(Doubt.ZERO, seen.zeros, () -> symbol + " first on " + date(seen.firstZero));
         }
         if (seen.hasVolume && seen.emptyBars > 0) {
-            note(Doubt.EMPTY_BAR, seen.emptyBars, () -> symbol + " on " + date(seen.firstEmptyBar));
+            note(Doubt.EMPTY_BAR, seen.emptyBars, () -> symbol + " first on " + date(seen.firstEmptyBar));
         }
         if (!seen.hasSizes && seen.firstPrice != 0) {
             note(Doubt.NO_VOLUME, 1, () -> symbol);
@@ -212,10 +218,12 @@ final class RecordingSurvey {
     }
 
     private void note(Doubt doubt, long count, Supplier<String> example) {
-        Found before = doubts.get(doubt);
-        doubts.put(
-                doubt,
-                before == null ? new Found(count, example.get()) : new Found(before.count() + count, before.first()));
+        Found found = doubts.computeIfAbsent(doubt, first -> new Found());
+        found.count += count;
+        found.more = found.examples.size() == MAX_EXAMPLES;
+        if (!found.more) {
+            found.examples.add(example.get());
+        }
     }
 
     private LocalDate date(long time) {
