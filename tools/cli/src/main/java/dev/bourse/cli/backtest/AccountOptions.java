@@ -60,7 +60,8 @@ final class AccountOptions {
             names = "--rate",
             split = ",",
             paramLabel = "CODE=RATE",
-            description = "Worth of another currency: EUR=1.08, or a symbol of the files as in EUR=EURUSD, JPY=1/USDJPY.")
+            description =
+                    "Worth of another currency: EUR=1.08, or a symbol of the files as in EUR=EURUSD, JPY=1/USDJPY.")
     private Map<String, String> rates = new TreeMap<>();
 
     @Option(
@@ -144,7 +145,8 @@ final class AccountOptions {
                                 + each.getValue().multiplier().toPlainString() + " a point with leverage "
                                 + each.getValue().leverage().toPlainString())
                         .toList()));
-        described.put("Rates", some(rates.entrySet().stream().map(Object::toString).toList()));
+        described.put(
+                "Rates", some(rates.entrySet().stream().map(Object::toString).toList()));
         described.put("Benchmark", Objects.requireNonNullElse(benchmark, ""));
         described.put("From", Objects.requireNonNullElse(from, ""));
         described.put("To", Objects.requireNonNullElse(to, ""));
@@ -195,8 +197,9 @@ final class AccountOptions {
         if (codes.size() > 1 && !codes.equals(List.of("", "USD"))) {
             throw new IllegalArgumentException("the instruments have several currencies: "
                     + codes.stream()
-                            .map(code -> byCurrency.getOrDefault(code, List.of()).getFirst()
-                                    + (code.isEmpty() ? " in an unknown one" : " in " + code))
+                            .map(code ->
+                                    byCurrency.getOrDefault(code, List.of()).getFirst()
+                                            + (code.isEmpty() ? " in an unknown one" : " in " + code))
                             .collect(Collectors.joining(", "))
                     + ". Name that of the account with --currency, and the worth of the others with --rate");
         }
@@ -252,7 +255,8 @@ final class AccountOptions {
                             : LocalDateTime.parse(iso).atZone(calendar.zone()).toInstant())
                     .toEpochMilli();
         } catch (DateTimeParseException invalid) {
-            IllegalArgumentException refused = refused(option, text, "a date or time such as 2025-03-04 or 2025-03-04T09:30");
+            IllegalArgumentException refused =
+                    refused(option, text, "a date or time such as 2025-03-04 or 2025-03-04T09:30");
             refused.initCause(invalid);
             throw refused;
         }

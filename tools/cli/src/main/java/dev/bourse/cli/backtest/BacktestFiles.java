@@ -47,7 +47,10 @@ final class BacktestFiles implements BacktestListener, AutoCloseable {
             Column.decimal("price_return"),
             Column.decimal("dividends"));
     private static final List<Column> MONTHS = List.of(
-            Column.text("month"), Column.decimal("profit"), Column.decimal("return"), Column.decimal("benchmark_return"));
+            Column.text("month"),
+            Column.decimal("profit"),
+            Column.decimal("return"),
+            Column.decimal("benchmark_return"));
 
     private final Path directory;
     private final Set<TableFormat> formats;

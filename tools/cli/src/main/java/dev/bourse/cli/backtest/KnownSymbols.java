@@ -73,7 +73,8 @@ final class KnownSymbols {
             Pattern.compile("(\\w{2,3})(?:=F|\\.[CNV]\\.\\d|\\d!)"),
             Pattern.compile("[/@](\\w{2,3})"));
 
-    private static final String MONEY = "USD|EUR|JPY|GBP|CHF|CAD|AUD|NZD|CNY|CNH|HKD|SGD|SEK|NOK|KRW|TRY|BRL|MXN|ZAR|INR";
+    private static final String MONEY =
+            "USD|EUR|JPY|GBP|CHF|CAD|AUD|NZD|CNY|CNH|HKD|SGD|SEK|NOK|KRW|TRY|BRL|MXN|ZAR|INR";
     private static final Pattern PAIR =
             Pattern.compile("(?:\\w{2,}?[-/_]|\\w{3,}?)(USDT|USDC|BTC|ETH|" + MONEY + ")(?:=X)?");
     private static final Pattern AGAINST_DOLLAR = Pattern.compile("(" + MONEY + ")=X");

@@ -125,8 +125,8 @@ final class RecordingSurvey {
         });
         report.rejected()
                 .forEach((verdict, count) -> warnings.add(rejected(verdict) + ": " + count + ". See rejects.csv."));
-        doubts.forEach((doubt, found) ->
-                warnings.add(doubt.text + ": " + found.count + " (" + String.join("; ", found.examples) + (found.more ? "; ...)." : ").")));
+        doubts.forEach((doubt, found) -> warnings.add(doubt.text + ": " + found.count + " ("
+                + String.join("; ", found.examples) + (found.more ? "; ...)." : ").")));
         return warnings;
     }
 

@@ -79,7 +79,14 @@ final class SignalReplay implements StateReplay.Listener {
         }
     }
 
-    SignalReplay(Recording recording, AnalysisOptions options, NamedEngines named, FileMarket market, Backtest backtest, Period period, ReportPage page) {
+    SignalReplay(
+            Recording recording,
+            AnalysisOptions options,
+            NamedEngines named,
+            FileMarket market,
+            Backtest backtest,
+            Period period,
+            ReportPage page) {
         this.market = market;
         this.period = period;
         this.recording = recording;
@@ -165,7 +172,8 @@ final class SignalReplay implements StateReplay.Listener {
                 }
             }
             passSignals(signal -> signal.cause().time() <= time
-                    && cause.equals(new SignalCause(signal.instrument(), signal.cause().sequence())));
+                    && cause.equals(
+                            new SignalCause(signal.instrument(), signal.cause().sequence())));
         });
     }
 

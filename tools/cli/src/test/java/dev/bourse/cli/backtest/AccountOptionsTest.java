@@ -128,7 +128,8 @@ class AccountOptionsTest {
         CommandLines.of(new BacktestCommand())
                 .setOut(new PrintWriter(text))
                 .setErr(new PrintWriter(text))
-                .execute((file + " --engine range --fee-bps 0 --format csv --out " + folder.resolve("out") + " " + options)
+                .execute((file + " --engine range --fee-bps 0 --format csv --out " + folder.resolve("out") + " "
+                                + options)
                         .split(" "));
         return text.toString().replaceAll(" +", " ");
     }

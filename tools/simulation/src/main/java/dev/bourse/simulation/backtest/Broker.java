@@ -103,8 +103,9 @@ public final class Broker {
     public int instrumentId(String symbol) {
         Integer id = ids.get(symbol);
         if (id == null) {
-            throw new IllegalArgumentException("symbol: '" + symbol + "' is not allowed, allowed are those of the market,"
-                    + " such as " + ids.keySet().stream().sorted().limit(5).toList());
+            throw new IllegalArgumentException(
+                    "symbol: '" + symbol + "' is not allowed, allowed are those of the market," + " such as "
+                            + ids.keySet().stream().sorted().limit(5).toList());
         }
         return id;
     }
@@ -151,11 +152,7 @@ public final class Broker {
 
     /** Cancels all orders. */
     public void cancelAll() {
-        open.values().stream()
-                .map(OwnOrder::instrumentId)
-                .distinct()
-                .toList()
-                .forEach(this::cancelAll);
+        open.values().stream().map(OwnOrder::instrumentId).distinct().toList().forEach(this::cancelAll);
     }
 
     /** Cancels the orders of an instrument. */
@@ -270,8 +267,9 @@ public final class Broker {
                 order == null ? NewOrder.of(1).build() : order.terms,
                 order == null ? 0 : order.filled,
                 0));
-        send(order == null ? 1 : order.instrumentId(), new Change(() -> Optional.ofNullable(open.get(number))
-                .ifPresentOrElse(action, refusal)));
+        send(
+                order == null ? 1 : order.instrumentId(),
+                new Change(() -> Optional.ofNullable(open.get(number)).ifPresentOrElse(action, refusal)));
     }
 
     private void send(int instrumentId, Command command) {

@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How much an account can afford. Each position needs its value divided by its leverage as equity, also after all
- * open buys or all open sells of its instrument have traded.
+ * How much an account can afford. Each position needs its value divided by its leverage as equity, also after all open
+ * buys or all open sells of its instrument have traded.
  */
 final class CreditCheck {
     private static final BigDecimal UNLIMITED = BigDecimal.valueOf(Long.MAX_VALUE);

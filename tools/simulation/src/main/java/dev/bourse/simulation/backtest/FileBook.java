@@ -12,7 +12,9 @@ import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.SimulatedExchange;
 import java.math.BigDecimal;
 
-/** The core's book of an instrument from a file, as the recorded market uses it. Prices are ticks without the offset. */
+/**
+ * The core's book of an instrument from a file, as the recorded market uses it. Prices are ticks without the offset.
+ */
 final class FileBook {
     private static final int MARKET = 1;
 

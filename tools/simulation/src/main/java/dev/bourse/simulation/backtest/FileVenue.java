@@ -101,8 +101,7 @@ final class FileVenue implements OrderRoute {
 
     /** Whether an order waits that makes the position smaller, and so frees credit for other instruments. */
     boolean reduces() {
-        return open.stream()
-                .anyMatch(order -> holding.position().signum() == (order.isBuy() ? -1 : 1));
+        return open.stream().anyMatch(order -> holding.position().signum() == (order.isBuy() ? -1 : 1));
     }
 
     /** Sets the account's price. */
@@ -364,7 +363,9 @@ final class FileVenue implements OrderRoute {
             return false;
         }
         long limit = order.terms.price() != 0 ? order.terms.price() : order.stopPrice();
-        BigDecimal price = takes || limit == 0 ? decimal(takes ? offer.price : last) : holding.instrument().price(limit);
+        BigDecimal price = takes || limit == 0
+                ? decimal(takes ? offer.price : last)
+                : holding.instrument().price(limit);
         if (takes && order.remaining == 0 && order.isMarket() && price.signum() != 0) {
             order.remaining = broker.orders().lotsForAmount(order, price);
             order.set(OrderField.AMOUNT, 0);

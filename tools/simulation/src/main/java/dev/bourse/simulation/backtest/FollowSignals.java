@@ -28,7 +28,9 @@ public record FollowSignals(
                 : now.equity()
                         .max(BigDecimal.ZERO)
                         .multiply(factor)
-                        .divide(now.unitValue().abs().multiply(BigDecimal.valueOf(instruments)), MathContext.DECIMAL128);
+                        .divide(
+                                now.unitValue().abs().multiply(BigDecimal.valueOf(instruments)),
+                                MathContext.DECIMAL128);
     }
 
     @Override

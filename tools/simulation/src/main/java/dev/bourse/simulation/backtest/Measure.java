@@ -33,8 +33,14 @@ public enum Measure {
     AVERAGE_WIN,
     AVERAGE_LOSS;
 
-    private static final Set<Measure> SHARES =
-            EnumSet.of(TOTAL_RETURN, BUY_AND_HOLD_RETURN, BENCHMARK_RETURN, MAX_DRAWDOWN, ANNUAL_RETURN, ANNUAL_VOLATILITY, WIN_RATE);
+    private static final Set<Measure> SHARES = EnumSet.of(
+            TOTAL_RETURN,
+            BUY_AND_HOLD_RETURN,
+            BENCHMARK_RETURN,
+            MAX_DRAWDOWN,
+            ANNUAL_RETURN,
+            ANNUAL_VOLATILITY,
+            WIN_RATE);
 
     /** The name in tables, such as {@code net_profit}. */
     public String column() {

@@ -178,15 +178,9 @@ final class OwnOrders extends OutputObserver {
         }
     }
 
-    /** An auction can refuse a cancel, so the order ends only when the core says so. */
     void cancel(OwnOrder order) {
-        if (order.isInCore()) {
-            replacing = order;
-            exchange.send(exchange.writer().cancelOrder(0, accountId, order.coreId));
-            replacing = null;
-        } else {
-            end(order, Event.CANCELLED, word(CancelReason.REQUESTED));
-        }
+        withdraw(order);
+        end(order, Event.CANCELLED, word(CancelReason.REQUESTED));
     }
 
     /** Ends all orders of an instrument. */
@@ -326,7 +320,9 @@ final class OwnOrders extends OutputObserver {
             order.set(OrderField.QUANTITY, event.quantity());
             order.set(
                     OrderField.STOP_PRICE,
-                    shifted(event.stopPrice(), -routes.apply(order.instrumentId()).offset()));
+                    shifted(
+                            event.stopPrice(),
+                            -routes.apply(order.instrumentId()).offset()));
         }
         order.remaining = event.quantity();
         entered(order, event.orderId());

@@ -129,8 +129,9 @@ class BacktestTest implements BacktestListener {
     }
 
     private void send(Instruction instruction) {
-        new Backtest(market.broker(), terms, (signal, situation) -> List.of(instruction)).signal(
-                new Signal(0, "ACME", new Signal.Source("test", "1"), "UP", 0, new Signal.Cause(1, 0), List.of()));
+        new Backtest(market.broker(), terms, (signal, situation) -> List.of(instruction))
+                .signal(new Signal(
+                        0, "ACME", new Signal.Source("test", "1"), "UP", 0, new Signal.Cause(1, 0), List.of()));
     }
 
     @Override

@@ -281,8 +281,12 @@ class FileMarketTest implements BacktestListener {
             fills.clear();
             bar(open, high, low, close, volume);
 
-            assertThat(fills).allMatch(fill -> fill.price().longValue() >= low && fill.price().longValue() <= high);
-            assertThat(fills.stream().mapToLong(fill -> fill.quantity().abs().longValue()).sum())
+            assertThat(fills)
+                    .allMatch(fill ->
+                            fill.price().longValue() >= low && fill.price().longValue() <= high);
+            assertThat(fills.stream()
+                            .mapToLong(fill -> fill.quantity().abs().longValue())
+                            .sum())
                     .isLessThanOrEqualTo(volume);
             all += fills.size();
         }

@@ -26,8 +26,7 @@ final class Layout {
     private static final Pattern FACTOR_IN_NAME = Pattern.compile("x1(0{1,18})$");
     private static final Pattern NOT_THE_NAME = Pattern.compile("^hd|(x10+|utc|usdt?|ms|us|ns)$");
     private static final Set<String> OF_BOOKS = Set.of("bids", "asks", "changes", "issnapshot", "lastupdateid");
-    static final List<ColumnRole> OF_BARS =
-            List.of(ColumnRole.OPEN, ColumnRole.HIGH, ColumnRole.LOW, ColumnRole.CLOSE);
+    static final List<ColumnRole> OF_BARS = List.of(ColumnRole.OPEN, ColumnRole.HIGH, ColumnRole.LOW, ColumnRole.CLOSE);
 
     private final List<String> names;
     private final List<String> plainNames;

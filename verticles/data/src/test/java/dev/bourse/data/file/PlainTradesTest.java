@@ -102,7 +102,7 @@ class PlainTradesTest {
                 Statement statement = database.createStatement()) {
             statement.execute("""
                 COPY (SELECT %s AS time, repeat('S', 1 + i %% 20) AS symbol, [i] AS other, %s AS price,
-                             i::SMALLINT AS size, i AS id, i %% 3 = 0 AS is_buyer_maker
+                             (i + 1)::SMALLINT AS size, i AS id, i %% 3 = 0 AS is_buyer_maker
                       FROM range(2500) rows(i)) TO %s (FORMAT parquet)
                 """.formatted(time, price, DuckDb.literal(path.toString())));
             SourceFile file = open(path);

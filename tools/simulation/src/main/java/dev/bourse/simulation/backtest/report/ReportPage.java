@@ -5,7 +5,6 @@ import static dev.bourse.simulation.backtest.report.ReportTables.escape;
 
 import dev.bourse.simulation.backtest.BacktestListener;
 import dev.bourse.simulation.backtest.BacktestResult;
-import dev.bourse.simulation.backtest.Measure;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -74,9 +73,10 @@ public final class ReportPage implements BacktestListener {
         TimeChart chart = prices.get(symbol);
         if (chart != null && !Objects.equals(markedOrders.put(symbol, fill.order()), fill.order())) {
             boolean buy = fill.quantity().signum() > 0;
-            String text = fill.signal().map(signal -> signal.signalClass() + ": ").orElse("")
-                    + (buy ? "buy at " : "sell at ")
-                    + fill.price().toPlainString();
+            String text =
+                    fill.signal().map(signal -> signal.signalClass() + ": ").orElse("")
+                            + (buy ? "buy at " : "sell at ")
+                            + fill.price().toPlainString();
             chart.mark(fill.time(), fill.price(), buy, escape(text));
         }
     }

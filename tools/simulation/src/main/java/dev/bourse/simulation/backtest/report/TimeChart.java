@@ -127,7 +127,10 @@ final class TimeChart {
         }
         List<Marker> shown = showsMarkers() ? markers : List.of();
         Axis axis = Axis.of(
-                Stream.of(points.stream(), compared.points.stream(), shown.stream().map(Marker::point))
+                Stream.of(
+                                points.stream(),
+                                compared.points.stream(),
+                                shown.stream().map(Marker::point))
                         .flatMap(each -> each)
                         .mapToDouble(Point::value)
                         .summaryStatistics(),
