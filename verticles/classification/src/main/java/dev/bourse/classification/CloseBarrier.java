@@ -44,15 +44,15 @@ final class CloseBarrier {
     }
 
     /**
-     * The states of these instruments before a time, by symbol. Never fails: a partition that is behind gives its newest
-     * states, or none.
+     * The states of these instruments before a time, by symbol. Never fails: a partition that is behind gives its
+     * newest states, or none.
      */
     Future<Map<String, long[]>> statesBefore(long end, Collection<String> symbols) {
         Map<String, long[]> states = new HashMap<>();
         List<Future<?>> answers = new ArrayList<>();
         MarketStates.byPartition(node, symbols)
-                .forEach((partition, instruments) -> answers.add(read(partition, end, instruments)
-                        .map(batch -> {
+                .forEach((partition, instruments) ->
+                        answers.add(read(partition, end, instruments).map(batch -> {
                             states.putAll(MarketStates.bySymbol(batch, layout, instruments));
                             return batch;
                         })));

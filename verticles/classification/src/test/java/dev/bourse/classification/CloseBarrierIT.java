@@ -74,10 +74,14 @@ class CloseBarrierIT {
                 new ClassificationGroup(() -> EngineLoader.of(List.of(new RangeEngine.Factory(), new Follower())));
         try (TestRegistry registry = new TestRegistry(vertx, folder)) {
             Map<String, String> settings = Map.of(
-                    "classification.engines", "range",
-                    "classification.payload-folder", folder.resolve("payloads").toString(),
-                    "classification.close-wait", "5m",
-                    "redis.url", registry.url());
+                    "classification.engines",
+                    "range",
+                    "classification.payload-folder",
+                    folder.resolve("payloads").toString(),
+                    "classification.close-wait",
+                    "5m",
+                    "redis.url",
+                    registry.url());
             group.deploy(node, Settings.of(settings)).await();
             Instrument acme = add("ACME");
             StateStage stage = new StateStage(node, node.partitions().of(acme.id()), 8);
@@ -120,12 +124,15 @@ class CloseBarrierIT {
 
     private long lastAt(CloseBarrier barrier, long end) {
         Promise<Map<String, long[]>> states = Promise.promise();
-        node.vertx().runOnContext(run -> barrier.statesBefore(end, List.of("OTHER")).onComplete(states));
+        node.vertx()
+                .runOnContext(run -> barrier.statesBefore(end, List.of("OTHER")).onComplete(states));
         return states.future().await().getOrDefault("OTHER", new long[LAYOUT.stride()])[StateField.LAST.ordinal()];
     }
 
     private Instrument add(String symbol) {
-        return node.instruments().add(new InstrumentDraft(symbol, 2, 0, 1, 1, 0)).await();
+        return node.instruments()
+                .add(new InstrumentDraft(symbol, 2, 0, 1, 1, 0))
+                .await();
     }
 
     /** Only the answer for a close that was reached has the price 60. */

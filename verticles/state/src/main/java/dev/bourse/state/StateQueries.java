@@ -114,7 +114,8 @@ final class StateQueries {
         return names.stream()
                 .map(name -> BarInput.named(String.valueOf(name))
                         .orElseThrow(() -> new Rejection(
-                                400, "inputs: '" + name + "' is not allowed, allowed is one like rsi_14_5m or bars_20_5m")))
+                                400,
+                                "inputs: '" + name + "' is not allowed, allowed is one like rsi_14_5m or bars_20_5m")))
                 .distinct()
                 .toList();
     }

@@ -126,7 +126,8 @@ class StateGroupIT {
                 1,
                 0,
                 () -> false,
-                () -> new BatchHeader(unused, 1, 0, 0, 0, 0), inputs -> {}));
+                () -> new BatchHeader(unused, 1, 0, 0, 0, 0),
+                inputs -> {}));
         endpoint.registered().await();
         for (String op : List.of("latest", "bars", "state")) {
             JsonObject query =
@@ -228,6 +229,14 @@ class StateGroupIT {
                 .await();
         assertThat(latest.header().sequence()).isEqualTo(newest.header().sequence());
         assertThat(latest.value(0, StateField.SEQUENCE)).isEqualTo(3);
+        JsonObject closed = JsonObject.of("op", "closed", "end", 1_800_000_000_000L, "instruments", List.of(acme.id()));
+        assertThat(rejectionCode(partition, closed)).isEqualTo(503);
+        StateBatch atOnce = node.vertx()
+                .eventBus()
+                .<StateBatch>request(Stage.STATES.query(partition), closed.put("wait", false))
+                .await()
+                .body();
+        assertThat(atOnce.value(0, StateField.SEQUENCE)).isEqualTo(3);
         assertThat(rejectionCode(partition, new JsonObject().put("op", "state").put("instrument", 4_095)))
                 .isEqualTo(404);
         assertThat(rejectionCode(

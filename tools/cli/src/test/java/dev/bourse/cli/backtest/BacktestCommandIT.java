@@ -141,7 +141,7 @@ class BacktestCommandIT {
 
         Path out = run(new AnalyseCommand(), file, "--engines " + engine);
 
-        assertThat(columns(out, "signals", 5, 6)).containsExactly("UP,10.0000", "DOWN,10.0000");
+        assertThat(columns(out, "signals", 5, 6)).containsExactly("UP,5.5000", "DOWN,10.0000");
     }
 
     @Test

@@ -150,7 +150,8 @@ final class CausalityIT {
 
         Path result = run(new BacktestCommand(), engine, rows, "--quantity", "1000", "--fee-bps", "0");
 
-        List<String[]> days = rows.stream().skip(1).map(row -> row.split(",", -1)).toList();
+        List<String[]> days =
+                rows.stream().skip(1).map(row -> row.split(",", -1)).toList();
         BigDecimal equity = BigDecimal.valueOf(100_000);
         long position = 0;
         for (int day = 50; day < days.size(); day++) {
@@ -199,7 +200,8 @@ final class CausalityIT {
         arguments.add(Files.write(own.resolve("market.csv"), lines).toString());
         arguments.add(command instanceof AnalyseCommand ? "--engines" : "--engine");
         arguments.add(Files.writeString(own.resolve("e.py"), engine).toString());
-        arguments.addAll(List.of("--format", "csv", "--out", own.resolve("result").toString()));
+        arguments.addAll(
+                List.of("--format", "csv", "--out", own.resolve("result").toString()));
         StringWriter text = new StringWriter();
         int code = CommandLines.of(command)
                 .setOut(new PrintWriter(text))

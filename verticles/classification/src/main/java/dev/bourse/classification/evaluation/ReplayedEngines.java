@@ -107,7 +107,8 @@ public final class ReplayedEngines {
         int time = StateField.TIME.ordinal();
         // A close by time has the sequence of the last tick, so only its time tells their signals apart.
         boolean sameTime = size > 0
-                && states.stream().anyMatch(state -> state.record()[time] == records[(size - 1) * layout.stride() + time]);
+                && states.stream()
+                        .anyMatch(state -> state.record()[time] == records[(size - 1) * layout.stride() + time]);
         List<ClosedState> seen = states.stream()
                 .filter(state -> watched.contains(state.instrument().symbol()))
                 .toList();
@@ -134,7 +135,10 @@ public final class ReplayedEngines {
     /** Evaluates the states that wait. */
     public void flush() {
         StateBatch states = new StateBatch(
-                HEADER, layout, Arrays.copyOf(instruments, size), Arrays.copyOf(records, size * layout.stride()),
+                HEADER,
+                layout,
+                Arrays.copyOf(instruments, size),
+                Arrays.copyOf(records, size * layout.stride()),
                 new BarValues(requested, Arrays.copyOf(bars, size * requested.size())));
         Arrays.fill(bars, 0, size * requested.size(), new long[0]);
         distinctBars.clear();

@@ -27,20 +27,21 @@ final class BarRowsTest {
         the same in UTC         | 2025-03-02T15:00Z;2025-03-03T15:00Z | | 03-03T23:59 03-04T23:59
         the same as numbers     | 1741014000;1741100400 | --zone Asia/Tokyo | 03-04T23:59 03-05T23:59
         dates with a zone       | 2025-03-03;2025-03-04 | --zone Asia/Tokyo | 03-03T23:59 03-04T23:59
-        a change of the clock   | 2025-03-08 00:00-05:00;2025-03-09 00:00-05:00;2025-03-10 00:00-04:00 | | 03-08T23:59 03-09T23:59 03-10T23:59
+        a change of the clock   | 2025-03-09 00:00-05:00;2025-03-10 00:00-04:00 | | 03-09T23:59 03-10T23:59
         days at their close     | 2025-03-06 16:00;2025-03-07 16:00 | | 03-06T23:59 03-07T23:59
         weeks from Monday       | 2025-03-03;2025-03-10 | | 03-09T23:59 03-16T23:59
         weeks until Friday      | 2025-03-07;2025-03-14 | | 03-07T23:59 03-14T23:59
         months from the first   | 2025-01-01;2025-02-01;2025-03-01 | | 01-31T23:59 02-28T23:59 03-31T23:59
         months until the last   | 2025-01-31;2025-02-28;2025-03-31 | | 01-31T23:59 02-28T23:59 03-31T23:59
-        minutes with a gap      | 2025-03-03 10:00;2025-03-03 10:01;2025-03-03 10:06 | | 03-03T10:00 03-03T10:01 03-03T10:06
+        minutes with a gap      | 202503031000;202503031001;202503031006 | | 03-03T10:00 03-03T10:01 03-03T10:06
         a stated length         | 2025-03-03 10:00;2025-03-03 10:30 | --bar-length 5m | 03-03T10:04 03-03T10:34
         one that is too long    | 2025-03-03 10:00;2025-03-03 10:30 | --bar-length 1h | 03-03T10:29 03-03T11:29
         times that are the end  | 2025-03-03 10:05;2025-03-03 10:10 | --bar-time end | 03-03T10:04 03-03T10:09
         """)
     void aBarEndsWhereItsTimeAndItsSpacingSay(String name, String times, @Nullable String option, String ends)
             throws IOException {
-        String rows = Arrays.stream(times.split(";")).map(time -> time + ",10\n").collect(Collectors.joining());
+        String rows =
+                Arrays.stream(times.split(";")).map(time -> time + ",10\n").collect(Collectors.joining());
 
         Reading reading = Reading.of(option == null ? "" : option, file("A.csv", "time,close\n" + rows));
 

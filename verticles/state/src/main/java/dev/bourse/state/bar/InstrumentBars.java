@@ -64,7 +64,8 @@ public final class InstrumentBars {
     private void arrange() {
         all = Stream.concat(ofRules.stream(), requested.stream().map(RequestedSeries::series))
                 .toArray(BarSeries[]::new);
-        ofEngines = Stream.concat(Arrays.stream(withIndicators), requested.stream().map(RequestedSeries::series))
+        ofEngines = Stream.concat(
+                        Arrays.stream(withIndicators), requested.stream().map(RequestedSeries::series))
                 .toArray(BarSeries[]::new);
         ofTime = Arrays.stream(all).filter(TimeBars.class::isInstance).toArray(TimeBars[]::new);
         ofActivity = Arrays.stream(all).filter(ActivityBars.class::isInstance).toArray(ActivityBars[]::new);
@@ -103,7 +104,9 @@ public final class InstrumentBars {
         return new RequestedSeries(input, series);
     }
 
-    /** Writes the {@linkplain dev.bourse.market.message.BarValues value} of each requested input, from {@code at} on. */
+    /**
+     * Writes the {@linkplain dev.bourse.market.message.BarValues value} of each requested input, from {@code at} on.
+     */
     public void writeRequested(long[][] values, int at) {
         for (int index = 0; index < requested.size(); index++) {
             values[at + index] = requested.get(index).values(closedUntil);
@@ -213,7 +216,8 @@ public final class InstrumentBars {
 
     /** Prepares the removal of a cancelled trade. */
     public BarCorrection cancel(ScaledTrade trade, KnownPrices keptTrades) {
-        return new BarCorrection(ofRules(), requested.stream().map(RequestedSeries::series).toList(), trade, keptTrades);
+        return new BarCorrection(
+                ofRules(), requested.stream().map(RequestedSeries::series).toList(), trade, keptTrades);
     }
 
     /**

@@ -180,7 +180,10 @@ public final class StatePartition {
         return lastOutcome;
     }
 
-    /** Applies a batch. Returns a record for each tick that changed a state, and for each close of a bar, in their order. */
+    /**
+     * Applies a batch. Returns a record for each tick that changed a state, and for each close of a bar, in their
+     * order.
+     */
     public Applied apply(TickBatch ticks) {
         return apply(ticks, ticks.header().sequence());
     }
