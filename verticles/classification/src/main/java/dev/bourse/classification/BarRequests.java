@@ -52,7 +52,8 @@ final class BarRequests {
         Set<BarInput> wanted = new LinkedHashSet<>(known.containsAll(running) ? List.of() : present);
         offers.forEach(offer -> wanted.addAll(offer.barInputs()));
         if (!wanted.isEmpty() || !present.isEmpty()) {
-            JsonArray names = new JsonArray(wanted.stream().map(BarInput::name).sorted().toList());
+            JsonArray names =
+                    new JsonArray(wanted.stream().map(BarInput::name).sorted().toList());
             bus.request(Stage.STATES.query(partition), JsonObject.of("op", "request", "inputs", names))
                     .onComplete(accepted -> refusal = "", this::failed);
         }

@@ -289,7 +289,8 @@ final class ClassificationVerticle extends VerticleBase {
     void offer(EngineRollout.View view) {
         context.runOnContext(ignored -> {
             if (!releasing && !stopped) {
-                List<EngineOffer> offers = barRequests.request(view.offers(), later.registry().versions());
+                List<EngineOffer> offers =
+                        barRequests.request(view.offers(), later.registry().versions());
                 later.offer(new EngineRollout.View(offers, view.market()), checkpointer, this::drain);
             }
         });

@@ -59,7 +59,11 @@ final class StateQueries {
      * @param watermark all ticks before this time are applied
      * @param requested receives what the engines need from the bars
      */
-    void answer(Message<JsonObject> message, Supplier<StateBatch> latest, long watermark, Consumer<List<BarInput>> requested) {
+    void answer(
+            Message<JsonObject> message,
+            Supplier<StateBatch> latest,
+            long watermark,
+            Consumer<List<BarInput>> requested) {
         JsonObject query = message.body();
         try {
             switch (query.getString("op", "")) {
@@ -95,7 +99,8 @@ final class StateQueries {
         return names.stream()
                 .map(name -> BarInput.named(String.valueOf(name))
                         .orElseThrow(() -> new Rejection(
-                                400, "inputs: '" + name + "' is not allowed, allowed is one like rsi_14_5m or bars_20_5m")))
+                                400,
+                                "inputs: '" + name + "' is not allowed, allowed is one like rsi_14_5m or bars_20_5m")))
                 .distinct()
                 .toList();
     }

@@ -125,7 +125,8 @@ class StateGroupIT {
                 1,
                 0,
                 () -> false,
-                () -> new BatchHeader(unused, 1, 0, 0, 0, 0), inputs -> {}));
+                () -> new BatchHeader(unused, 1, 0, 0, 0, 0),
+                inputs -> {}));
         endpoint.registered().await();
         for (String op : List.of("latest", "bars", "state")) {
             JsonObject query =

@@ -34,7 +34,8 @@ public sealed interface BarInput permits BarIndicator, BarWindow {
             BarInput input = words.getFirst().equals(BarWindow.WORD)
                     ? new BarWindow(Integer.parseInt(String.join("_", numbers)), size)
                     : new BarIndicator(
-                            Indicator.parse(words.getFirst() + (numbers.isEmpty() ? "" : ":") + String.join(":", numbers)),
+                            Indicator.parse(
+                                    words.getFirst() + (numbers.isEmpty() ? "" : ":") + String.join(":", numbers)),
                             size);
             return Optional.of(input).filter(found -> found.columns().contains(column));
         } catch (IllegalArgumentException noSuchInput) {

@@ -19,7 +19,8 @@ public record BarWindow(int count, BarSize size) implements BarInput {
     /** @throws IllegalArgumentException if the count is not allowed */
     public BarWindow {
         if (count < 1 || count > MAX_BARS) {
-            throw new IllegalArgumentException("'" + count + "' is not allowed, allowed are 1 to " + MAX_BARS + " bars");
+            throw new IllegalArgumentException(
+                    "'" + count + "' is not allowed, allowed are 1 to " + MAX_BARS + " bars");
         }
     }
 

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The values of the inputs that engines have requested, for each state of a batch. They change only with the bars, so
@@ -62,7 +61,7 @@ public final class BarValues {
             return new byte[0];
         }
         List<long[]> arrays = new ArrayList<>();
-        Map<long[], Integer> numbers = new IdentityHashMap<>();
+        IdentityHashMap<long[], Integer> numbers = new IdentityHashMap<>();
         int bytes = 1 + 4 + 4 * values.length;
         for (long[] value : values) {
             if (numbers.putIfAbsent(value, arrays.size()) == null) {

@@ -22,8 +22,20 @@ class BarInputTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "", "_", "last", "average_5m", "rsi_14", "rsi_5m", "rsi_upper_14_5m", "rsi_14_60s", "rsi_0_5m", "bars_5m",
-                "bars_0_5m", "bars_1001_5m", "bars_1_2_5m", "bars_99999999999_5m"
+                "",
+                "_",
+                "last",
+                "average_5m",
+                "rsi_14",
+                "rsi_5m",
+                "rsi_upper_14_5m",
+                "rsi_14_60s",
+                "rsi_0_5m",
+                "bars_5m",
+                "bars_0_5m",
+                "bars_1001_5m",
+                "bars_1_2_5m",
+                "bars_99999999999_5m"
             })
     void otherNamesAreNoInputs(String name) {
         assertThat(BarInput.named(name)).isEmpty();

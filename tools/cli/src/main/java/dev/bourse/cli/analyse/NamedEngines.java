@@ -33,8 +33,8 @@ public final class NamedEngines implements AutoCloseable {
     private NamedEngines() {}
 
     /**
-     * Loads engines. The id of a file's engine is the file's name without its extension. From now on, the
-     * options include the columns that the engines name.
+     * Loads engines. The id of a file's engine is the file's name without its extension. From now on, the options
+     * include the columns that the engines name.
      *
      * @param names if there are none, the setting {@code classification.engines} applies
      * @throws IllegalArgumentException if a setting is invalid or an engine cannot be loaded

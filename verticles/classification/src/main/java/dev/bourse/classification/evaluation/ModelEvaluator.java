@@ -100,7 +100,9 @@ public final class ModelEvaluator implements BatchEngine {
     }
 
     private List<ModelInput.Bound> bind(StateLayout layout, List<BarInput> requested) {
-        return inputs.stream().map(input -> input.bind(layout, requested, market)).toList();
+        return inputs.stream()
+                .map(input -> input.bind(layout, requested, market))
+                .toList();
     }
 
     @Override

@@ -41,7 +41,8 @@ record ModelInput(String name, Optional<String> symbol, String column, Optional<
     /** What the states must bring for this input beside records of this layout. */
     Optional<BarInput> request(StateLayout layout) {
         return bars.filter(input -> symbol.isEmpty()
-                && !(input instanceof BarIndicator indicator && layout.indicators().contains(indicator)));
+                && !(input instanceof BarIndicator indicator
+                        && layout.indicators().contains(indicator)));
     }
 
     boolean isPhase() {

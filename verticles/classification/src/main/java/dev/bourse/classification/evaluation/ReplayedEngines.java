@@ -107,7 +107,10 @@ public final class ReplayedEngines {
     /** Evaluates the states that wait. */
     public void flush() {
         StateBatch states = new StateBatch(
-                HEADER, layout, Arrays.copyOf(instruments, size), Arrays.copyOf(records, size * layout.stride()),
+                HEADER,
+                layout,
+                Arrays.copyOf(instruments, size),
+                Arrays.copyOf(records, size * layout.stride()),
                 new BarValues(requested, Arrays.copyOf(bars, size * requested.size())));
         Arrays.fill(bars, 0, size * requested.size(), new long[0]);
         distinctBars.clear();

@@ -168,7 +168,7 @@ public final class PythonModel implements Model {
     /** Symbols have no characters that JSON escapes. */
     private String request(ModelRows rows, int first, int end) {
         StringBuilder json = new StringBuilder("{\"states\":[");
-        Map<long[], Integer> numbers = new IdentityHashMap<>();
+        IdentityHashMap<long[], Integer> numbers = new IdentityHashMap<>();
         StringJoiner windows = new StringJoiner("\",\"", ",\"bars\":[\"", "\"]").setEmptyValue("");
         for (int row = first; row < end; row++) {
             json.append(row == first ? "[\"" : ",[\"").append(rows.symbol(row)).append('"');

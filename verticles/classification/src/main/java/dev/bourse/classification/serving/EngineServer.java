@@ -148,16 +148,14 @@ public final class EngineServer implements PartitionOwner {
         EvaluationRequest request = new EvaluationRequest(message.body(), EngineAddress.market(message.headers()));
         served.engine
                 .compose(engine -> workers.executeBlocking(() -> evaluate(engine, request, arrived), false))
-                .onComplete(
-                        results -> answer(message, served.engine.result(), request, results), failure -> {
-                            boolean isTemporary = failure instanceof UnknownInstrumentException
-                                    || failure instanceof TimeoutException;
-                            if (!isTemporary) {
-                                served.failure = String.valueOf(failure.getMessage());
-                            }
-                            message.fail(
-                                    isTemporary ? EngineAddress.NOT_READY : EngineAddress.FAILED, failure.getMessage());
-                        });
+                .onComplete(results -> answer(message, served.engine.result(), request, results), failure -> {
+                    boolean isTemporary =
+                            failure instanceof UnknownInstrumentException || failure instanceof TimeoutException;
+                    if (!isTemporary) {
+                        served.failure = String.valueOf(failure.getMessage());
+                    }
+                    message.fail(isTemporary ? EngineAddress.NOT_READY : EngineAddress.FAILED, failure.getMessage());
+                });
     }
 
     private static void answer(

@@ -7,6 +7,7 @@ import importlib.machinery
 import importlib.util
 import json
 import linecache
+import numbers
 import operator
 import os
 import re
@@ -47,8 +48,12 @@ def as_number(value):
 
 def with_floats(exact, inexact):
     def method(self, other, *more):
-        if isinstance(other, float):
-            return inexact(float(self), other)
+        if not isinstance(other, (Decimal, int)):
+            # The scalars of numpy are among these.
+            if isinstance(other, numbers.Integral):
+                other = int(other)
+            elif isinstance(other, numbers.Real) and not isinstance(other, numbers.Rational):
+                return inexact(float(self), other)
         result = exact(self, other, *more)
         return result if type(result) is bool else as_number(result)
     return method

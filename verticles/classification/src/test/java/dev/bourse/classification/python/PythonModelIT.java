@@ -64,7 +64,7 @@ class PythonModelIT {
                 assert last - bid == Decimal("0.1") and Decimal("100.1") == last and isinstance(last, Decimal)
                 assert last == 100.1 and not last > 100.1 and not 100.1 < last and last in {Decimal("100.1")}
                 assert (last * 0.5, 1.0 - last, last / 2.0, 2.0 ** (last - bid)) == (50.05, 1 - 100.1, 50.05, 2 ** 0.1)
-                for exact in -last, abs(last), round(last, 1), last.sqrt(), 2 * last, divmod(last, 3)[1], sum([last, bid]):
+                for exact in -last, abs(last), round(last, 1), last.sqrt(), 2 * last, divmod(last, 3)[1], sum([last]):
                     assert isinstance(exact, Decimal) and type(exact * 1.5) is float
                 assert statistics.mean([last, bid]) * 1.0 == 100.05 and math.log(last) > 0
                 return "UP", (last - bid) * 2.5

@@ -95,7 +95,9 @@ public final class InstrumentBars {
         return new RequestedSeries(input, series);
     }
 
-    /** Writes the {@linkplain dev.bourse.market.message.BarValues value} of each requested input, from {@code at} on. */
+    /**
+     * Writes the {@linkplain dev.bourse.market.message.BarValues value} of each requested input, from {@code at} on.
+     */
     public void writeRequested(long[][] values, int at) {
         for (int index = 0; index < requested.size(); index++) {
             values[at + index] = requested.get(index).values();
@@ -181,7 +183,8 @@ public final class InstrumentBars {
 
     /** Prepares the removal of a cancelled trade. */
     public BarCorrection cancel(ScaledTrade trade, KnownPrices keptTrades) {
-        return new BarCorrection(ofRules(), requested.stream().map(RequestedSeries::series).toList(), trade, keptTrades);
+        return new BarCorrection(
+                ofRules(), requested.stream().map(RequestedSeries::series).toList(), trade, keptTrades);
     }
 
     /**

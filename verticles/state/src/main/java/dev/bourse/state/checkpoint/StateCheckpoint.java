@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The state of a partition's owner as bytes: the watermark, the closes, the rules, the inputs of engines, then each instrument with its state.
- * A restored partition gives the same results for further ticks as the original.
+ * The state of a partition's owner as bytes: the watermark, the closes, the rules, the inputs of engines, then each
+ * instrument with its state. A restored partition gives the same results for further ticks as the original.
  *
  * <p>A checkpoint is written in steps, so that it does not block its thread. The partition must not change until the
  * last one.
