@@ -32,10 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 class LiveEngineIT {
     private static final String PROGRAM = """
         from rules import side
-        INPUTS = ["sma_2_1m", "bars_2_1m"]
+        INPUTS = %s
         CLASSES = ["UP", "DOWN"]
         def classify(state):
-            assert abs(sum(state.bars_2_1m.close) / 2 - state.sma_2_1m) < 1e-9
             return side(state)
         """;
 
@@ -58,15 +57,19 @@ class LiveEngineIT {
             new StateGroup().deploy(node, Settings.of(Map.of())).await();
             ClassificationGroup classification = new ClassificationGroup();
             classification.deploy(node, settings(redis)).await();
+
+            put(redis, "[]", "def side(state): raise SystemExit(7)");
+            sendUntil(data, () -> engine(redis, "list").contains("File \"rules.py\", line 1, in side"));
+            // More than the broken version lets through, so the next one gets its inputs only if the states flow again.
             data.send(100);
 
-            put(redis, "def side(state): return 'UP'");
-            sendUntil(data, () -> classes(signals).equals(List.of("UP")));
+            put(redis, "['sma_2_1m', 'bars_2_1m']", """
+                def side(state):
+                    return "UP" if abs(sum(state.bars_2_1m.close) / 2 - state.sma_2_1m) < 1e-9 else "DOWN"
+                """);
+            sendUntil(data, () -> !classes(signals).isEmpty());
 
-            // Only the neighbour changes.
-            put(redis, "def side(state): raise SystemExit(7)");
-            sendUntil(data, () -> engine(redis, "list").contains("File \"rules.py\", line 1, in side"));
-            engine(redis, "remove trend");
+            assertThat(classes(signals)).containsExactly("UP");
             classification.stop().await();
         }
     }
@@ -83,8 +86,8 @@ class LiveEngineIT {
                 redis.url("classification")));
     }
 
-    private void put(EmbeddedRedis redis, String rules) throws IOException {
-        Path program = Files.writeString(folder.resolve("trend.py"), PROGRAM);
+    private void put(EmbeddedRedis redis, String inputs, String rules) throws IOException {
+        Path program = Files.writeString(folder.resolve("trend.py"), PROGRAM.formatted(inputs));
         Path neighbour = Files.writeString(folder.resolve("rules.py"), rules);
         engine(redis, "put trend " + program);
         Files.delete(neighbour);

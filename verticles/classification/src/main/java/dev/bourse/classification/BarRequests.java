@@ -26,6 +26,7 @@ final class BarRequests {
     private final EventBus bus;
     private final int partition;
     private List<BarInput> present = List.of();
+    private boolean hasStates;
     private String refusal = "";
 
     BarRequests(EventBus bus, int partition) {
@@ -36,6 +37,7 @@ final class BarRequests {
     /** Notes what the states bring that are classified now. */
     void classified(StateBatch states) {
         present = states.bars().inputs();
+        hasStates = true;
     }
 
     /**
@@ -51,13 +53,13 @@ final class BarRequests {
                 .toList();
         Set<BarInput> wanted = new LinkedHashSet<>(known.containsAll(running) ? List.of() : present);
         offers.forEach(offer -> wanted.addAll(offer.barInputs()));
-        if (!wanted.isEmpty() || !present.isEmpty()) {
+        if (hasStates && (!wanted.isEmpty() || !present.isEmpty())) {
             JsonArray names =
                     new JsonArray(wanted.stream().map(BarInput::name).sorted().toList());
             bus.request(Stage.STATES.query(partition), JsonObject.of("op", "request", "inputs", names))
                     .onComplete(accepted -> refusal = "", this::failed);
         }
-        return offers.stream().map(offer -> offer.given(present)).toList();
+        return offers.stream().map(offer -> offer.given(present, running)).toList();
     }
 
     private void failed(Throwable failure) {

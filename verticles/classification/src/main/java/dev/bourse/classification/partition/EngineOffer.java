@@ -12,8 +12,12 @@ import java.util.List;
  * @param barInputs what it needs from the bars. That is known once it is ready
  */
 public record EngineOffer(EngineVersion version, boolean ready, boolean compared, List<BarInput> barInputs) {
-    /** This offer for a partition whose states bring these inputs. The version is not ready without its own. */
-    public EngineOffer given(List<BarInput> present) {
-        return present.containsAll(barInputs) ? this : new EngineOffer(version, false, false, barInputs);
+    /**
+     * This offer for a partition whose states bring these inputs. The version does not start without its own. Beside a
+     * running version it stays ready, so that the states need not wait for that one if it is broken.
+     */
+    public EngineOffer given(List<BarInput> present, List<EngineVersion> running) {
+        boolean replaces = running.stream().anyMatch(other -> other.engine().equals(version.engine()));
+        return present.containsAll(barInputs) ? this : new EngineOffer(version, ready && replaces, false, barInputs);
     }
 }
