@@ -9,33 +9,47 @@ import dev.bourse.classification.partition.StateClassifier;
 import dev.bourse.classification.serving.EngineCalls;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateDecimals;
+import dev.bourse.market.message.StateField;
 import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * The engines of a partition whose results come later: heavy ones on a worker, and those of the registry in their own
  * processes. The results are handled in the order of the batches. Used on the partition's context.
  */
 final class AsyncEngines {
+    /** So many offers after a close can have states of other instruments that were read before it. */
+    private static final int STALE_OFFERS = 4;
+
     private final Node node;
     private final Engines engines;
     private final StateClassifier heavy;
     private final EngineCalls calls;
+    private final CloseBarrier barrier;
     private final OrderedResults results;
     private final RegistryClasses registry = new RegistryClasses();
     private List<EngineOffer> offers = List.of();
+    private long batchAtBarrier = -1;
+    private int staleOffers;
+    private boolean ended;
     private boolean offered;
     private boolean changing;
     private boolean comparing;
 
     /** @param failed called with the first failure of a heavy engine */
-    AsyncEngines(Node node, Engines engines, StateClassifier heavy, Consumer<Throwable> failed) {
+    AsyncEngines(Node node, Engines engines, StateClassifier heavy, CloseBarrier barrier, Consumer<Throwable> failed) {
+        this.barrier = barrier;
         this.node = node;
         this.engines = engines;
         this.heavy = heavy;
@@ -68,20 +82,83 @@ final class AsyncEngines {
     void offer(EngineRollout.View view, ClassificationCheckpointer checkpointer, Runnable changed) {
         offers = view.offers();
         offered = true;
-        if (!changing && registry.isChangedBy(offers, view.market())) {
-            changing = true;
-            checkpointer
-                    .change(() -> registry.next(view.offers(), view.market()))
-                    .onSuccess(stored -> {
-                        List<EngineVersion> before = registry.versions();
-                        registry.restore(stored);
-                        registry.versions().stream()
-                                .filter(version -> !before.contains(version))
-                                .forEach(engines.metrics()::changed);
-                        changing = false;
-                        changed.run();
-                    });
+        staleOffers = Math.max(0, staleOffers - 1);
+        if (!changing) {
+            Map<String, long[]> market = new HashMap<>(view.market());
+            if (staleOffers > 0) {
+                registry.market().forEach((symbol, used) -> market.merge(symbol, used, AsyncEngines::later));
+            }
+            if (registry.isChangedBy(offers, market)) {
+                change(market, checkpointer, changed);
+            }
         }
+    }
+
+    private static long[] later(long[] one, long[] other) {
+        return one[StateField.TIME.ordinal()] > other[StateField.TIME.ordinal()] ? one : other;
+    }
+
+    /**
+     * Whether a batch can be classified. If bars close in it, the engines first get the other instruments as they were
+     * at the first of these closes, and {@code ready} is called then.
+     */
+    boolean passesBarrier(StateBatch states, ClassificationCheckpointer checkpointer, Runnable ready) {
+        if (states.header().sequence() == batchAtBarrier) {
+            return true;
+        }
+        Set<String> symbols = new HashSet<>();
+        registry.versions().forEach(version -> symbols.addAll(version.market()));
+        OptionalLong end = symbols.isEmpty() ? OptionalLong.empty() : firstClose(states);
+        if (end.isEmpty()) {
+            return true;
+        }
+        batchAtBarrier = states.header().sequence();
+        changing = true;
+        barrier.statesBefore(end.getAsLong(), symbols).onSuccess(closed -> {
+            Map<String, long[]> market = new HashMap<>(registry.market());
+            market.putAll(closed);
+            staleOffers = STALE_OFFERS;
+            if (ended) {
+                return;
+            }
+            if (registry.isChangedBy(offersInUse(), market)) {
+                change(market, checkpointer, ready);
+            } else {
+                changing = false;
+                ready.run();
+            }
+        });
+        return false;
+    }
+
+    private static OptionalLong firstClose(StateBatch states) {
+        return IntStream.range(0, states.size())
+                .filter(row -> StateDecimals.isClose(states.value(row, StateField.DECIMALS)))
+                .mapToLong(row -> states.value(row, StateField.TIME) + 1)
+                .min();
+    }
+
+    /** Until the registry has made an offer, the engines of the checkpoint stay. */
+    private List<EngineOffer> offersInUse() {
+        return offered
+                ? offers
+                : registry.versions().stream()
+                        .map(version -> new EngineOffer(version, true, true, List.of()))
+                        .toList();
+    }
+
+    private void change(Map<String, long[]> market, ClassificationCheckpointer checkpointer, Runnable changed) {
+        changing = true;
+        List<EngineOffer> next = offersInUse();
+        checkpointer.change(() -> registry.next(next, market)).onSuccess(stored -> {
+            List<EngineVersion> before = registry.versions();
+            registry.restore(stored);
+            registry.versions().stream()
+                    .filter(version -> !before.contains(version))
+                    .forEach(engines.metrics()::changed);
+            changing = false;
+            changed.run();
+        });
     }
 
     /** Leaves out the signals of engines that the registry replaces. */
@@ -214,6 +291,7 @@ final class AsyncEngines {
 
     /** Handles no further results. */
     void end() {
+        ended = true;
         results.end();
         calls.close();
     }

@@ -67,7 +67,8 @@ final class ClassificationVerticle extends VerticleBase {
         this.startedNanos = node.clock().monotonicNanos();
         this.log = engines.log();
         this.classifiers = new PartitionClassifiers(node, options, engines);
-        this.later = new AsyncEngines(node, engines, classifiers.heavy(), this::failed);
+        CloseBarrier barrier = new CloseBarrier(node, options.layout(), options.closeWait());
+        this.later = new AsyncEngines(node, engines, classifiers.heavy(), barrier, this::failed);
         this.barRequests = new BarRequests(node.vertx().eventBus(), number);
         this.explainer = new SignalExplainer(node, engines, later, options.recent());
         this.history = new ClassificationHistory(node, number, options.recent(), engines.metrics());
@@ -203,9 +204,16 @@ final class ClassificationVerticle extends VerticleBase {
     private void drain() {
         while (!later.isChanging()
                 && !waiting.isEmpty()
-                && gate.passes(waiting.element().size(), waiting.element()::instrument)) {
+                && gate.passes(waiting.element().size(), waiting.element()::instrument)
+                && passesBarrier(waiting.element())) {
             classify(waiting.remove());
         }
+    }
+
+    /** For a repeated batch, the checkpoint has the other instruments as the previous owner saw them. */
+    private boolean passesBarrier(StateBatch states) {
+        return deduplicator.isRepeated(states.header().sequence())
+                || later.passesBarrier(states, checkpointer, this::drain);
     }
 
     private void classify(StateBatch states) {

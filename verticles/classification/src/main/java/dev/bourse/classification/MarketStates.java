@@ -6,6 +6,7 @@ import dev.bourse.market.message.StateLayout;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
 import io.vertx.core.json.JsonObject;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,11 +38,15 @@ final class MarketStates {
 
     /** Reads the states of these instruments from the state group. They arrive later. */
     void refresh(Set<String> symbols) {
-        symbols.stream()
+        byPartition(node, symbols).forEach(this::read);
+    }
+
+    /** The instruments with these symbols, as far as they exist. */
+    static Map<Integer, List<Instrument>> byPartition(Node node, Collection<String> symbols) {
+        return symbols.stream()
                 .map(symbol -> node.instruments().universe().bySymbol(symbol))
                 .flatMap(Optional::stream)
-                .collect(Collectors.groupingBy(instrument -> node.partitions().of(instrument.id())))
-                .forEach(this::read);
+                .collect(Collectors.groupingBy(instrument -> node.partitions().of(instrument.id())));
     }
 
     private void read(int partition, List<Instrument> instruments) {
@@ -53,20 +58,25 @@ final class MarketStates {
     }
 
     private void add(StateBatch batch, List<Instrument> instruments) {
-        if (!batch.layout().equals(layout)) {
-            return;
-        }
         Map<String, long[]> next = new HashMap<>(states);
-        for (int row = 0; row < batch.size(); row++) {
+        next.putAll(bySymbol(batch, layout, instruments));
+        states = Map.copyOf(next);
+    }
+
+    /** The records of these instruments in a batch. There are none if it has another layout. */
+    static Map<String, long[]> bySymbol(StateBatch batch, StateLayout layout, List<Instrument> instruments) {
+        Map<String, long[]> found = new HashMap<>();
+        int rows = batch.layout().equals(layout) ? batch.size() : 0;
+        for (int row = 0; row < rows; row++) {
             int id = batch.instrument(row);
             for (Instrument instrument : instruments) {
                 if (instrument.id() == id) {
                     long[] record = new long[layout.stride()];
                     batch.copyRecord(row, record, 0);
-                    next.put(instrument.symbol(), record);
+                    found.put(instrument.symbol(), record);
                 }
             }
         }
-        states = Map.copyOf(next);
+        return found;
     }
 }

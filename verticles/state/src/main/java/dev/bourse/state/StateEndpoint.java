@@ -8,7 +8,6 @@ import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cache.CacheWriter;
 import dev.bourse.platform.cache.RedisCache;
 import dev.bourse.platform.cluster.Node;
-import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
@@ -45,7 +44,7 @@ final class StateEndpoint {
     StateEndpoint(
             Node node,
             StatePartition partition,
-            StateRules rules,
+            StateQueries queries,
             long epoch,
             long sequence,
             BooleanSupplier upToDate,
@@ -54,7 +53,7 @@ final class StateEndpoint {
         this.requested = requested;
         this.number = partition.partition();
         this.partition = partition;
-        this.queries = new StateQueries(partition, rules);
+        this.queries = queries;
         this.upToDate = upToDate;
         this.last = last;
         EventBus bus = node.vertx().eventBus();
@@ -97,11 +96,7 @@ final class StateEndpoint {
             return;
         }
         if (upToDate.getAsBoolean()) {
-            queries.answer(
-                    message,
-                    () -> partition.latest().batch(last.get()),
-                    last.get().watermark(),
-                    requested);
+            queries.answer(message, last.get(), requested);
         } else {
             message.fail(Observers.NOT_READY, "partition " + number + " is not up to date yet, retry later");
         }

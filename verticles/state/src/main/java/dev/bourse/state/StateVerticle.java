@@ -32,6 +32,8 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     private static final int RETAINED_STATES = 8_192;
     /** Ticks applied before the event loop is released. */
     private static final int TURN_TICKS = 16_384;
+    /** If classification takes no batch for so long, it probably waits at the close of a bar. */
+    private static final long STALLED_MILLIS = 200;
 
     private final Node node;
     private final StateOptions options;
@@ -54,6 +56,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     private List<BarInput> requested = List.of();
 
     private long watermark = Long.MIN_VALUE;
+    private long appliedMillis;
     private boolean yielded;
     private volatile boolean started;
     private boolean stopped;
@@ -134,12 +137,16 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         return new StateEndpoint(
                 node,
                 partition,
-                options.rules(),
+                new StateQueries(partition, options.rules(), this::isStalled),
                 term.epoch(),
                 sequence,
                 () -> receiver.caughtUp(),
                 () -> sender.last(watermark),
                 this::request);
+    }
+
+    private boolean isStalled() {
+        return !sender.ready() && node.clock().monotonicMillis() - appliedMillis > STALLED_MILLIS;
     }
 
     /**
@@ -282,6 +289,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         StatePartition.Applied applied = partition.apply(ticks, sender.nextSequence());
         watermark = Math.max(watermark, header.watermark());
         endpoint.sent(sender.send(watermark, header.ingestedNanos(), applied::batch));
+        appliedMillis = node.clock().monotonicMillis();
         reporter.report();
         metrics.applied(ticks, began, applied, partition.closes().takeDropped());
         publisher.watermark(watermark);

@@ -118,10 +118,11 @@ class StateGroupIT {
     @Test
     void aPartitionThatIsNotUpToDateRejectsAllQueries() {
         int unused = node.partitions().count();
+        StatePartition partition = new StatePartition(unused, node.partitions(), StateRules.DEFAULT);
         StateEndpoint endpoint = onContext(() -> new StateEndpoint(
                 node,
-                new StatePartition(unused, node.partitions(), StateRules.DEFAULT),
-                StateRules.DEFAULT,
+                partition,
+                new StateQueries(partition, StateRules.DEFAULT, () -> false),
                 1,
                 0,
                 () -> false,

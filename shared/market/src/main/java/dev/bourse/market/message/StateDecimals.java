@@ -7,13 +7,26 @@ import java.math.BigInteger;
 /**
  * Packs the column {@link StateField#DECIMALS}, which tells how the decimals of a record differ from those of its
  * instrument. From the lowest byte on, it has the extra decimals of prices, those of sizes, the decimals that averages
- * lack, and the digits that were cut from the session's volume. The upper half is the value of these digits.
+ * lack, and the digits that were cut from the session's volume. The upper half is the value of these digits. Bit 23
+ * marks the close of a bar.
  */
 public final class StateDecimals {
     /** The most digits of a volume that the upper half holds. That is enough for 10^9 trades of the largest size. */
     private static final int REST_DIGITS = 9;
 
+    private static final long CLOSE = 1L << 23;
+
     private StateDecimals() {}
+
+    /** Marks a record as the one with which a bar closes. Its time is the bar's last millisecond. */
+    public static void markClose(long[] record, int at) {
+        record[at + StateField.DECIMALS.ordinal()] |= CLOSE;
+    }
+
+    /** See {@link #markClose}. */
+    public static boolean isClose(long packed) {
+        return (packed & CLOSE) != 0;
+    }
 
     /** The column for a state with this scale. */
     public static long pack(Instrument instrument, Scale scale) {
@@ -31,7 +44,7 @@ public final class StateDecimals {
 
     /** The decimals that averages have in addition to those of prices. */
     public static int fineDigits(long packed) {
-        return StateField.FINE_DECIMALS - part(packed, 2);
+        return StateField.FINE_DECIMALS - part(packed & ~CLOSE, 2);
     }
 
     /** Writes a session's volume of any size into a record that has its decimals already. */

@@ -113,7 +113,7 @@ class BacktestCommandIT {
 
         Path out = run(new AnalyseCommand(), file, "--bars 1h --engines " + engine);
 
-        assertThat(columns(out, "signals", 5, 6, 7)).containsExactly("DOWN,15.0000,12");
+        assertThat(columns(out, "signals", 5, 6, 7)).containsExactly("UP,15.0000,20", "DOWN,15.0000,12");
     }
 
     @Test
@@ -136,7 +136,7 @@ class BacktestCommandIT {
                     "time": [1772445600000, 1772445660000], "open": [10.1, 20], "high": [11, 20], "low": [9, 20],
                     "close": [9.5, 20], "volume": [10, 1]}
                 bars.close[0] = 0
-                return "UP" if state.last == 12 else "DOWN", state.maximum_3 * 0.5
+                return "UP" if state.last == 20 else "DOWN", state.maximum_3 * 0.5
             """);
 
         Path out = run(new AnalyseCommand(), file, "--engines " + engine);

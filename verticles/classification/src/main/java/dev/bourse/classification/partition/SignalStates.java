@@ -109,7 +109,8 @@ public final class SignalStates {
         int row = from;
         do {
             if (states.instrument(row) == signal.instrument()
-                    && states.value(row, StateField.SEQUENCE) == signal.cause().sequence()) {
+                    && states.value(row, StateField.SEQUENCE) == signal.cause().sequence()
+                    && states.value(row, StateField.TIME) == signal.cause().time()) {
                 return row;
             }
             row = row + 1 == states.size() ? 0 : row + 1;

@@ -113,7 +113,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         }
     }
 
-    /** Notes that the bars before the newest one have changed. */
+    /** Notes that the completed bars have changed, or that there is a further one. */
     final void completedBarsChanged() {
         revision++;
         if (indicators != null) {
@@ -127,24 +127,40 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
     }
 
     /** The kept bars that the indicators of a state have seen, oldest first. */
-    final List<Bar> completed() {
+    final List<Bar> completed(long closedUntil) {
         List<MutableBar> bars = unpack();
-        return bars.subList(0, bars.size() - Math.min(1, open.size())).stream()
+        return bars.subList(0, bars.size() - forming(closedUntil)).stream()
                 .map(this::value)
                 .toList();
+    }
+
+    /** 1 if the newest bar is not complete yet, else 0. */
+    private int forming(long closedUntil) {
+        return open.isEmpty() || (size.isTime() && open.getLast().end <= closedUntil) ? 0 : 1;
     }
 
     final boolean hasIndicators() {
         return indicators != null;
     }
 
-    /** Writes the indicators of the newest completed bar into a state record. Returns the index after them. */
-    final int writeIndicators(long[] record, int at) {
+    /** The end of the newest bar if time ends it, and that is after {@code closedUntil}. Else the largest long. */
+    final long nextClose(long closedUntil) {
+        return size.isTime() && !open.isEmpty() && open.getLast().end > closedUntil
+                ? open.getLast().end
+                : Long.MAX_VALUE;
+    }
+
+    /**
+     * Writes the indicators of the newest completed bar into a state record. Returns the index after them.
+     *
+     * @param closedUntil a bar of time is complete if it ends up to then, even if no later one has begun
+     */
+    final int writeIndicators(long[] record, int at, long closedUntil) {
         SeriesIndicators present = Objects.requireNonNull(indicators);
         if (present.isStale()) {
             present.refresh(
                     open.stream()
-                            .limit(Math.max(0, open.size() - 1))
+                            .limit(open.size() - forming(closedUntil))
                             .map(this::value)
                             .toList(),
                     scale);

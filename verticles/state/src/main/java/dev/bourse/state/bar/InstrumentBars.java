@@ -28,6 +28,9 @@ public final class InstrumentBars {
     /** The series of the rules, then the requested ones. */
     private BarSeries[] all = {};
 
+    /** The series whose completed bars the engines see. */
+    private BarSeries[] ofEngines = {};
+
     private TimeBars[] ofTime = {};
     private ActivityBars[] ofActivity = {};
     /**
@@ -35,6 +38,9 @@ public final class InstrumentBars {
      * the one that those bars have in common. {@link #flush} moves them into the series.
      */
     private final MutableBar pending = new MutableBar();
+
+    /** The bars of time that end up to this millisecond are complete. */
+    private long closedUntil;
 
     /** @param latenessMillis how much older than the newest tick a tick may be */
     public InstrumentBars(Instrument instrument, BarRules rules, MarketCalendar calendar, long latenessMillis) {
@@ -57,6 +63,8 @@ public final class InstrumentBars {
 
     private void arrange() {
         all = Stream.concat(ofRules.stream(), requested.stream().map(RequestedSeries::series))
+                .toArray(BarSeries[]::new);
+        ofEngines = Stream.concat(Arrays.stream(withIndicators), requested.stream().map(RequestedSeries::series))
                 .toArray(BarSeries[]::new);
         ofTime = Arrays.stream(all).filter(TimeBars.class::isInstance).toArray(TimeBars[]::new);
         ofActivity = Arrays.stream(all).filter(ActivityBars.class::isInstance).toArray(ActivityBars[]::new);
@@ -100,7 +108,7 @@ public final class InstrumentBars {
      */
     public void writeRequested(long[][] values, int at) {
         for (int index = 0; index < requested.size(); index++) {
-            values[at + index] = requested.get(index).values();
+            values[at + index] = requested.get(index).values(closedUntil);
         }
     }
 
@@ -117,6 +125,30 @@ public final class InstrumentBars {
         for (ActivityBars series : ofActivity) {
             series.add(time, price, size, flags);
         }
+        if (time < closedUntil) {
+            flush();
+            Arrays.stream(ofEngines).forEach(BarSeries::completedBarsChanged);
+        }
+    }
+
+    /** The next time at which a bar ends that engines see, or the largest long if there is no such bar. */
+    public long nextClose() {
+        long next = Long.MAX_VALUE;
+        for (BarSeries series : ofEngines) {
+            next = Math.min(next, series.nextClose(closedUntil));
+        }
+        return next;
+    }
+
+    /** Time has reached this millisecond. The indicators now include the bars that end up to it. */
+    public void closeUntil(long end) {
+        for (BarSeries series : ofEngines) {
+            if (series.nextClose(closedUntil) <= end) {
+                flush();
+                series.completedBarsChanged();
+            }
+        }
+        closedUntil = Math.max(closedUntil, end);
     }
 
     /** Adds a trade that is beyond the lateness to the kept bars. The kept trades must have it already. */
@@ -237,7 +269,7 @@ public final class InstrumentBars {
     public void write(long[] record, int at) {
         int column = at;
         for (BarSeries series : withIndicators) {
-            column = series.writeIndicators(record, column);
+            column = series.writeIndicators(record, column, closedUntil);
         }
     }
 
@@ -245,6 +277,9 @@ public final class InstrumentBars {
     public void transfer(Snapshot snapshot, Scale scale) {
         for (BarSeries series : all()) {
             series.transfer(snapshot, scale);
+        }
+        if (snapshot.since(3)) {
+            closedUntil = snapshot.number("closed until", closedUntil);
         }
     }
 }

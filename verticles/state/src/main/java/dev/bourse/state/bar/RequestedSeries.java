@@ -45,13 +45,13 @@ final class RequestedSeries {
     }
 
     /** The value at the newest completed bar. It is the same object until it changes. */
-    long[] values() {
+    long[] values(long closedUntil) {
         if (!(input instanceof BarWindow window)) {
-            series.writeIndicators(lines, 0);
+            series.writeIndicators(lines, 0, closedUntil);
             values = Arrays.equals(lines, values) ? values : lines.clone();
         } else if (revision != series.revision()) {
             revision = series.revision();
-            values = window.values(series.completed());
+            values = window.values(series.completed(closedUntil));
         }
         return values;
     }

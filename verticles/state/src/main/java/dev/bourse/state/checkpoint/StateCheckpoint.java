@@ -57,6 +57,7 @@ public final class StateCheckpoint {
                 partition.request(loaded);
             }
         }
+        partition.transfer(snapshot);
         instrumentsLeft = snapshot.count("instruments", partition.size());
     }
 

@@ -39,6 +39,7 @@ public final class InstrumentState {
     private long newestTime = -1;
     private long newestTrade = -1;
     private long missing;
+    private long delay;
     private boolean barsOnly;
 
     /** The origin of the last price. */
@@ -155,6 +156,37 @@ public final class InstrumentState {
         return outcome;
     }
 
+    /**
+     * Completes the bars that end up to a time which the market has reached, without a tick of this instrument.
+     *
+     * @return whether an indicator has a new bar. The record then has the last millisecond before that time, and the
+     *     sequence of the last tick
+     */
+    public boolean closeBars(long end) {
+        if (bars.nextClose() > end) {
+            return false;
+        }
+        bars.closeUntil(end);
+        appliedTime = Math.max(appliedTime, end - 1);
+        return hasTicks();
+    }
+
+    /** Notes how far the newest tick was behind the watermark when it came, as those of a delayed feed are. */
+    public void arrivedAt(long watermark) {
+        delay = Math.max(newestTime, watermark) - newestTime;
+    }
+
+    /** By so many milliseconds the time of this instrument follows the watermark. */
+    public long delay() {
+        return delay;
+    }
+
+    /** The watermark at which the next bar closes that engines see, or the largest long if there is none. */
+    public long closingWatermark() {
+        long end = bars.nextClose();
+        return end > Long.MAX_VALUE - delay ? Long.MAX_VALUE : end + delay;
+    }
+
     private static boolean isValid(long time, long price, long size) {
         return time >= 0
                 && time < END_OF_TIME
@@ -202,7 +234,8 @@ public final class InstrumentState {
             bars.clear();
         }
         if (source != Source.TRADES) {
-            source = TickFlags.setsLast(flags) ? Source.TRADES : Source.CONDITIONAL_TRADES;
+            boolean setsLast = TickFlags.setsLast(flags) && !TickFlags.isBarPart(flags);
+            source = setsLast ? Source.TRADES : Source.CONDITIONAL_TRADES;
         }
         if (!barsOnly && trades.add(time, price, size, flags) && quotes != null) {
             quotes.tradedAt(time);
@@ -213,6 +246,12 @@ public final class InstrumentState {
             bars.add(time, price, size, flags);
         }
         newestTrade = Math.max(newestTrade, time);
+        if (TickFlags.isBarPart(flags)) {
+            return TickOutcome.HELD;
+        }
+        if (TickFlags.closesBar(flags)) {
+            bars.closeUntil(time + 1);
+        }
         return time == newestTrade ? TickOutcome.APPLIED : TickOutcome.CORRECTED;
     }
 
@@ -230,7 +269,7 @@ public final class InstrumentState {
             bars.add(time, mid, 0, TickFlags.NO_VOLUME);
             trades.add(time, mid, 0, TickFlags.NO_VOLUME);
         }
-        return TickOutcome.APPLIED;
+        return TickFlags.isBarPart(flags) ? TickOutcome.HELD : TickOutcome.APPLIED;
     }
 
     private Quotes quotes() {
@@ -300,6 +339,9 @@ public final class InstrumentState {
         newestTime = snapshot.number("newest time", newestTime);
         newestTrade = snapshot.number("newest trade", newestTrade);
         missing = snapshot.number("missing", missing);
+        if (snapshot.since(3)) {
+            delay = snapshot.number("delay", delay);
+        }
         source = snapshot.value("source", source);
         units.transfer(snapshot);
         trades.transfer(snapshot);

@@ -8,6 +8,7 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
@@ -19,12 +20,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** Engines can ask for indicators and bars while a partition runs, and nothing else changes by that. */
+/** Engines can ask for indicators and bars while a partition runs, and the states of ticks stay the same. */
 class RequestedInputsTest {
     private static final int BATCHES = 80;
     private static final List<BarInput> INPUTS = Stream.of("ema_3_2m", "sma_1_1m", "bars_3_1m", "bars_2_4t")
@@ -44,12 +46,30 @@ class RequestedInputsTest {
             StateBatch expected = apply(declared, ticks);
             StateBatch states = apply(requesting, ticks);
 
-            assertThat(states.withoutBars()).isEqualTo(apply(plain, ticks));
-            for (int row = 0; row < states.size() && ticks.header().sequence() > point; row++) {
-                assertThat(states.bars().of(row, 0))
-                        .containsExactly(expected.value(row, rules.layout().firstIndicatorColumn()));
+            StateBatch unchanged = apply(plain, ticks);
+            assertThat(rowsOfTicks(states)).hasSize(unchanged.size());
+            for (int tick = 0; tick < unchanged.size(); tick++) {
+                int row = rowsOfTicks(states)[tick];
+                assertThat(record(states, row)).isEqualTo(record(unchanged, tick));
+                if (ticks.header().sequence() > point + 1) {
+                    int column = rules.layout().firstIndicatorColumn();
+                    assertThat(states.bars().of(row, 0))
+                            .containsExactly(expected.value(rowsOfTicks(expected)[tick], column));
+                }
             }
         }
+    }
+
+    private static int[] rowsOfTicks(StateBatch states) {
+        return IntStream.range(0, states.size())
+                .filter(row -> !StateDecimals.isClose(states.value(row, StateField.DECIMALS)))
+                .toArray();
+    }
+
+    private static long[] record(StateBatch states, int row) {
+        long[] record = new long[states.layout().stride()];
+        states.copyRecord(row, record, 0);
+        return record;
     }
 
     @Property(tries = 20)
@@ -63,7 +83,7 @@ class RequestedInputsTest {
                 newest = Math.max(newest, states.value(row, StateField.TIME));
                 long[] window = states.bars().of(row, 2);
                 if (window.length > 0) {
-                    assertThat(window[2] + 60_000).isLessThanOrEqualTo(newest);
+                    assertThat(window[2] + 60_000).isLessThanOrEqualTo(newest + 1);
                     assertThat(Double.longBitsToDouble(window[4 * 3 + 2]))
                             .isEqualTo(states.bars().of(row, 1)[0] / 1e6);
                 }
