@@ -26,7 +26,6 @@ import java.util.function.Supplier;
  */
 final class StateEndpoint {
     private final int number;
-    private final StatePartition partition;
     private final StateQueries queries;
     private final BooleanSupplier upToDate;
     private final Supplier<BatchHeader> last;
@@ -52,7 +51,6 @@ final class StateEndpoint {
             Consumer<List<BarInput>> requested) {
         this.requested = requested;
         this.number = partition.partition();
-        this.partition = partition;
         this.queries = queries;
         this.upToDate = upToDate;
         this.last = last;
