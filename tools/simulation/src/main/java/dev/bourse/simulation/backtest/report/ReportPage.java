@@ -1,7 +1,7 @@
 package dev.bourse.simulation.backtest.report;
 
-import static dev.bourse.simulation.backtest.report.ReportTables.element;
-import static dev.bourse.simulation.backtest.report.ReportTables.escape;
+import static dev.bourse.simulation.backtest.report.PageTables.element;
+import static dev.bourse.simulation.backtest.report.PageTables.escape;
 
 import dev.bourse.simulation.backtest.BacktestListener;
 import dev.bourse.simulation.backtest.BacktestResult;
@@ -50,7 +50,7 @@ public final class ReportPage implements BacktestListener {
 
     private final TimeChart equity = new TimeChart();
     private final TimeChart benchmark = new TimeChart();
-    private final ReportTables tables = new ReportTables();
+    private final PageTables tables = new PageTables();
     private final TimeChart drawdown = new TimeChart();
     private final TimeChart exposure = new TimeChart();
     private final Map<String, TimeChart> prices = new TreeMap<>();
@@ -121,8 +121,8 @@ public final class ReportPage implements BacktestListener {
                 .append("</h2>")
                 .append(chart.svg("price", span, HIGH)));
         return page
-                + ReportTables.months(result.months())
-                + ReportTables.instruments(result.instruments())
+                + PageTables.months(result.months())
+                + PageTables.instruments(result.instruments())
                 + tables.trades(span)
                 + element("h2", "Terms")
                 + list("terms", terms)

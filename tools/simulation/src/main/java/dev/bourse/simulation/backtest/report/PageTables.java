@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The tables of the page: months, instruments and trades. Memory is bounded, since it keeps only the first trades. */
-final class ReportTables {
+final class PageTables {
     private static final int MAX_INSTRUMENTS = 100;
     private static final int MAX_TRADES = 1_000;
 
