@@ -50,6 +50,13 @@
 
   <build>
     <finalName>${project.artifactId}</finalName>
+    <resources>
+      <!-- Strategies import the client of this build. -->
+      <resource>
+        <directory>../../clients/python/src</directory>
+        <includes><include>bourse_client/*.py</include></includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

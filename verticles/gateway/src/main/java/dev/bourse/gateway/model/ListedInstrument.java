@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A traded instrument: its assets, steps, fees and phase. Not thread-safe. */
-public final class ListedInstrument {
+public final class ListedInstrument implements OrderSteps {
     /** Decimal places that an average price has in addition to those of a price. */
     private static final int EXTRA_DIGITS = 6;
 
@@ -66,6 +66,7 @@ public final class ListedInstrument {
         tick = decimalTick(1);
     }
 
+    @Override
     public int id() {
         return id;
     }
@@ -196,6 +197,7 @@ public final class ListedInstrument {
     }
 
     /** Fails if the price of a request is not allowed. The problem names the step at that price. */
+    @Override
     public void requireOnGrid(String field, @Nullable Object price) {
         if (price != null && !grid.allowsEveryTick()) {
             new Step(tickSizes().at(Step.number(field, price))).count(field, price);
@@ -221,6 +223,7 @@ public final class ListedInstrument {
     }
 
     /** The step of a field of an order in this instrument. It is 1 for the fields that are no decimal numbers. */
+    @Override
     public Step step(OrderField field) {
         return switch (field.unit()) {
             case TICKS -> tick();

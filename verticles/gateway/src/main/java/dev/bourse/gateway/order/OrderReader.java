@@ -5,7 +5,7 @@ import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.Sides;
 import dev.bourse.exchange.protocol.TimeInForce;
-import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.OrderSteps;
 import java.util.List;
 
 /** Reads a new order from the fields of a call, for REST, WebSocket and the binary gateway. */
@@ -21,7 +21,7 @@ public final class OrderReader {
      *
      * @param connectionId the connection whose end cancels the order, or 0
      */
-    public static NewOrder read(Fields body, ListedInstrument instrument, long connectionId) {
+    public static NewOrder read(Fields body, OrderSteps instrument, long connectionId) {
         boolean oco = OCO.equals(body.value("orderType"));
         body.require("side");
         if (!body.has("amount")) {
@@ -47,7 +47,7 @@ public final class OrderReader {
     }
 
     /** Reads what a replace changes besides the price, the quantity and the stop price. */
-    public static OrderChange change(Fields body, ListedInstrument instrument) {
+    public static OrderChange change(Fields body, OrderSteps instrument) {
         OrderChange change = OrderChange.NONE;
         for (OrderField field : OrderChange.FIELDS) {
             if (body.has(field.word())) {
@@ -62,7 +62,7 @@ public final class OrderReader {
         return parameters.choice("side", List.of(Sides.BUY, Sides.SELL), Sides.BOTH);
     }
 
-    private static long value(Fields body, OrderField field, ListedInstrument instrument) {
+    private static long value(Fields body, OrderField field, OrderSteps instrument) {
         String name = field.word();
         if (field.isPrice()) {
             instrument.requireOnGrid(name, body.value(name));

@@ -1,0 +1,631 @@
+"""The calls and streams of a running Bourse."""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import hmac
+import http.client
+import json
+import numbers
+import os
+import re
+import secrets
+import socket
+import ssl
+import struct
+import threading
+import time
+import urllib.parse
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from datetime import date, datetime, timedelta, timezone
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any, Literal, Union
+
+if TYPE_CHECKING:
+    import pandas
+
+Json = dict[str, Any]
+Number = Union[str, int, Decimal]
+Time = Union[datetime, date, str, int]
+Side = Literal["buy", "sell"]
+
+_UNKNOWN_OUTCOME = 504
+_NOTHING_DONE = (429, 503)
+_DECISIVE = (400, 404, 409, 422)  # They say whether a command was executed, even after a lost connection.
+_HEARTBEAT_SECONDS = 30
+_CODE = "Bourse-Code"
+# The exchange recognises a repeated order for 15 s. The rest of that time is for the way of the last attempt.
+_REPEAT_SECONDS = 12
+_EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+_TIMES = re.compile(r"time|start|.*Time")
+# Fields that name something. They can consist of digits, as the symbols of Seoul and Tokyo do.
+_NAMES = re.compile(r"symbol|base|quote|asset|id|.*Id|match|reference|name|user|vendor|engine|version|class|headline")
+
+
+class Problem(Exception):
+    """An error of the API. `code` is stable, `field` names the wrong field if there is one."""
+
+    def __init__(self, status: int, code: str, detail: str, field: str | None = None) -> None:
+        super().__init__(f"{code}: {detail}")
+        self.status, self.code, self.detail, self.field = status, code, detail, field
+
+
+class Bourse:
+    """A connection to Bourse. Safe for all threads.
+
+    Sign in with `user` and `password`, or with `key` and `secret`. Without them, you can read public
+    market data. A request is repeated for up to `timeout` seconds if that is safe. If a sign-in or a call
+    needs a code of your second factor, `ask_code` is called for it.
+    """
+
+    def __init__(self, url: str = "http://localhost:8080", user: str | None = None, password: str | None = None,
+                 key: str | None = None, secret: str | None = None, timeout: float = 30.0,
+                 ask_code: Callable[[], str] | None = None) -> None:
+        self._url = urllib.parse.urlsplit(url)
+        if self._url.scheme not in ("http", "https") or not self._url.hostname:
+            raise ValueError(f"url: {url!r} is not allowed, allowed is an address such as http://localhost:8080")
+        self._user, self._password, self._key, self._secret = user, password, key, secret or ""
+        self._timeout, self._ask_code = timeout, ask_code
+        self._connections = threading.local()
+        self._lock = threading.Lock()
+        self._tokens: Json = {}
+        self._refresh_at = 0.0
+
+    @classmethod
+    def demo(cls, url: str = "http://localhost:8080") -> Bourse:
+        """Creates a demo account with play money and signs in. The server must be on this machine."""
+        bourse = cls(url)
+        bourse._keep(bourse.call("POST", "/v1/demo"))
+        return bourse
+
+    # --- market data ------------------------------------------------------------------------------
+
+    def instruments(self) -> list[Json]:
+        """All instruments with the statistics of the day."""
+        return self._all("/v1/marketdata/instruments", "instruments")
+
+    def book(self, symbol: str, depth: int = 5) -> Json:
+        """The order book: `bids` and `asks`, the best level first."""
+        return self.call("GET", "/v1/marketdata/orderBook/L2", symbol=symbol, depth=depth)
+
+    def candles(self, symbol: str, resolution: int = 60, limit: int = 500,
+                start: Time | None = None, end: Time | None = None) -> list[Json]:
+        """Candles of `resolution` seconds, oldest first."""
+        return list(self.call(
+            "GET", "/v1/marketdata/candles",
+            symbol=symbol, resolution=resolution, limit=limit, startTime=start, endTime=end)["candles"])
+
+    def trades(self, symbol: str, after: str | int | None = None,
+               amended: Callable[[Json], object] | None = None) -> Iterator[Json]:
+        """Yields each trade once and in order: from now on, or after the trade with the id `after`.
+
+        While it is connected, it calls `amended(message)` when operators cancel or correct a trade. The
+        message has the `type` "trade-cancelled" or "trade-corrected", and the id of the trade as `match`.
+        """
+        if after is None:
+            newest = self.call("GET", "/v1/marketdata/trades", symbol=symbol, limit=1)["trades"]
+            after = newest[-1]["id"] if newest else 0
+        last = int(after)
+        wait = _Backoff()
+        while True:
+            try:
+                with _Stream(self._url, "/v1/marketdata/stream") as stream:
+                    stream.send({"type": "subscribe", "channel": "trades", "symbol": symbol})
+                    for message in stream:
+                        kind = message["type"]
+                        if kind == "problem":
+                            raise _problem(message["problem"]["status"], message["problem"])
+                        wait.reset()
+                        if amended and kind in ("trade-cancelled", "trade-corrected"):
+                            amended(message)
+                        new = message["trades"] if kind == "trades" else []
+                        if kind in ("answer", "missed"):
+                            # What happened between two connections, or while this client was too slow.
+                            new = self._trades_after(symbol, last)
+                        for trade in new:
+                            if int(trade["id"]) > last:
+                                last = int(trade["id"])
+                                yield trade
+            except (OSError, http.client.HTTPException):
+                wait.sleep()
+
+    def _trades_after(self, symbol: str, last: int) -> Iterator[Json]:
+        while True:
+            page = self.call("GET", "/v1/marketdata/trades", symbol=symbol, after=last, limit=1000)["trades"]
+            if not page:
+                return
+            yield from page
+            last = int(page[-1]["id"])
+
+    def query(self, sql: str, limit: int | None = None) -> Json:
+        """Queries the history with one SELECT. The answer has `columns`, `types`, `rows` and `complete`."""
+        return self.call("POST", "/v1/history/query", _given(sql=sql, limit=limit), repeatable=True)
+
+    # --- subscriptions ----------------------------------------------------------------------------
+
+    def subscribe(self, channel: Literal["states", "signals", "news", "trades"], *patterns: str,
+                  missed: Callable[[], object] | None = None,
+                  amended: Callable[[Json], object] | None = None) -> Iterator[Json]:
+        """Yields the "states", "signals", "news" or "trades" of all symbols that match a pattern such as "BANK*".
+
+        It connects again by itself. A slow loop gets only the newest state of each instrument. If other
+        items may have been left out, it calls `missed()`. It calls `amended` as `trades` does.
+        """
+        path = "/v1/marketdata/stream" if channel == "trades" else "/v1/analysis/stream"
+        wait = _Backoff()
+        interrupted = False
+        while True:
+            try:
+                with _Stream(self._url, path) as stream:
+                    for pattern in patterns or ["*"]:
+                        stream.send({"type": "subscribe", "channel": channel, "symbol": pattern})
+                    for message in stream:
+                        if message["type"] == "problem":
+                            raise _problem(message["problem"]["status"], message["problem"])
+                        wait.reset()
+                        if missed and (interrupted or message["type"] == "missed"):
+                            missed()
+                        interrupted = False
+                        if amended and message["type"] in ("trade-cancelled", "trade-corrected"):
+                            amended(message)
+                        if message["type"] == channel:
+                            symbol = {"symbol": message["symbol"]} if "symbol" in message else {}
+                            yield from ({**symbol, **item} for item in message[channel])
+            except (OSError, http.client.HTTPException):
+                interrupted = True
+                wait.sleep()
+
+    # --- trading ----------------------------------------------------------------------------------
+
+    def buy(self, symbol: str, quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
+        """Buys at the market, or at `price` or better. `fields` are further fields of POST /v1/order."""
+        return self.place(symbol, "buy", quantity, price, **fields)
+
+    def sell(self, symbol: str, quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
+        """Sells at the market, or at `price` or better."""
+        return self.place(symbol, "sell", quantity, price, **fields)
+
+    def place(self, symbol: str, side: Side,
+              quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
+        """Places an order. It is placed once, even if the connection breaks: it has a clientOrderId."""
+        return self.call("POST", "/v1/order", _order(symbol, side, quantity, price, **fields), repeatable=True)
+
+    def preview(self, symbol: str, side: Side,
+                quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
+        """A dry run: what the order would do now. It changes nothing."""
+        return self.call("POST", "/v1/orders/preview", _order(symbol, side, quantity, price, **fields), repeatable=True)
+
+    def batch(self, *commands: Json) -> list[Json]:
+        """Executes up to 20 commands in order, with no other command in between, and returns their results.
+
+        A command is {"place": order}, {"replace": {"id": ..., "price": ...}} or {"cancel": {"id": ...}}.
+        """
+        completed = [{"place": _order(**each["place"])} if "place" in each else each for each in commands]
+        return list(self.call("POST", "/v1/orders/batch", {"commands": completed})["results"])
+
+    def cancel_after(self, seconds: int, account: int | None = None) -> Json:
+        """The dead man's switch: cancels all orders unless it is called again in time. 0 turns it off."""
+        return self.call("POST", "/v1/orders/cancelAfter", {"seconds": seconds}, repeatable=True, account=account)
+
+    def replace(self, order: str | int, quantity: Number | None = None, price: Number | None = None,
+                account: int | None = None, **fields: Any) -> Json:
+        """Changes an open order. What you leave out stays. The quantity includes the filled part."""
+        return self.call("PUT", _path_of(order), _given(quantity=quantity, price=price, **fields), account=account)
+
+    def cancel(self, order: str | int, account: int | None = None) -> Json:
+        """Cancels an order by its id."""
+        return self.call("DELETE", _path_of(order), account=account)
+
+    def cancel_all(self, symbol: str | None = None, account: int | None = None, side: str | None = None) -> int:
+        """Cancels all open orders, or those in one instrument or of one side, and returns their number."""
+        path = "/v1/orders/all" if symbol is None else "/v1/orders"
+        return int(self.call("DELETE", path, symbol=symbol, side=side, account=account)["cancelledOrders"])
+
+    def orders(self, **query: Any) -> list[Json]:
+        """A page of open orders by id, the oldest first. `query` are the parameters of GET /v1/orders."""
+        return list(self.call("GET", "/v1/orders", **query)["orders"])
+
+    def positions(self, account: int | None = None) -> Json:
+        """What the account traded and has open, by instrument."""
+        return self.call("GET", "/v1/positions", account=account)
+
+    def latency(self, seconds: int = 10) -> dict[str, Json]:
+        """The latency of each hop of an order and of a tick in the last 1, 10 or 60 seconds, by the hop's name."""
+        return {hop["hop"]: hop for hop in self.call("GET", "/v1/system/latency", seconds=seconds)["hops"]}
+
+    def events(self, after: int | None = None, balances: bool = False) -> Iterator[Json]:
+        """Yields what happens to the account's orders, each event once: from now on, or after a sequence.
+
+        With `balances`, it also yields each change of a balance.
+        Raises `exchange-restored` if a restore of the exchange has lost an event that was yielded.
+        """
+        wait = _Backoff()
+        timeline = None
+        while True:
+            try:
+                with _Stream(self._url, "/v1/stream") as stream:
+                    stream.send({"type": "login", "id": "login", **self._login()})
+                    position = {"after": after, "timeline": timeline, "balances": balances or None}
+                    known = {name: value for name, value in position.items() if value is not None}
+                    stream.send({"type": "subscribe", "id": "subscribe", **known})
+                    renewed = time.monotonic()
+                    for message in stream:
+                        if message["type"] == "problem":
+                            problem = message["problem"]
+                            raise _problem(problem["status"], problem)
+                        wait.reset()
+                        if message.get("id") == "subscribe":
+                            timeline = message["body"].get("timeline")
+                        elif message["type"] == "heartbeat":
+                            after = max(after or 0, message["sequence"])
+                            if time.monotonic() - renewed > 60 and not self._key:
+                                stream.send({"type": "login", "id": "login", **self._login()})
+                                renewed = time.monotonic()
+                        elif message["type"] == "event":
+                            after = message["sequence"]
+                            yield message
+            except (OSError, http.client.HTTPException):
+                wait.sleep()
+
+    # --- transfers --------------------------------------------------------------------------------
+
+    def transfers(self, **query: Any) -> list[Json]:
+        """A page of deposits and withdrawals, the newest first. `query` are the parameters of GET /v1/transfers."""
+        return list(self.call("GET", "/v1/transfers", **query)["transfers"])
+
+    def deposit(self, asset: str, amount: Number, reference: str | None = None, account: int | None = None,
+                cost: Number | None = None) -> Json:
+        """Asks the bank to collect an amount, once even if the connection breaks. `cost` is that of all the shares."""
+        body = {"asset": asset, "amount": amount, "reference": reference or secrets.token_hex(16)}
+        if cost is not None:
+            body["cost"] = cost
+        return self.call("POST", "/v1/deposits/requests", body, repeatable=True, account=account)
+
+    def withdraw(self, asset: str, amount: Number, destination: str | None = None, reference: str | None = None,
+                 account: int | None = None) -> Json:
+        """Withdraws to the destination with the given id, or to the only one. It is made once."""
+        body = _given(asset=asset, amount=amount, destination=destination, reference=reference or secrets.token_hex(16))
+        return self.call("POST", "/v1/withdrawals", body, repeatable=True, account=account)
+
+    def cancel_transfer(self, transfer: str | int) -> Json:
+        """Cancels a transfer that the bank has not sent yet."""
+        return self.call("DELETE", f"/v1/transfers/{transfer}", repeatable=True)
+
+    def freeze_withdrawals(self, account: int) -> None:
+        """Stops all withdrawals of an account or a firm until an operator releases them."""
+        self.call("PUT", f"/v1/accounts/{account}/withdrawalFreeze", {"frozen": True}, repeatable=True)
+
+    def destinations(self, account: int | None = None) -> list[Json]:
+        """Where withdrawals can go."""
+        return list(self.call("GET", "/v1/destinations", account=account)["destinations"])
+
+    def add_destination(self, label: str, address: str, kind: Literal["iban", "other"] = "iban",
+                        institution: str | None = None, account: int | None = None) -> Json:
+        """Adds a bank account, depot or wallet. It needs a session, because a key cannot choose where money goes."""
+        body = _given(label=label, type=kind, address=address, institution=institution)
+        return self.call("POST", "/v1/destinations", body, repeatable=True, account=account)
+
+    def remove_destination(self, destination: str, account: int | None = None) -> None:
+        """Withdrawals that were requested before keep the destination."""
+        self.call("DELETE", f"/v1/destinations/{destination}", repeatable=True, account=account)
+
+    # --- firms ------------------------------------------------------------------------------------
+
+    def accounts(self, **query: Any) -> list[Json]:
+        """All accounts of the firm that the user can read. Pass a number as `account` to the methods above."""
+        return self._all("/v1/accounts", "accounts", **query)
+
+    def allocate(self, account: int, symbol: str, side: Side, quantities: Mapping[int, Number]) -> list[Json]:
+        """Allocates trades of a block account, and returns the results. `quantities` is {receiver: quantity}."""
+        parts = [{"receiver": receiver, "quantity": quantity, "reference": secrets.token_hex(16)}
+                 for receiver, quantity in quantities.items()]
+        body = {"account": account, "symbol": symbol, "side": side, "allocations": parts}
+        return list(self.call("POST", "/v1/allocations", body, repeatable=True)["results"])
+
+    # --- any call ---------------------------------------------------------------------------------
+
+    def call(self, method: str, path: str, body: Json | None = None, repeatable: bool | None = None,
+             code: str | None = None, **query: Any) -> Json:
+        """Makes any call of the API and returns its answer. Raises Problem if it fails.
+
+        `repeatable` says that the call can be sent again if its outcome is unknown. GET calls can.
+        `code` is a code of your second factor, for a call that asks for one.
+        """
+        query = {name: _parameter(value) for name, value in _given(**query).items()}
+        target = path + ("?" + urllib.parse.urlencode(query) if query else "")
+        data = b"" if body is None else json.dumps(body, default=_plain).encode()
+        again = method == "GET" if repeatable is None else repeatable
+        end = time.monotonic() + self._timeout
+        wait = _Backoff()
+        signed_in_again = False
+        uncertain = False  # An earlier attempt may have executed the command.
+        while True:
+            pause, began = None, time.monotonic()
+            try:
+                status, headers, answer = self._request(method, target, data, code)
+                if status < 400:
+                    return dict(json.loads(answer)) if answer else {}
+                problem = _problem(status, _object(answer))
+                if problem.code == "code-required" and self._ask_code and code is None:
+                    code = self._ask_code()
+                    end = time.monotonic() + self._timeout
+                    continue
+                if status == 401 and problem.code != "wrong-password" and self._tokens and not signed_in_again:
+                    # The session has ended, for example because the gateway was restarted.
+                    self._refresh_at, signed_in_again = 0.0, True
+                    continue
+                if problem.field != _CODE and (status in _NOTHING_DONE or (status == _UNKNOWN_OUTCOME and again)):
+                    pause = float(headers.get("Retry-After") or 0)
+                    uncertain = uncertain or status == _UNKNOWN_OUTCOME
+            except (OSError, http.client.HTTPException) as broken:
+                problem = Problem(0, "connection-lost", str(broken) or type(broken).__name__)
+                pause = 0 if again or isinstance(broken, ConnectionRefusedError) else None
+                uncertain = uncertain or (again and not isinstance(broken, ConnectionRefusedError))
+            if uncertain and method != "GET":
+                end = min(end, began + _REPEAT_SECONDS)
+            if pause is None or time.monotonic() + pause > end:
+                if uncertain and method != "GET" and problem.status not in _DECISIVE:
+                    raise Problem(504, "unknown-outcome", "The command may have been executed") from problem
+                raise problem
+            wait.sleep(pause)
+
+    def _all(self, path: str, name: str, **query: Any) -> list[Json]:
+        page = self.call("GET", path, limit=1000, **query)
+        found = list(page[name])
+        while "next" in page:
+            page = self.call("GET", path, limit=1000, **{**query, "after": page["next"]})
+            found += page[name]
+        return found
+
+    def _request(self, method: str, target: str, data: bytes, code: str | None,
+                 signed: bool = True) -> tuple[int, http.client.HTTPMessage, bytes]:
+        headers = {"Content-Type": "application/json"} if data else {}
+        if code:
+            headers[_CODE] = code
+        if signed:
+            headers.update(self._authorisation(method, target, data))
+        connection = getattr(self._connections, "open", None) or self._connect()
+        self._connections.open = None  # kept only if this request ends well
+        connection.request(method, target, data or None, headers)
+        response = connection.getresponse()
+        answer = response.read()
+        if not response.will_close:
+            self._connections.open = connection
+        return response.status, response.headers, answer
+
+    def _connect(self) -> http.client.HTTPConnection:
+        kind = http.client.HTTPSConnection if self._url.scheme == "https" else http.client.HTTPConnection
+        return kind(str(self._url.hostname), self._url.port, timeout=self._timeout)
+
+    # --- signing in -------------------------------------------------------------------------------
+
+    def _authorisation(self, method: str, target: str, data: bytes) -> dict[str, str]:
+        if self._key:
+            timestamp, nonce, signature = self._signature(method, target, data)
+            return {"Bourse-Key": self._key, "Bourse-Timestamp": timestamp, "Bourse-Nonce": nonce,
+                    "Bourse-Signature": signature}
+        return {"Authorization": "Bearer " + self._token()} if self._user or self._tokens else {}
+
+    def _login(self) -> dict[str, str]:
+        if self._key:
+            timestamp, nonce, signature = self._signature("GET", "/v1/stream", b"")
+            return {"key": self._key, "timestamp": timestamp, "nonce": nonce, "signature": signature}
+        return {"token": self._token()}
+
+    def _signature(self, method: str, target: str, data: bytes) -> tuple[str, str, str]:
+        timestamp, nonce = str(time.time_ns() // 1_000), secrets.token_urlsafe(16)
+        text = "\n".join([method, target, timestamp, nonce, hashlib.sha256(data).hexdigest()])
+        key = base64.urlsafe_b64decode(self._secret + "=" * (-len(self._secret) % 4))
+        digest = hmac.new(key, text.encode(), hashlib.sha256).digest()
+        return timestamp, nonce, base64.urlsafe_b64encode(digest).decode().rstrip("=")
+
+    def _token(self) -> str:
+        with self._lock:
+            if time.monotonic() >= self._refresh_at:
+                self._keep(self._renewed())
+            return str(self._tokens["accessToken"])
+
+    def _keep(self, tokens: Json) -> None:
+        self._tokens, self._refresh_at = tokens, time.monotonic() + 0.7 * tokens["expiresInSeconds"]
+
+    def _renewed(self) -> Json:
+        if self._tokens:
+            status, _, answer = self._session("PUT", {"refreshToken": self._tokens["refreshToken"]})
+            if status < 400:
+                return _object(answer)
+            if self._user is None:
+                raise _problem(status, _object(answer))
+        credentials = {"user": self._user, "password": self._password}
+        status, _, answer = self._session("POST", credentials)
+        if self._ask_code and _object(answer).get("code") == "code-required":
+            status, _, answer = self._session("POST", credentials, self._ask_code())
+        if status >= 400:
+            raise _problem(status, _object(answer))
+        return _object(answer)
+
+    def _session(self, method: str, body: Json, code: str | None = None) -> tuple[int, http.client.HTTPMessage, bytes]:
+        return self._request(method, "/v1/session", json.dumps(body).encode(), code, signed=False)
+
+
+def frame(rows: Iterable[Json] | Json) -> pandas.DataFrame:
+    """A pandas table of candles, trades, orders or instruments, or of the answer of `query`. It needs pandas.
+
+    Decimal numbers become floats, and times become Timestamps in UTC. Symbols and ids stay text.
+    """
+    import pandas
+
+    if isinstance(rows, dict):
+        table = pandas.DataFrame(rows["rows"], columns=rows["columns"])
+        for place, kind in enumerate(rows["types"]):  # by place, because a query can repeat a name
+            if kind.startswith(("TIMESTAMP", "DATE")) and not kind.endswith("]"):
+                table.isetitem(place, pandas.to_datetime(table.iloc[:, place], format="ISO8601", utc=True).array)
+            elif kind.startswith("DECIMAL") and not kind.endswith("]"):
+                table.isetitem(place, table.iloc[:, place].astype(float).array)
+        return table
+    table = pandas.DataFrame(list(rows))
+    for name, column in table.items():
+        known = column.dropna()
+        if _TIMES.fullmatch(str(name)):
+            table[name] = pandas.to_datetime(column.astype("Int64"), unit="us", utc=True)
+        elif not _NAMES.fullmatch(str(name)) and all(_is_decimal(value) for value in known):
+            table[name] = column.astype(float)
+    return table
+
+
+def _is_decimal(value: object) -> bool:
+    return isinstance(value, str) and re.fullmatch(r"-?(0|[1-9]\d*)(\.\d+)?", value) is not None
+
+
+class _Backoff:
+    """Pauses that grow to 5 s until something succeeds."""
+
+    def __init__(self) -> None:
+        self.reset()
+
+    def reset(self) -> None:
+        self._next = 0.1
+
+    def sleep(self, least: float = 0.0) -> None:
+        time.sleep(max(least, self._next * (0.5 + secrets.randbelow(500) / 1000)))
+        self._next = min(5.0, 2 * self._next)
+
+
+class _Stream:
+    """A WebSocket (RFC 6455) whose messages are JSON objects. Iterate over it to receive them."""
+
+    def __init__(self, url: urllib.parse.SplitResult, path: str) -> None:
+        port = url.port or (443 if url.scheme == "https" else 80)
+        raw = socket.create_connection((url.hostname, port), timeout=_HEARTBEAT_SECONDS)
+        if url.scheme == "https":
+            raw = ssl.create_default_context().wrap_socket(raw, server_hostname=url.hostname)
+        self._socket, self._pinged = raw, False
+        key = base64.b64encode(os.urandom(16)).decode()
+        raw.sendall((f"GET {path} HTTP/1.1\r\nHost: {url.netloc}\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+                     f"Sec-WebSocket-Key: {key}\r\nSec-WebSocket-Version: 13\r\n\r\n").encode())
+        head = b""
+        while not head.endswith(b"\r\n\r\n"):
+            head += self._bytes(1)
+        status = int(head.split(b" ", 2)[1])
+        if status != 101:
+            self.close()
+            if status < 500 and status != 429:
+                raise Problem(status, "no-websocket", f"{path} answered with status {status}")
+            raise ConnectionError(f"{path} answered with status {status}")
+
+    def __enter__(self) -> _Stream:
+        return self
+
+    def __exit__(self, *failure: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        self._socket.close()
+
+    def send(self, message: Json) -> None:
+        self._frame(0x1, json.dumps(message, default=_plain).encode())
+
+    def __iter__(self) -> Iterator[Json]:
+        text = b""
+        while True:
+            try:
+                last, kind, data = self._read()
+            except socket.timeout:
+                # A quiet market sends nothing, and neither does a server that is gone.
+                if self._pinged:
+                    raise
+                self._pinged = True
+                self._frame(0x9, b"")
+                continue
+            self._pinged = False
+            if kind == 0x8:
+                raise ConnectionError(f"closed by the server: {data[2:].decode(errors='replace')}")
+            if kind == 0x9:
+                self._frame(0xA, data)
+            elif kind in (0x0, 0x1):
+                text += data
+                if last:
+                    yield json.loads(text)
+                    text = b""
+
+    def _read(self) -> tuple[int, int, bytes]:
+        first = self._bytes(1, start=True)[0]
+        length = self._bytes(1)[0] & 0x7F
+        if length == 126:
+            length = struct.unpack(">H", self._bytes(2))[0]
+        elif length == 127:
+            length = struct.unpack(">Q", self._bytes(8))[0]
+        return first & 0x80, first & 0x0F, self._bytes(length)
+
+    def _bytes(self, count: int, start: bool = False) -> bytes:
+        data = b""
+        while len(data) < count:
+            try:
+                more = self._socket.recv(count - len(data))
+            except socket.timeout:
+                if start:
+                    raise
+                raise ConnectionError("the server stopped in the middle of a message") from None
+            if not more:
+                raise ConnectionError("the server closed the connection")
+            data += more
+        return data
+
+    def _frame(self, kind: int, data: bytes) -> None:
+        length = len(data)
+        head = bytes([0x80 | kind])
+        if length < 126:
+            head += bytes([0x80 | length])
+        elif length < 1 << 16:
+            head += bytes([0x80 | 126]) + struct.pack(">H", length)
+        else:
+            head += bytes([0x80 | 127]) + struct.pack(">Q", length)
+        mask = os.urandom(4)
+        self._socket.sendall(head + mask + bytes(byte ^ mask[i % 4] for i, byte in enumerate(data)))
+
+
+def _plain(value: object) -> str | int:
+    """What the API takes for a value that JSON does not know."""
+    if isinstance(value, Decimal):
+        return format(value, "f")
+    if isinstance(value, datetime):
+        return ((value if value.tzinfo else value.replace(tzinfo=timezone.utc)) - _EPOCH) // timedelta(microseconds=1)
+    if isinstance(value, date):
+        return value.isoformat()
+    if isinstance(value, numbers.Integral):  # numpy's, from a table
+        return int(value)
+    raise TypeError(f"{value!r} is not allowed, allowed are text, int, Decimal, date and datetime")
+
+
+def _parameter(value: object) -> object:
+    if isinstance(value, bool):
+        return str(value).lower()
+    return _plain(value) if isinstance(value, (Decimal, date)) else value
+
+
+def _given(**fields: Any) -> Json:
+    return {name: value for name, value in fields.items() if value is not None}
+
+
+def _path_of(order: str | int) -> str:
+    return "/v1/orders/" + urllib.parse.quote(str(order), safe=":")
+
+
+def _object(answer: bytes) -> Json:
+    try:
+        content = json.loads(answer)
+        return content if isinstance(content, dict) else {}
+    except ValueError:
+        return {}
+
+
+def _order(symbol: str, side: Side, quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
+    order = {
+        "symbol": symbol, "side": side, "quantity": quantity, "price": price,
+        "orderType": "market" if price is None else "limit", "clientOrderId": secrets.token_hex(16), **fields}
+    return _given(**order)
+
+
+def _problem(status: int, content: Json) -> Problem:
+    return Problem(status, content.get("code", "http-error"), content.get("detail", f"status {status}"),
+                   content.get("field"))

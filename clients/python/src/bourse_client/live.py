@@ -1,0 +1,254 @@
+"""Runs a strategy against a running Bourse, by its REST calls and streams."""
+
+from __future__ import annotations
+
+import http.client
+import queue
+import secrets
+import sys
+import threading
+import time
+from collections.abc import Iterable, Iterator
+from decimal import Decimal
+from typing import Any
+
+from .client import Bourse, Json, Problem, _Backoff, _problem, _Stream
+from .strategy import BAR_SECONDS, Desk, Event, Strategy, _some, subscription
+
+_WAITING_EVENTS = 10_000
+# The bars of one close arrive one by one. The strategy gets them together, after so many seconds.
+_BARS_TOGETHER = 0.1
+# Cash and equity cost a call, so they are kept for so many seconds unless an order has an event.
+_MONEY_KEPT = 1.0
+
+
+def trade(strategy: Strategy, bourse: Bourse) -> None:
+    """Trades with the account of `bourse` until the strategy stops, fails or is interrupted. Open orders stay."""
+    _LiveMarket(strategy, bourse).run()
+
+
+class _LiveMarket:
+    def __init__(self, strategy: Strategy, bourse: Bourse) -> None:
+        self._bourse, self._wanted = bourse, subscription(strategy)
+        self._instruments = {each["symbol"]: each for each in bourse.instruments()}
+        for symbol in self._wanted["symbols"]:
+            if symbol not in self._instruments:
+                raise ValueError(f"symbol: {symbol!r} is not allowed, allowed are {_some(self._instruments)}")
+        self._events: queue.Queue[Event | BaseException] = queue.Queue(_WAITING_EVENTS)
+        self._refusals: list[Event] = []
+        self._books: dict[str, Event] = {}
+        self._money: tuple[float, tuple[float, float]] | None = None
+        self._ended = False
+        self._desk = Desk(strategy, self, _now(), self._instruments.values(), secrets.token_hex(6) + "-")
+
+    def run(self) -> None:
+        desk, patterns = self._desk, self._wanted["symbols"] or ["*"]
+        account = self._bourse.call("GET", "/v1/account")
+        streams = {"order": self._order_events(account["sequence"]), "trade": self._trades(patterns),
+                   "book": self._book_changes(patterns), "bar": self._bars(patterns),
+                   "signal": self._signals(patterns), "news": self._news(patterns)}
+        opened = [_terms(_name(order, order["id"]), order["creationTime"], "accepted", order)
+                  for order in self._bourse._all("/v1/orders", "orders")]
+        desk.note([*self._positions(account["balances"]), *opened])
+        for kind in ["order", *self._wanted["events"]]:
+            threading.Thread(target=self._pump, args=[streams[kind]], daemon=True).start()
+        try:
+            desk.strategy.on_start()
+            try:
+                while not desk.stopped:
+                    events = self._next()
+                    desk.deliver(max(desk.time, _now()), events)
+            except KeyboardInterrupt:
+                pass
+            desk.strategy.on_stop()
+        finally:
+            self._ended = True
+
+    def _pump(self, stream: Iterator[Event]) -> None:
+        """A full queue holds the stream up, and the server then leaves out what it may."""
+        try:
+            for event in stream:
+                while not self._ended:
+                    try:
+                        self._events.put(event, timeout=1)
+                        break
+                    except queue.Full:
+                        pass
+                else:
+                    return
+        except Exception as failure:
+            self._events.put(failure)
+
+    def _next(self) -> list[Event]:
+        events, self._refusals = self._refusals, []
+        end = time.monotonic() + (0 if events else min(1.0, (self._desk.wake - _now()) / 1e6))
+        closing = False
+        while len(events) < _WAITING_EVENTS:
+            try:
+                event = self._events.get(timeout=max(0.0, end - time.monotonic()))
+            except queue.Empty:
+                break
+            if isinstance(event, BaseException):
+                raise event
+            if event[0] == "account":
+                events += event[1]
+                self._money = None
+            else:
+                events.append(self._books.pop(event[1]) if event[0] == "book" else event)
+            if not closing:
+                closing = event[0] == "bar"
+                end = time.monotonic() + (_BARS_TOGETHER if closing else 0)
+        return events
+
+    def send(self, command: list[Any]) -> None:
+        kind, subject = command[0], command[1]
+        try:
+            if kind == "place":
+                self._bourse.call("POST", "/v1/order", subject, repeatable=True)
+            elif kind == "cancel-all":
+                self._bourse.cancel_all(subject)
+            elif kind == "cancel":
+                self._bourse.cancel(_reference(subject))
+            elif subject in self._desk.orders:
+                self._bourse.replace(_reference(subject), **command[2])
+            else:
+                raise Problem(404, "unknown-order", "The order is not open")
+        except Problem as problem:
+            # If nobody knows what became of a command, the strategy must not go on as if it had failed.
+            if kind == "cancel-all" or problem.status in (0, 401, 504):
+                raise
+            name = subject["clientOrderId"] if kind == "place" else subject
+            symbol = self._desk.orders[name].symbol if name in self._desk.orders else ""
+            event = "rejected" if kind == "place" else kind + "-rejected"
+            self._refusals.append(["order", name, symbol, _now(), event, str(problem)])
+
+    def money(self) -> tuple[float, float]:
+        if self._money is None or time.monotonic() > self._money[0]:
+            traded = {self._instruments[symbol]["quote"] for symbol in self._wanted["symbols"] or self._instruments}
+            if len(traded) != 1:
+                raise ValueError(f"cash and equity need one currency, and the symbols have {_some(traded)}")
+            totals = [each for each in self._bourse.positions()["totals"] if each["asset"] in traded]
+            if not totals:
+                balances = self._bourse.call("GET", "/v1/account")["balances"]
+                cash = sum(_total(each) for each in balances if each["asset"] in traded)
+                totals = [{"cash": cash, "equity": cash}]
+            self._money = time.monotonic() + _MONEY_KEPT, (float(totals[0]["cash"]), float(totals[0]["equity"]))
+        return self._money[1]
+
+    def _positions(self, balances: Iterable[Json]) -> list[Event]:
+        totals = {each["asset"]: _total(each) for each in balances}
+        return [["position", symbol, totals[each["base"]]] for symbol, each in self._instruments.items()
+                if each["base"] in totals]
+
+    def _order_events(self, sequence: int) -> Iterator[Event]:
+        for message in self._bourse.events(after=sequence, balances=True):
+            events, kind = self._positions(message.get("balances", [])), message["event"]
+            name = _name(message, message.get("orderId", ""))
+            if kind == "executed":
+                numbers = [float(message[field]) for field in ("price", "quantity", "fee", "remainingQuantity")]
+                events.append(["fill", name, message["symbol"], message["time"], message["side"], *numbers,
+                               message["liquidity"] == "maker"])
+            elif kind in ("accepted", "replaced"):
+                events.append(_terms(name, message["time"], kind, message))
+            elif kind in ("triggered", "cancelled"):
+                events.append(["order", name, message["symbol"], message["time"], kind, message.get("reason", "")])
+            yield ["account", events]
+
+    def _trades(self, patterns: list[str]) -> Iterator[Event]:
+        for each in self._bourse.subscribe("trades", *patterns, missed=lambda: _warn("trades")):
+            yield ["trade", each["symbol"], each["time"], float(each["price"]), float(each["quantity"]),
+                   each["aggressor"]]
+
+    def _signals(self, patterns: list[str]) -> Iterator[Event]:
+        for each in self._bourse.subscribe("signals", *patterns, missed=lambda: _warn("signals")):
+            yield ["signal", each["symbol"], each["time"], each["engine"], each["class"], each["strength"]]
+
+    def _news(self, patterns: list[str]) -> Iterator[Event]:
+        for each in self._bourse.subscribe("news", *patterns, missed=lambda: _warn("news")):
+            yield ["news", each["symbols"], each["time"], each["headline"]]
+
+    def _book_changes(self, patterns: list[str]) -> Iterator[Event]:
+        """A strategy that is slow gets the newest book."""
+        books: dict[str, dict[str, dict[str, str]]] = {}
+        for message in self._market_data(patterns, channel="book", depth=self._wanted["depth"]):
+            if message["type"] == "book":
+                books[message["symbol"]] = {"bids": {}, "asks": {}}
+            elif message["type"] != "change":
+                continue
+            symbol, sides = message["symbol"], []
+            for side, levels in books[symbol].items():
+                levels.update({level[0]: level[1] for level in message[side]})
+                for price in [price for price, quantity in levels.items() if not float(quantity)]:
+                    del levels[price]
+                sides.append(sorted(([float(price), float(quantity)] for price, quantity in levels.items()),
+                                    reverse=side == "bids"))
+            book = ["book", symbol, message["time"], *sides]
+            waiting = self._books.setdefault(symbol, book)
+            if waiting is book:
+                yield book
+            else:
+                waiting[:] = book
+
+    def _bars(self, patterns: list[str]) -> Iterator[Event]:
+        seconds = BAR_SECONDS[self._wanted["bars"] or "1m"]
+        last: dict[str, int] = {}
+        for message in self._market_data(patterns, channel="candles", resolution=seconds):
+            if message["type"] == "reconnected":
+                _warn("bars")
+            elif message["type"] == "candle" and message["complete"] and message["trades"]:
+                symbol, start = message["symbol"], message["start"]
+                if start > last.get(symbol, -1):
+                    last[symbol] = start
+                    prices = [float(message[field]) for field in ("open", "high", "low", "close", "volume")]
+                    # A day, a week and a month end by the market's calendar, which is now.
+                    end = start + seconds * 1_000_000 if seconds < BAR_SECONDS["1d"] else _now() // 10**6 * 10**6
+                    yield ["bar", symbol, start, end, *prices]
+
+    def _market_data(self, patterns: list[str], **channel: Any) -> Iterator[Json]:
+        wait, interrupted = _Backoff(), False
+        while True:
+            try:
+                with _Stream(self._bourse._url, "/v1/marketdata/stream") as stream:
+                    if channel.get("depth", 0) > 5 and not self._bourse._key:
+                        stream.send({"type": "login", "token": self._bourse._token()})
+                    for pattern in patterns:
+                        stream.send({"type": "subscribe", "symbol": pattern, **channel})
+                        time.sleep(0.025)  # The server takes 50 messages in a second.
+                    for message in stream:
+                        if message["type"] == "problem":
+                            raise _problem(message["problem"]["status"], message["problem"])
+                        wait.reset()
+                        if interrupted:
+                            yield {"type": "reconnected"}
+                        interrupted = False
+                        yield message
+            except (OSError, http.client.HTTPException):
+                interrupted = True
+                wait.sleep()
+
+
+def _terms(name: str, moment: int, event: str, order: Json) -> Event:
+    price, stop = (float(order[field]) if field in order else None for field in ("price", "stopPrice"))
+    return ["order", name, order["symbol"], moment, event, order.get("reason", ""), order["side"],
+            float(order.get("remainingQuantity", order["quantity"])), price, stop]
+
+
+def _name(order: Json, number: str) -> str:
+    """An order without a name of its own, such as the exit of a bracket, goes by its number."""
+    return str(order.get("clientOrderId") or "#" + number)
+
+
+def _reference(name: str) -> str:
+    return name[1:] if name.startswith("#") else "client:" + name
+
+
+def _total(balance: Json) -> Decimal:
+    return Decimal(balance["available"]) + Decimal(balance["held"])
+
+
+def _warn(events: str) -> None:
+    print(f"Some {events} may be missing, because the connection broke or the strategy is too slow.", file=sys.stderr)
+
+
+def _now() -> int:
+    return time.time_ns() // 1_000

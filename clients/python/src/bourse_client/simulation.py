@@ -1,0 +1,295 @@
+"""Backtests from Python. They run in the program `bourse`, which $BOURSE, ./bourse or the PATH must have.
+
+    results = backtest(Dip(fall=0.01), "prices.csv", fee_bps=5)
+    results.equity.plot()
+
+Both sides take turns on a socket, with one line of JSON each. See docs/reference/protocol/strategy.md.
+"""
+
+from __future__ import annotations
+
+import copy
+import json
+import os
+import shutil
+import socket
+import subprocess
+import tempfile
+import zlib
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from .client import Json, _given, _plain
+from .strategy import NEVER, Desk, Strategy, subscription
+
+if TYPE_CHECKING:
+    import pandas
+
+_decode = json.JSONDecoder().raw_decode
+
+
+class SimulationError(Exception):
+    """The program `bourse` has refused something, or has ended."""
+
+
+class Results:
+    """The tables of a backtest as DataFrames, by the names of their files: `results.fills`, `results.equity`.
+
+    Times are Timestamps in UTC. It needs pandas.
+    """
+
+    def __init__(self, folder: str | Path) -> None:
+        self.tables = {file.stem: _table(file) for file in sorted(Path(folder).glob("*.csv"))}
+
+    def __getattr__(self, name: str) -> pandas.DataFrame:
+        tables: dict[str, pandas.DataFrame] = vars(self).get("tables", {})
+        if name not in tables:
+            raise AttributeError(f"there is no table {name!r}, there are {', '.join(tables)}")
+        return tables[name]
+
+    def __repr__(self) -> str:
+        return f"Results({', '.join(self.tables)})"
+
+
+@dataclass(frozen=True)
+class Saved:
+    """A moment of a simulation: its seed, the decisions so far, and a copy of the strategy. It can be pickled."""
+
+    start: bytes
+    answers: tuple[tuple[int, bytes], ...]
+    steps: int
+    checksum: int
+    pending: tuple[list[Any], ...]
+    desk: Desk
+
+
+class Run:
+    """Takes a strategy through the runs that the other end of a socket offers."""
+
+    def __init__(self, connection: socket.socket) -> None:
+        self._send, self._lines = connection.sendall, connection.makefile("rb")
+        self._running = False
+
+    @property
+    def strategy(self) -> Strategy:
+        """The strategy of the present run. Between two steps, you can place orders with it."""
+        return self._desk.strategy
+
+    def start(self, strategy: Strategy, seed: int | None = None) -> None:
+        """Starts a run, and abandons the one before. Without a seed, it is that of the options, or a random one."""
+        wanted = subscription(strategy)
+        market = self._begin(_line(_given(seed=seed, **wanted)))
+        self.seed: int = market["seed"]
+        self._start = _line({"seed": self.seed, **wanted})
+        self._desk = Desk(strategy, self, market["time"], market["instruments"])
+        strategy.on_start()
+
+    def _begin(self, start: bytes) -> Json:
+        if self._running:
+            self._send(b'[["abandon"]]\n')
+        self._running = False
+        self._send(start)
+        market: Json = self._read()
+        self._running, self._ended = True, False
+        self._pending: list[list[Any]] = []
+        self._answers: list[tuple[int, bytes]] = []
+        self._steps = self._checksum = 0
+        self._wake = NEVER
+        return market
+
+    def step(self, until: int = NEVER) -> bool:
+        """Goes on to the next events, but not beyond a time. Returns False if the market or the strategy has ended."""
+        desk = self._desk
+        if self._ended or desk.stopped:
+            return False
+        wake = desk.wake if desk.wake < until else until
+        if wake != self._wake:
+            self._wake = wake
+            self._pending.append(["wake", wake])
+        if self._pending:
+            answer = _line(self._pending)
+            self._pending = []
+            self._answers.append((self._steps, answer))
+            self._send(answer)
+        else:
+            self._send(b"\n")
+        line = self._lines.readline()
+        self._steps += 1
+        self._checksum = zlib.crc32(line, self._checksum)
+        time, *events = self._parse(line)
+        if time >= wake:
+            self._wake = NEVER
+        self._ended = bool(events) and events[-1][0] == "end"
+        desk.deliver(time, events)
+        return not (self._ended or desk.stopped)
+
+    def run(self, seconds: float | None = None) -> bool:
+        """Goes on for so many seconds of the market, or to its end. Returns False if it has ended."""
+        desk = self._desk
+        until = NEVER if seconds is None else desk.time + round(seconds * 1_000_000)
+        while desk.time < until:
+            if not self.step(until):
+                return False
+        return True
+
+    def end(self) -> None:
+        """Runs to the end, and lets the other side write the results."""
+        self.run()
+        self.strategy.on_stop()
+        self._running = False
+        self._send(b'[["finish"]]\n')
+        self._read()
+
+    def save(self) -> Saved:
+        """The present moment, from which `restore` can go on any number of times."""
+        return Saved(self._start, tuple(self._answers), self._steps, self._checksum,
+                     tuple(copy.deepcopy(self._pending)), copy.deepcopy(self._desk))
+
+    def restore(self, saved: Saved) -> None:
+        """Returns to a saved moment, with a new copy of its strategy as `strategy`.
+
+        The market is computed again from its seed and the decisions, without calling the strategy.
+        """
+        self.seed = self._begin(saved.start)["seed"]
+        answers, line = dict(saved.answers), b""
+        for step in range(saved.steps):
+            self._send(answers.get(step, b"\n"))
+            line = self._lines.readline()
+            self._checksum = zlib.crc32(line, self._checksum)
+            if not line.startswith(b"["):
+                self._parse(line)
+        if self._checksum != saved.checksum:
+            raise SimulationError("this is not the market that was saved: its files, options or version differ")
+        self._start, self._answers, self._steps = saved.start, list(saved.answers), saved.steps
+        self._pending, self._desk = list(copy.deepcopy(saved.pending)), copy.deepcopy(saved.desk)
+        self._desk.market, self._wake, self._ended = self, -1, line.endswith(b'["end"]]\n')
+
+    def send(self, command: list[Any]) -> None:
+        """Notes a command, which goes to the market with the next step."""
+        _line(command)  # A value that JSON does not know fails here, in the line of the strategy that has it.
+        self._pending.append(command)
+
+    def money(self) -> tuple[float, float]:
+        """The cash and the equity of the account."""
+        self._send(b"?\n")
+        cash, equity = self._read()
+        return float(cash), float(equity)
+
+    def _read(self) -> Any:
+        return self._parse(self._lines.readline())
+
+    def _parse(self, line: bytes) -> Any:
+        if not line:
+            raise SimulationError("bourse has ended, see its message above")
+        message = _decode(line.decode())[0]
+        if type(message) is dict and "error" in message:
+            self._running = False
+            raise SimulationError(message["error"])
+        return message
+
+
+class Simulation(Run):
+    """A market in virtual time that you take forward yourself. It reads its files once for all runs.
+
+    `files` and `options` are those of `bourse backtest`, with `fee_bps=5` for `--fee-bps 5`. Without files and without
+    `replay`, the market is the crowd. Close it, or use it in a `with` block.
+    """
+
+    def __init__(self, *files: str | Path, **options: Any) -> None:
+        self._folder = tempfile.TemporaryDirectory(prefix="bourse")
+        self._out = Path(options.pop("out", Path(self._folder.name, "result")))
+        address = str(Path(self._folder.name, "socket"))
+        with socket.socket(socket.AF_UNIX) as server:
+            server.bind(address)
+            server.listen()
+            server.settimeout(0.1)
+            self._process = subprocess.Popen(
+                _command(files, {**options, "out": self._out, "serve": address}), stdout=subprocess.DEVNULL)
+            while True:
+                try:
+                    self._connection = server.accept()[0]
+                    break
+                except socket.timeout:
+                    if self._process.poll() is not None:
+                        self._folder.cleanup()
+                        raise SimulationError("bourse has ended, see its message above") from None
+        self._connection.settimeout(None)
+        super().__init__(self._connection)
+
+    def finish(self) -> Results:
+        """Runs to the end, and returns the results."""
+        self.end()
+        return Results(self._out)
+
+    def close(self) -> None:
+        """Ends the program `bourse`."""
+        self._lines.close()
+        self._connection.close()
+        try:
+            self._process.wait(5)
+        except subprocess.TimeoutExpired:
+            self._process.terminate()
+            self._process.wait()
+        self._folder.cleanup()
+
+    def __enter__(self) -> Simulation:
+        return self
+
+    def __exit__(self, *failure: object) -> None:
+        self.close()
+
+
+def backtest(strategy: Strategy | str | Path, *files: str | Path, **options: Any) -> Results:
+    """Runs a strategy, or the file of one, with the arguments of `Simulation`. `start` and `end` are --from and --to.
+
+    With a file, `param={"fall": [0.01, 0.02]}` and `seeds=range(100)` make a sweep, whose table is `results.sweep`.
+    """
+    if isinstance(strategy, Strategy):
+        with Simulation(*files, **options) as simulation:
+            simulation.start(strategy)
+            return simulation.finish()
+    with tempfile.TemporaryDirectory(prefix="bourse") as folder:
+        options = {"out": Path(folder, "result"), **options, "strategy": strategy}
+        done = subprocess.run(_command(files, options), stdout=subprocess.DEVNULL)
+        if done.returncode:
+            raise SimulationError(f"bourse has ended with the code {done.returncode}, see its message above")
+        return Results(options["out"])
+
+
+def _command(files: Iterable[str | Path], options: Json) -> list[str]:
+    program = os.environ.get("BOURSE") or shutil.which("./bourse") or shutil.which("bourse")
+    if not program:
+        raise SimulationError("there is no ./bourse, and none on the PATH: set BOURSE to the path of that program")
+    command = [program, "backtest"]
+    for name, value in _given(**options).items():
+        option = "--" + {"start": "from", "end": "to"}.get(name, name).replace("_", "-")
+        if isinstance(value, Mapping):
+            command += [f"{option}={key}={_text(each)}" for key, each in value.items()]
+        elif value is not False:
+            command.append(option if value is True else f"{option}={_text(value)}")
+    return [*command, "--", *map(str, files)]
+
+
+def _text(value: Any) -> str:
+    if isinstance(value, Iterable) and not isinstance(value, str):
+        return ",".join(map(_text, value))
+    return str(value.isoformat() if hasattr(value, "isoformat") else value)
+
+
+def _line(message: Any) -> bytes:
+    return _encode(message).encode() + b"\n"
+
+
+_encode = json.JSONEncoder(default=_plain, separators=(",", ":"), allow_nan=False).encode
+
+
+def _table(file: Path) -> pandas.DataFrame:
+    import pandas
+
+    table = pandas.read_csv(file, dtype={"symbol": str}, keep_default_na=False, na_values=[""])
+    for name in table.columns:
+        if name in ("time", "opened", "closed"):
+            table[name] = pandas.to_datetime(table[name].astype("Int64"), unit="ms", utc=True)
+    return table

@@ -1,0 +1,497 @@
+"""A trading strategy, and what it is told. The same class runs in a backtest and against a running Bourse.
+
+    from bourse_client import Strategy
+
+    class Dip(Strategy):
+        fall = 0.002                                  # a parameter
+
+        def on_bar(self, bar):
+            self.target(bar.symbol, 100 if bar.close < bar.open * (1 - self.fall) else 0)
+
+Prices and quantities arrive as numbers, and times as microseconds since 1970 in UTC.
+"""
+
+from __future__ import annotations
+
+import heapq
+import inspect
+import numbers
+import runpy
+import sys
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from decimal import ROUND_CEILING, ROUND_FLOOR, ROUND_HALF_EVEN, Decimal
+from pathlib import Path
+from typing import Any, NamedTuple, Protocol, Union
+
+from .client import _EPOCH, Json, Side, _given
+
+Amount = Union[float, int, Decimal, str]
+Event = list[Any]
+
+BAR_SECONDS = {"1s": 1, "1m": 60, "5m": 300, "1h": 3_600, "1d": 86_400, "1w": 604_800, "1mo": 2_592_000}
+NEVER = 2**63 - 1
+_PRICES = ("price", "stopPrice", "stopLimitPrice", "trailingDistance", "takeProfitPrice", "stopLossPrice",
+           "stopLossLimitPrice")
+_QUANTITIES = ("quantity", "displayQuantity", "minimumQuantity")
+_WARNINGS = 10
+_SHORTEST_TIMER = 0.001
+
+
+class Bar(NamedTuple):
+    """A bar that has ended. `end` is the first microsecond after it. A period without trades has no bar."""
+
+    symbol: str
+    start: int
+    end: int
+    open: float
+    high: float
+    low: float
+    close: float
+    volume: float
+
+
+class Trade(NamedTuple):
+    """A trade of the market. `aggressor` is "buy", "sell", "auction", or None if a file does not say."""
+
+    symbol: str
+    time: int
+    price: float
+    quantity: float
+    aggressor: str | None
+
+
+class Book(NamedTuple):
+    """The best levels of a book, each as [price, quantity] and the best first. A side can be empty."""
+
+    symbol: str
+    time: int
+    bids: list[list[float]]
+    asks: list[list[float]]
+
+
+class Signal(NamedTuple):
+    """An engine has put an instrument into the class `name`."""
+
+    symbol: str
+    time: int
+    engine: str
+    name: str
+    strength: int
+
+
+class News(NamedTuple):
+    """A headline. Without symbols, it is about the whole market."""
+
+    symbols: list[str]
+    time: int
+    headline: str
+
+
+class Fill(NamedTuple):
+    """A trade of an own order, of which `remaining` is still open."""
+
+    order: str
+    symbol: str
+    time: int
+    side: Side
+    price: float
+    quantity: float
+    fee: float
+    remaining: float
+    maker: bool
+
+
+class OrderEvent(NamedTuple):
+    """`event` is accepted, replaced, triggered, cancelled, rejected, replace-rejected or cancel-rejected."""
+
+    order: str
+    symbol: str
+    time: int
+    event: str
+    reason: str
+
+
+@dataclass
+class Order:
+    """An own order that is on its way or open. `quantity` is what has not traded yet."""
+
+    id: str
+    symbol: str
+    side: Side
+    quantity: float
+    price: float | None
+    stop_price: float | None
+
+
+class Market(Protocol):
+    """Where a strategy trades."""
+
+    def send(self, command: list[Any]) -> None:
+        """Takes ["place", order], ["replace", id, fields], ["cancel", id] or ["cancel-all", symbol]."""
+
+    def money(self) -> tuple[float, float]:
+        """The cash and the equity."""
+
+
+class Strategy:
+    """Override the methods whose names begin with `on_`. They are called one at a time, in the order of the events.
+
+    A class attribute that is a number, a flag or a text is a parameter: `Dip(fall=0.01)`, or `--param fall=0.01`.
+    """
+
+    symbols: Sequence[str] = ()
+    """The instruments to follow. All, if there is none."""
+
+    bars: str = ""
+    """1s, 1m, 5m, 1h, 1d, 1w or 1mo. If it is empty, a file of bars gives its own, and all else gives 1m."""
+
+    depth: int = 5
+    """The levels of each side for `on_book`, up to 50. A running Bourse shows more than 5 only to its users."""
+
+    _desk: Desk
+
+    def __init__(self, **parameters: Any) -> None:
+        _set_parameters(self, parameters)
+
+    def on_start(self) -> None:
+        """Before the first event. Set up your state and your timers here."""
+
+    def on_bar(self, bar: Bar) -> None:
+        """A bar has ended. `prices` has the closes of all bars that have ended with it."""
+
+    def on_trade(self, trade: Trade) -> None:
+        """Somebody has traded, perhaps you."""
+
+    def on_book(self, book: Book) -> None:
+        """The best levels of a book have changed."""
+
+    def on_signal(self, signal: Signal) -> None:
+        """An engine has sent a signal."""
+
+    def on_news(self, news: News) -> None:
+        """News has come."""
+
+    def on_fill(self, fill: Fill) -> None:
+        """An own order has traded. `position` includes that."""
+
+    def on_order(self, event: OrderEvent) -> None:
+        """Something else has happened to an own order."""
+
+    def on_timer(self, name: str) -> None:
+        """A timer of `after` or `every` is due."""
+
+    def on_stop(self) -> None:
+        """After the last event. The market of a backtest has ended by then, while a running one still takes orders."""
+
+    @property
+    def time(self) -> int:
+        """The market's time in microseconds. Never use the computer's, which a backtest does not follow."""
+        return self._desk.time
+
+    @property
+    def now(self) -> datetime:
+        """The market's time in UTC."""
+        return _EPOCH + timedelta(microseconds=self._desk.time)
+
+    @property
+    def prices(self) -> Mapping[str, float]:
+        """By symbol, the price of the last bar or trade that the strategy was given."""
+        return self._desk.prices
+
+    @property
+    def orders(self) -> Mapping[str, Order]:
+        """The own orders that are on their way or open, by id."""
+        return self._desk.orders
+
+    @property
+    def cash(self) -> float:
+        """The money of the account, including what open orders hold."""
+        return self._desk.market.money()[0]
+
+    @property
+    def equity(self) -> float:
+        """The cash plus the value of all positions."""
+        return self._desk.market.money()[1]
+
+    def position(self, symbol: str) -> float:
+        """The quantity that the account has, negative if it is short."""
+        return float(self._desk.positions.get(symbol, 0))
+
+    def buy(self, symbol: str, quantity: Amount | None = None, price: Amount | None = None, **fields: Any) -> str:
+        """Buys at the market, or at `price` or better, and returns the id of the order.
+
+        `fields` are further fields of POST /v1/order, such as `stopLossPrice`. A float is rounded: a quantity down to
+        the lot, the limit to the tick on the safe side, and other prices to the nearest tick. Other values must fit.
+        The order takes time to reach the market, and `on_fill` and `on_order` say what became of it.
+        """
+        return self._desk.place(symbol, "buy", _given(quantity=quantity, price=price, **fields))
+
+    def sell(self, symbol: str, quantity: Amount | None = None, price: Amount | None = None, **fields: Any) -> str:
+        """Sells as `buy` buys. What the account does not have is sold short, unless `sellShort` is False."""
+        return self._desk.place(symbol, "sell", _given(quantity=quantity, price=price, **fields))
+
+    def target(self, symbol: str, position: Amount) -> str | None:
+        """Trades the difference to a position at the market, counting market orders that are on their way.
+
+        Returns the id of the order, or None if none is needed.
+        """
+        return self._desk.target(symbol, position)
+
+    def replace(self, order: str, quantity: Amount | None = None, price: Amount | None = None, **fields: Any) -> None:
+        """Changes an open order. What you leave out stays. The quantity includes the filled part."""
+        self._desk.replace(order, _given(quantity=quantity, price=price, **fields))
+
+    def cancel(self, order: str) -> None:
+        """Cancels an order. It can still trade until `on_order` says that it is cancelled."""
+        self._desk.market.send(["cancel", order])
+
+    def cancel_all(self, symbol: str | None = None) -> None:
+        """Cancels all open orders of the account, or those in one instrument."""
+        if symbol is not None:
+            self._desk.steps(symbol)
+        self._desk.market.send(["cancel-all", symbol])
+
+    def after(self, seconds: float | None, name: str = "") -> None:
+        """Calls `on_timer(name)` once. It replaces a timer of that name, and None ends it."""
+        self._desk.set_timer(name, seconds, repeats=False)
+
+    def every(self, seconds: float, name: str = "") -> None:
+        """Calls `on_timer(name)` again and again, also while the market is closed."""
+        self._desk.set_timer(name, seconds, repeats=True)
+
+    def stop(self) -> None:
+        """Ends the run after the present event."""
+        self._desk.stopped = True
+
+
+class Desk:
+    """What a strategy knows of its account and its timers. A market passes its events through it."""
+
+    def __init__(self, strategy: Strategy, market: Market, time: int, instruments: Iterable[Json],
+                 prefix: str = "") -> None:
+        self.strategy, self.market, self.time = strategy, market, time
+        self.prices: dict[str, float] = {}
+        self.positions: dict[str, Decimal] = {}
+        self.orders: dict[str, Order] = {}
+        self.stopped = False
+        self.wake = NEVER
+        self.rejected = 0
+        self._steps = {each["symbol"]: (Decimal(each["tickSize"]), Decimal(each["lotSize"])) for each in instruments}
+        self._timers: list[tuple[int, str, int]] = []
+        self._prefix, self._placed = prefix, 0
+        strategy._desk = self
+
+    def __getstate__(self) -> Json:
+        return {name: value for name, value in vars(self).items() if name != "market"}
+
+    def steps(self, symbol: str) -> tuple[Decimal, Decimal]:
+        """The tick and the lot of an instrument."""
+        if symbol not in self._steps:
+            raise ValueError(f"symbol: {symbol!r} is not allowed, allowed are {_some(self._steps)}")
+        return self._steps[symbol]
+
+    def place(self, symbol: str, side: Side, fields: Json) -> str:
+        """Sends an order, and notes it."""
+        self._placed += 1
+        order = {"clientOrderId": f"{self._prefix}{self._placed}", "orderType": _order_type(fields),
+                 **self._exact(symbol, side, fields), "symbol": symbol, "side": side}
+        name = str(order["clientOrderId"])
+        if name in self.orders:
+            raise ValueError(f"clientOrderId: {name!r} is not allowed, because an open order has it")
+        quantity = _decimal("quantity", order.get("quantity", 0))
+        if side == "sell":
+            offered = sum(_decimal("quantity", each.quantity) for each in self.orders.values()
+                          if each.symbol == symbol and each.side == "sell")
+            if quantity + offered > self.positions.get(symbol, 0):
+                order.setdefault("sellShort", True)
+        price, stop = (None if field not in order else float(order[field]) for field in ("price", "stopPrice"))
+        if stop is None and order["orderType"] == "stop":
+            stop = 0.0  # The exchange sets that of a trailing stop.
+        self.orders[name] = Order(name, symbol, side, float(quantity), price, stop)
+        self.market.send(["place", order])
+        return name
+
+    def target(self, symbol: str, position: Amount) -> str | None:
+        """Sends the market order that is missing for a position."""
+        wanted = _decimal("position", position)
+        if isinstance(position, float):
+            wanted = _rounded(abs(wanted), self.steps(symbol)[1], ROUND_FLOOR).copy_sign(wanted)
+        missing = wanted - self.positions.get(symbol, 0)
+        for order in self.orders.values():
+            if order.symbol == symbol and order.price is None and order.stop_price is None:
+                missing -= _decimal("quantity", order.quantity) * (1 if order.side == "buy" else -1)
+        return self.place(symbol, "buy" if missing > 0 else "sell", {"quantity": abs(missing)}) if missing else None
+
+    def replace(self, name: str, fields: Json) -> None:
+        """Sends a change. If the order has ended, the market will say so."""
+        order = self.orders.get(name)
+        self.market.send(["replace", name, self._exact(order.symbol, order.side, fields) if order else {}])
+
+    def _exact(self, symbol: str, side: Side, fields: Json) -> Json:
+        tick, lot = self.steps(symbol)
+        exact = dict(fields)
+        for name, value in fields.items():
+            if name in _PRICES or name in _QUANTITIES or name in ("amount", "funds"):
+                number = _decimal(name, value)
+                if isinstance(value, float) and name in _QUANTITIES:
+                    number = _rounded(number, lot, ROUND_FLOOR)
+                elif isinstance(value, float) and name in _PRICES:
+                    safe = ROUND_FLOOR if side == "buy" else ROUND_CEILING
+                    number = _rounded(number, tick, safe if name == "price" else ROUND_HALF_EVEN)
+                elif isinstance(value, float):
+                    number = _rounded(number, Decimal("0.01"), ROUND_FLOOR)
+                exact[name] = format(number, "f")
+        return exact
+
+    def set_timer(self, name: str, seconds: float | None, repeats: bool) -> None:
+        """Starts, replaces or ends a timer."""
+        if seconds is not None and not _SHORTEST_TIMER <= seconds <= 1e10:
+            raise ValueError(f"seconds: {seconds!r} is not allowed, allowed is {_SHORTEST_TIMER} to 1e10")
+        self._timers = [timer for timer in self._timers if timer[1] != name]
+        if seconds is not None:
+            micros = round(seconds * 1_000_000)
+            self._timers.append((self.time + micros, name, micros if repeats else 0))
+        heapq.heapify(self._timers)
+        self.wake = self._timers[0][0] if self._timers else NEVER
+
+    def note(self, events: Iterable[Event]) -> list[tuple[Callable[[Any], None], Any]]:
+        """Applies events to prices, positions and orders, and returns the calls that tell the strategy of them."""
+        strategy = self.strategy
+        calls: list[tuple[Callable[[Any], None], Any]] = []
+        for kind, *fields in events:
+            if kind == "trade":
+                self.prices[fields[0]] = fields[2]
+                calls.append((strategy.on_trade, _new(Trade, fields)))
+            elif kind == "book":
+                calls.append((strategy.on_book, _new(Book, fields)))
+            elif kind == "bar":
+                self.prices[fields[0]] = fields[6]
+                calls.append((strategy.on_bar, _new(Bar, fields)))
+            elif kind == "position":
+                self.positions[fields[0]] = Decimal(fields[1])
+            elif kind == "fill":
+                calls.append((strategy.on_fill, self._filled(Fill(*fields))))
+            elif kind == "order":
+                calls.append((strategy.on_order, self._changed(OrderEvent(*fields[:5]), fields[5:])))
+            elif kind == "signal":
+                calls.append((strategy.on_signal, Signal(*fields)))
+            elif kind == "news":
+                calls.append((strategy.on_news, News(*fields)))
+        return calls
+
+    def deliver(self, time: int, events: Iterable[Event]) -> None:
+        """Notes all events of a moment, and only then tells the strategy. Timers that are due come last."""
+        self.time = time
+        for method, event in self.note(events):
+            if not self.stopped:
+                method(event)
+        while self.wake <= time and not self.stopped:
+            due, name, period = heapq.heappop(self._timers)
+            if period:  # A timer that is late, as after a sleep of the computer, does not catch up.
+                heapq.heappush(self._timers, (due + ((time - due) // period + 1) * period, name, period))
+            self.wake = self._timers[0][0] if self._timers else NEVER
+            self.strategy.on_timer(name)
+
+    def _filled(self, fill: Fill) -> Fill:
+        if not fill.remaining:
+            self.orders.pop(fill.order, None)
+        elif fill.order in self.orders:
+            self.orders[fill.order].quantity = fill.remaining
+        return fill
+
+    def _changed(self, event: OrderEvent, terms: list[Any]) -> OrderEvent:
+        if terms:
+            self.orders[event.order] = Order(event.order, event.symbol, *terms)
+        elif event.event in ("cancelled", "rejected"):
+            self.orders.pop(event.order, None)
+        if event.event.endswith("rejected") and not event.reason.startswith("unknown-order"):
+            self.rejected += 1
+            if self.rejected <= _WARNINGS:
+                more = " Further ones are not printed." if self.rejected == _WARNINGS else ""
+                print(f"{self.strategy.now:%Y-%m-%d %H:%M:%S} order {event.order} in {event.symbol} {event.event}:"
+                      f" {event.reason}{more}", file=sys.stderr)
+        return event
+
+
+_new: Callable[..., Any] = tuple.__new__
+
+
+def subscription(strategy: Strategy) -> Json:
+    """What a strategy wants to hear: only the events for which it has a method."""
+    if strategy.bars and strategy.bars not in BAR_SECONDS:
+        raise ValueError(f"bars: {strategy.bars!r} is not allowed, allowed are {', '.join(BAR_SECONDS)}")
+    if not 1 <= strategy.depth <= 50:
+        raise ValueError(f"depth: {strategy.depth!r} is not allowed, allowed is 1 to 50")
+    known = [name for name in vars(Strategy) if name.startswith("on_")]
+    for name in dir(type(strategy)):
+        if name.startswith("on_") and name not in known and callable(getattr(type(strategy), name)):
+            raise ValueError(f"{name} would never be called, allowed are {', '.join(known)}")
+    events = [kind for kind in ("bar", "trade", "book", "signal", "news")
+              if getattr(type(strategy), "on_" + kind) is not getattr(Strategy, "on_" + kind)]
+    symbols = [strategy.symbols] if isinstance(strategy.symbols, str) else list(strategy.symbols)
+    return {"symbols": symbols, "bars": strategy.bars, "depth": strategy.depth, "events": events}
+
+
+def load(file: str | Path, parameters: Mapping[str, str]) -> Strategy:
+    """Makes the one strategy of a file, which can import its neighbours. Each parameter gets the type of its default."""
+    sys.path.insert(0, str(Path(file).resolve().parent))
+    found = {each for each in runpy.run_path(str(file), run_name="strategy").values()
+             if inspect.isclass(each) and issubclass(each, Strategy) and each.__module__ == "strategy"}
+    final = [each for each in found if not found.intersection(each.__subclasses__())]
+    if len(final) != 1:
+        raise ValueError(f"{file} has {len(final)} classes that extend Strategy, and it must have one")
+    # The parameters are there before the class's own __init__ runs.
+    strategy: Strategy = final[0].__new__(final[0])
+    defaults = _parameters(strategy)
+    _set_parameters(strategy, {name: _parsed(name, text, defaults.get(name, "")) for name, text in parameters.items()})
+    final[0].__init__(strategy)
+    return strategy
+
+
+def _parameters(strategy: Strategy) -> Json:
+    values = {name: getattr(type(strategy), name) for name in dir(type(strategy)) if not name.startswith("_")}
+    return {name: value for name, value in values.items() if isinstance(value, (int, float, str, Decimal))}
+
+
+def _set_parameters(strategy: Strategy, given: Json) -> None:
+    allowed = _parameters(strategy)
+    for name, value in given.items():
+        if name not in allowed and name != "symbols":
+            raise ValueError(f"parameter: {name!r} is not allowed, allowed are {', '.join(allowed)}")
+        setattr(strategy, name, value)
+
+
+def _parsed(name: str, text: str, default: Any) -> Any:
+    try:
+        return {"true": True, "false": False}[text.lower()] if isinstance(default, bool) else type(default)(text)
+    except (KeyError, ValueError, ArithmeticError):
+        raise ValueError(f"{name}: {text!r} is not allowed, allowed is a value like {default!r}") from None
+
+
+def _order_type(fields: Json) -> str:
+    if any(name in fields for name in ("stopPrice", "trailingDistance", "trailingBps")):
+        return "stop-limit" if "price" in fields else "stop"
+    return "limit" if "price" in fields else "market"
+
+
+def _decimal(name: str, value: Any) -> Decimal:
+    """A float has 15 digits, so that 0.1 + 0.2 is 0.3."""
+    try:
+        number = (Decimal(f"{value:.15g}") if isinstance(value, float)
+                  else Decimal(int(value) if isinstance(value, numbers.Integral) else value))
+        if number.is_finite() and not isinstance(value, bool):
+            return number
+    except (ArithmeticError, TypeError, ValueError):
+        pass
+    raise ValueError(f"{name}: {value!r} is not allowed, allowed is a number")
+
+
+def _rounded(number: Decimal, step: Decimal, rounding: str) -> Decimal:
+    return (number / step).to_integral_value(rounding) * step
+
+
+def _some(names: Iterable[str]) -> str:
+    ordered = sorted(names)
+    return ", ".join(ordered[:10]) + (f" and {len(ordered) - 10} more" if len(ordered) > 10 else "")

@@ -1,0 +1,208 @@
+package dev.bourse.cli.strategy;
+
+import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.order.OrderChange;
+import dev.bourse.exchange.order.OrderField;
+import dev.bourse.gateway.model.OrderSteps;
+import dev.bourse.gateway.model.Step;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.OrderReader;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.platform.http.ErrorCode;
+import dev.bourse.platform.http.Problem;
+import dev.bourse.simulation.backtest.BacktestListener.Fill;
+import dev.bourse.simulation.backtest.Broker;
+import dev.bourse.simulation.backtest.OrderStatus;
+import dev.bourse.simulator.FlowInstrument;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the orders of a strategy to its broker, and tells the strategy what becomes of them. The gateway's reader
+ * reads them, so they have the fields and the errors of {@code POST /v1/order}.
+ */
+final class StrategyOrders {
+    private static final List<String> OF_PLACE = Stream.concat(
+                    Stream.of("symbol", "clientOrderId"),
+                    OrderField.OF_CLIENTS.stream().map(OrderField::word))
+            .toList();
+    private static final List<String> OF_REPLACE = Stream.concat(
+                    Stream.of("price", "quantity", "stopPrice"),
+                    OrderChange.FIELDS.stream().map(OrderField::word))
+            .toList();
+
+    private final Broker broker;
+    private final StrategyEvents events;
+    private final Map<String, Own> byName = new HashMap<>();
+    private final Map<Long, Own> byNumber = new HashMap<>();
+    private @Nullable Fill fill;
+    private long rejected;
+
+    /** An order that is on its way or open. */
+    private record Own(String name, long number, Steps instrument) {}
+
+    private record Steps(int id, FlowInstrument listed) implements OrderSteps {
+        @Override
+        public Step step(OrderField field) {
+            return new Step(
+                    switch (field.unit()) {
+                        case TICKS -> listed.tick();
+                        case MONEY -> listed.tick().multiply(listed.lot());
+                        default -> listed.lot();
+                    });
+        }
+    }
+
+    StrategyOrders(Broker broker, StrategyEvents events) {
+        this.broker = broker;
+        this.events = events;
+    }
+
+    /** How many new orders were rejected. */
+    long rejected() {
+        return rejected;
+    }
+
+    void place(Map<String, @Nullable Object> body) {
+        String name = String.valueOf(body.get("clientOrderId"));
+        Steps instrument = steps(broker.instrumentId(String.valueOf(body.get("symbol"))));
+        try {
+            Fields fields = known(body, OF_PLACE);
+            boolean mayGoShort = fields.flag(OrderField.SELL_SHORT.word());
+            body.remove(OrderField.SELL_SHORT.word());
+            for (OrderField money : List.of(OrderField.AMOUNT, OrderField.FUNDS)) {
+                // Every value of a trade is a multiple of this step, so the rest could buy nothing.
+                BigDecimal step = instrument.step(money).size();
+                body.computeIfPresent(money.word(), (field, value) -> Step.number(field, value)
+                        .divide(step, 0, RoundingMode.DOWN)
+                        .multiply(step));
+            }
+            NewOrder order = OrderReader.read(new Fields(body), instrument, 0);
+            BigDecimal owned = broker.account().position(instrument.id());
+            if (order.side() == Side.SELL
+                    && !mayGoShort
+                    && instrument.listed().quantity(order.quantity()).compareTo(owned) > 0) {
+                throw Rejections.problem(RejectReason.INSUFFICIENT_SHARES);
+            }
+            note(new Own(name, broker.place(order), instrument));
+        } catch (Problem problem) {
+            rejected++;
+            refuse(name, instrument.listed().symbol(), "rejected", problem);
+        }
+    }
+
+    void replace(String name, Map<String, @Nullable Object> body) {
+        Own own = find(name, "replace-rejected");
+        if (own == null) {
+            return;
+        }
+        try {
+            Fields fields = known(body, OF_REPLACE).notEmpty();
+            Step tick = own.instrument().step(OrderField.PRICE);
+            broker.replace(
+                    own.number(),
+                    fields.steps("price", tick),
+                    fields.steps("quantity", own.instrument().step(OrderField.QUANTITY)),
+                    fields.steps("stopPrice", tick),
+                    OrderReader.change(fields, own.instrument()));
+        } catch (Problem problem) {
+            refuse(name, own.instrument().listed().symbol(), "replace-rejected", problem);
+        }
+    }
+
+    void cancel(String name) {
+        Own own = find(name, "cancel-rejected");
+        if (own != null) {
+            broker.cancel(own.number());
+        }
+    }
+
+    private @Nullable Own find(String name, String refusal) {
+        Own own = byName.get(name);
+        if (own == null) {
+            refuse(name, "", refusal, Rejections.problem(RejectReason.UNKNOWN_ORDER));
+        }
+        return own;
+    }
+
+    private static Fields known(Map<String, @Nullable Object> body, List<String> allowed) {
+        for (String field : body.keySet()) {
+            if (!allowed.contains(field)) {
+                throw Problem.of(
+                        ErrorCode.UNKNOWN_FIELD, field + " is not allowed, allowed are " + String.join(", ", allowed));
+            }
+        }
+        return new Fields(body);
+    }
+
+    private void refuse(String name, String symbol, String event, Problem problem) {
+        begin("order", name, symbol, broker.now())
+                .text(event)
+                .text(problem.code().word() + ": " + problem.detail())
+                .end();
+    }
+
+    private StrategyEvents begin(String kind, String name, String symbol, long time) {
+        return events.begin(kind).text(name).text(symbol).whole(time);
+    }
+
+    private Own note(Own own) {
+        byName.put(own.name(), own);
+        byNumber.put(own.number(), own);
+        return own;
+    }
+
+    private Steps steps(int id) {
+        return new Steps(id, broker.instruments().get(id - 1));
+    }
+
+    /** The status of the order follows. */
+    void filled(Fill traded) {
+        fill = traded;
+    }
+
+    void changed(OrderStatus status) {
+        NewOrder order = status.order();
+        Own own = byNumber.get(status.number());
+        if (own == null) {
+            own = note(new Own("#" + status.number(), status.number(), steps(order.instrumentId())));
+        }
+        FlowInstrument listed = own.instrument().listed();
+        String side = Fields.word(order.side());
+        BigDecimal remaining = listed.quantity(status.remaining());
+        if (status.event() == OrderStatus.Event.FILLED) {
+            Fill traded = Objects.requireNonNull(fill);
+            begin("fill", own.name(), listed.symbol(), status.time())
+                    .text(side)
+                    .number(traded.price())
+                    .number(traded.quantity().abs())
+                    .number(traded.fee())
+                    .number(remaining)
+                    .flag(traded.maker());
+        } else {
+            begin("order", own.name(), listed.symbol(), status.time())
+                    .text(Fields.word(status.event()))
+                    .text(status.reason());
+        }
+        if (status.event() == OrderStatus.Event.ACCEPTED || status.event() == OrderStatus.Event.REPLACED) {
+            events.text(side)
+                    .number(remaining)
+                    .number(order.price() == 0 ? null : listed.price(order.price()))
+                    .number(order.triggerPrice() == 0 ? null : listed.price(order.triggerPrice()));
+        }
+        events.end();
+        rejected += status.event() == OrderStatus.Event.REJECTED ? 1 : 0;
+        if (status.remaining() == 0) {
+            byName.remove(own.name(), own);
+            byNumber.remove(own.number());
+        }
+    }
+}

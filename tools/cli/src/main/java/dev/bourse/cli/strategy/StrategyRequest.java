@@ -1,0 +1,42 @@
+package dev.bourse.cli.strategy;
+
+import dev.bourse.market.bar.BarSize;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The first line of a run, with which a strategy says what it wants to hear.
+ *
+ * @param seed the market's seed, if the strategy chooses it
+ * @param symbols the instruments to follow, or none for all
+ * @param bars empty for those of a file, or else of one minute
+ * @param depth the levels of a book
+ * @param events of {@code bar}, {@code trade}, {@code book}, {@code signal} and {@code news}
+ */
+public record StrategyRequest(
+        Optional<Long> seed, List<String> symbols, Optional<BarSize> bars, int depth, List<String> events) {
+    /** Waits for the line. */
+    public static StrategyRequest read(StrategyLink link) {
+        JsonObject json = new JsonObject(link.read());
+        link.endTurn();
+        return new StrategyRequest(
+                Optional.ofNullable(json.getLong("seed")),
+                texts(json.getJsonArray("symbols")),
+                Optional.of(json.getString("bars"))
+                        .filter(size -> !size.isEmpty())
+                        .map(BarSize::parse),
+                json.getInteger("depth"),
+                texts(json.getJsonArray("events")));
+    }
+
+    private static List<String> texts(JsonArray array) {
+        return array.stream().map(String::valueOf).toList();
+    }
+
+    /** Whether the strategy has a method for a kind of event. */
+    public boolean wants(String event) {
+        return events.contains(event);
+    }
+}
