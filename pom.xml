@@ -72,6 +72,7 @@
     <duckdb.version>2.0.0.1</duckdb.version>
     <arrow.version>19.0.0</arrow.version>
     <zstd.version>1.5.7-9</zstd.version>
+    <xz.version>1.12</xz.version>
     <onnxruntime.version>1.28.0</onnxruntime.version>
     <commons-compress.version>1.28.0</commons-compress.version>
 
@@ -202,6 +203,7 @@
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version></dependency>
       <dependency><groupId>org.apache.arrow</groupId><artifactId>arrow-format</artifactId><version>${arrow.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
+      <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>
       <dependency><groupId>com.microsoft.onnxruntime</groupId><artifactId>onnxruntime</artifactId><version>${onnxruntime.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
 

@@ -35,6 +35,10 @@
       <artifactId>zstd-jni</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-exchange-node</artifactId>
       <scope>test</scope>

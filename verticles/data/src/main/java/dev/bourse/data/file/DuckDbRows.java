@@ -4,6 +4,7 @@ import dev.bourse.data.layout.PlainTrades;
 import dev.bourse.data.layout.Row;
 import dev.bourse.tables.DuckDb;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -11,7 +12,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -53,20 +53,19 @@ final class DuckDbRows implements RowSource {
 
     /** Only the missing cells of a short row are null, and a further column shows that a row is too long. */
     static DuckDbRows csv(Connection database, SourceFile file, CsvDialect dialect) throws IOException {
-        file.unpackedBytes();
+        Path text = file.textForDatabase();
         List<String> cells = Row.numbered(dialect.names().size() + 1).stream()
                 .map("c"::concat)
                 .toList();
         String quote = DuckDb.literal(String.valueOf(dialect.quote()));
         String source = """
-            read_csv(%s, compression = '%s', encoding = '%s', delim = '%s', quote = %s, escape = %s, skip = %s,
+            read_csv(%s, compression = '%s', delim = '%s', quote = %s, escape = %s, skip = %s,
                 columns = {%s: 'VARCHAR'}, auto_detect = false, header = false, hive_partitioning = false,
                 nullstr = chr(1), null_padding = true, strict_mode = false, parallel = false, store_rejects = true,
                 buffer_size = 4194304)
             """.formatted(
-                        DuckDb.file(file.path()),
-                        file.compression(),
-                        file.charset().name().replace("ISO-8859", "latin").toLowerCase(Locale.ROOT),
+                        DuckDb.file(text),
+                        Compression.of(text),
                         dialect.aligned() ? Row.SEPARATOR : dialect.separator(),
                         quote,
                         quote,
@@ -78,8 +77,7 @@ final class DuckDbRows implements RowSource {
     }
 
     static DuckDbRows parquet(Connection database, SourceFile file) throws SQLException, IOException {
-        file.unpackedBytes();
-        String source = "read_parquet(" + DuckDb.file(file.path()) + ")";
+        String source = "read_parquet(" + DuckDb.file(file.unpacked()) + ")";
         List<String> names = new ArrayList<>();
         List<ParquetTrades.Column> typed = new ArrayList<>();
         try (Statement statement = database.createStatement();

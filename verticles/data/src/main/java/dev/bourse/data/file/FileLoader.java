@@ -61,6 +61,10 @@ final class FileLoader implements AutoCloseable {
         if (file.headText().isBlank()) {
             return List.of("the file is empty");
         }
+        Optional<String> messages = LobsterReader.messagesOf(file.ownName()).filter(file::hasNeighbour);
+        if (messages.isPresent()) {
+            return List.of("left out, since it is read together with " + messages.get());
+        }
         try {
             Optional<TickFormat> format =
                     TickFormat.detect(file.head()).filter(own -> hints.columns().isEmpty());
@@ -77,7 +81,13 @@ final class FileLoader implements AutoCloseable {
         if (file.beginsWith("PAR1")) {
             return DuckDbRows.parquet(database(), file);
         }
+        if (DbnReader.begins(file.head())) {
+            return new DbnRows(file);
+        }
         String head = file.headText();
+        if (hints.columns().isEmpty() && LobsterReader.begins(head)) {
+            return new LobsterRows(file, dateOf(file), hints.zone().orElse(TickFormat.NEW_YORK));
+        }
         if (JsonRowSource.isJson(head)) {
             return new JsonRowSource(file);
         }
@@ -122,11 +132,15 @@ final class FileLoader implements AutoCloseable {
         return true;
     }
 
-    private List<String> loadRecords(SourceFile file, TickFormat format) throws IOException {
-        LocalDate date = hints.date()
+    private LocalDate dateOf(SourceFile file) {
+        return hints.date()
                 .or(file.fileName()::date)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "the file has times of day only. Set --date, or put the date into its name as yyyymmdd"));
+    }
+
+    private List<String> loadRecords(SourceFile file, TickFormat format) throws IOException {
+        LocalDate date = dateOf(file);
         ZoneId zone = hints.zone().orElse(TickFormat.NEW_YORK);
         ledger.begin(file.name(), false);
         overlaps.begin(file.name(), new FileContent(FileContent.TRADES, false));

@@ -1,40 +1,45 @@
 package dev.bourse.data.file;
 
-import com.github.luben.zstd.ZstdInputStream;
 import dev.bourse.data.layout.FileName;
 import dev.bourse.platform.file.BoundedInput;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
+import java.io.Reader;
+import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
 
 /** One file with rows. Its compression and its format are found from its content. */
 final class SourceFile {
     private static final int HEAD = 1 << 16;
-    private static final String GZIP = "gzip";
-    private static final String ZSTD = "zstd";
-    private static final String PLAIN = "none";
+
+    /** Hidden files, documents, and what Databento puts beside the data of a download. */
+    private static final Pattern NO_DATA = Pattern.compile("(?i)(.*/)?((\\.\\w|[^/]*readme|license).*"
+            + "|(condition|manifest|metadata|symbology)\\.json|symbology\\.csv)");
 
     private final Path path;
     private final String name;
-    private final String compression;
+    private final Compression compression;
     private final Allowance allowance;
     private final byte[] head;
+    private final @Nullable ZipFile archive;
     private long unpackedBytes = -1;
+    private @Nullable Charset charset;
+    private @Nullable Path copy;
 
     /** Receives a file, which may exist only during the call. */
     @FunctionalInterface
@@ -43,17 +48,14 @@ final class SourceFile {
     }
 
     /** How many bytes a file on the disk may still unpack to. The entries of an archive share them. */
-    private record Allowance(long bytes, String refusal) {
+    private record Allowance(long bytes, int maxRatio, String refusal) {
         static Allowance of(Path file, int maxRatio) throws IOException {
             long bytes = BoundedInput.unpackedLimit(Files.size(file), maxRatio);
-            return new Allowance(
-                    bytes,
-                    "the file unpacks to more than " + bytes + " bytes, allowed is " + maxRatio + " times its size."
-                            + " If you trust it, raise --max-ratio or " + FileOptions.MAX_RATIO);
+            return new Allowance(bytes, maxRatio, Compression.refusal(bytes, maxRatio));
         }
 
         Allowance less(long used) {
-            return new Allowance(bytes - used, refusal);
+            return new Allowance(bytes - used, maxRatio, refusal);
         }
 
         InputStream bound(InputStream content) {
@@ -61,18 +63,16 @@ final class SourceFile {
         }
     }
 
-    private SourceFile(Path path, String name, Allowance allowance) throws IOException {
+    private SourceFile(Path path, String name, Allowance allowance, @Nullable ZipFile archive) throws IOException {
+        this.archive = archive;
         this.allowance = allowance;
         this.path = path;
         this.name = name;
-        try (InputStream raw = Files.newInputStream(path)) {
-            String magic = HexFormat.of().formatHex(raw.readNBytes(4));
-            this.compression = magic.startsWith("1f8b") ? GZIP : magic.matches("28b52ffd|5.2a4d18") ? ZSTD : PLAIN;
-        }
+        this.compression = Compression.of(path);
         try (InputStream content = open()) {
             this.head = content.readNBytes(HEAD);
         } catch (IOException broken) {
-            throw new IOException(name + ": " + broken.getMessage(), broken);
+            throw new IOException(name + ": " + Objects.requireNonNullElse(broken.getMessage(), "the file is cut off"), broken);
         }
     }
 
@@ -89,11 +89,11 @@ final class SourceFile {
         } else if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
             throw new IOException(path + " is not a readable file or folder");
         } else {
-            SourceFile file = new SourceFile(path, path.toString(), Allowance.of(path, maxRatio));
+            SourceFile file = new SourceFile(path, path.toString(), Allowance.of(path, maxRatio), null);
             if (file.beginsWith("PK\3\4")) {
                 forEachEntry(path, file.allowance, listener, visitor);
             } else {
-                visitor.visit(file);
+                file.accept(visitor);
             }
         }
     }
@@ -111,9 +111,9 @@ final class SourceFile {
                             OutputStream out = Files.newOutputStream(unpacked)) {
                         left = left.less(content.transferTo(out));
                     }
-                    SourceFile file = new SourceFile(unpacked, archive + "/" + entry.getName(), left);
+                    SourceFile file = new SourceFile(unpacked, archive + "/" + entry.getName(), left, zip);
                     left = left.less(file.unpackedBytes());
-                    visitor.visit(file);
+                    file.accept(visitor);
                 }
             }
         } catch (ZipException | BoundedInput.TooLargeException broken) {
@@ -124,15 +124,83 @@ final class SourceFile {
     }
 
     private static boolean isData(Path parent, String name, ReadListener listener) {
-        boolean data = new FileName(name).hasKnownExtension() && !name.matches("(?i)(.*/)?(\\.\\w|readme|license).*");
+        boolean data = new FileName(name).hasKnownExtension() && !NO_DATA.matcher(name).matches();
         if (!data) {
             listener.understood(parent + "/" + name, List.of("left out, since the name is not that of a data file"));
         }
         return data;
     }
 
-    Path path() {
-        return path;
+    private void accept(Visitor visitor) throws IOException {
+        try {
+            visitor.visit(this);
+        } finally {
+            if (copy != null) {
+                Files.delete(copy);
+            }
+        }
+    }
+
+    /** A file with the content and no compression, for readers that jump around in it. */
+    Path unpacked() throws IOException {
+        if (compression == Compression.NONE) {
+            return path;
+        }
+        if (copy == null) {
+            copy = Files.createTempFile("bourse-content", "");
+            try (InputStream content = open();
+                    OutputStream out = Files.newOutputStream(copy)) {
+                content.transferTo(out);
+            }
+        }
+        return copy;
+    }
+
+    /** A file with the content in UTF-8, whose compression DuckDB knows. */
+    Path textForDatabase() throws IOException {
+        if (charset().equals(StandardCharsets.UTF_8)) {
+            unpackedBytes();
+            return compression == Compression.XZ ? unpacked() : path;
+        }
+        if (copy == null) {
+            copy = Files.createTempFile("bourse-content", "");
+            try (Reader text = new InputStreamReader(open(), charset());
+                    Writer out = Files.newBufferedWriter(copy)) {
+                text.transferTo(out);
+            }
+        }
+        return copy;
+    }
+
+    /** The name without its folders. */
+    String ownName() {
+        return Path.of(name).getFileName().toString();
+    }
+
+    /** Whether a file of this name is in the same folder, which can be one of an archive. */
+    boolean hasNeighbour(String other) {
+        return archive == null
+                ? Files.isRegularFile(path.resolveSibling(other))
+                : archive.getEntry(entryBeside(archive, other)) != null;
+    }
+
+    /** Opens the content of a {@link #hasNeighbour neighbour}, which is bounded as if it were given by itself. */
+    InputStream openNeighbour(String other) throws IOException {
+        return archive == null
+                ? Compression.open(path.resolveSibling(other), allowance.maxRatio)
+                : allowance.bound(
+                        Compression.unpackAny(archive.getInputStream(archive.getEntry(entryBeside(archive, other)))));
+    }
+
+    private String entryBeside(ZipFile zip, String other) {
+        return name.substring(zip.getName().length() + 1, name.lastIndexOf('/') + 1) + other;
+    }
+
+    /** Bounds a part of the file that has a compression of its own. */
+    void requireAllowed(long unpacked) throws IOException {
+        if (unpacked > allowance.bytes) {
+            throw new IOException(allowance.refusal);
+        }
     }
 
     /** The name for messages. */
@@ -142,11 +210,6 @@ final class SourceFile {
 
     FileName fileName() {
         return new FileName(Path.of(name).toAbsolutePath().normalize().toString());
-    }
-
-    /** The name that DuckDB has for the compression. */
-    String compression() {
-        return compression;
     }
 
     /** The first bytes of the content. */
@@ -164,25 +227,21 @@ final class SourceFile {
     }
 
     Charset charset() {
-        if (beginsWith("\377\376")) {
-            return StandardCharsets.UTF_16;
+        if (charset == null) {
+            charset = TextEncoding.of(head);
         }
-        boolean invalid = StandardCharsets.UTF_8
-                .newDecoder()
-                .decode(ByteBuffer.wrap(head), CharBuffer.allocate(head.length), false)
-                .isError();
-        return invalid ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8;
+        return charset;
     }
 
     /**
-     * Counts the bytes that gzip or zstd unpack to, which are 0 for other files. Call it before a reader gets the
-     * {@link #path}, since that reader knows no bound.
+     * Counts the bytes that a compressed file unpacks to, which are 0 for other files. DuckDB knows no bound, so they
+     * are counted before it gets the file.
      *
      * @throws BoundedInput.TooLargeException if they are too many
      */
-    long unpackedBytes() throws BoundedInput.TooLargeException {
+    private long unpackedBytes() throws BoundedInput.TooLargeException {
         if (unpackedBytes < 0) {
-            unpackedBytes = compression.equals(PLAIN) ? 0 : countContent();
+            unpackedBytes = compression == Compression.NONE ? 0 : countContent();
         }
         return unpackedBytes;
     }
@@ -204,11 +263,7 @@ final class SourceFile {
 
     /** Opens the content, without its compression. */
     InputStream open() throws IOException {
-        InputStream raw = Files.newInputStream(path);
-        return switch (compression) {
-            case GZIP -> allowance.bound(new GZIPInputStream(raw, HEAD));
-            case ZSTD -> allowance.bound(new ZstdInputStream(raw));
-            default -> raw;
-        };
+        InputStream content = compression.unpack(Files.newInputStream(path));
+        return compression == Compression.NONE ? content : allowance.bound(content);
     }
 }

@@ -42,7 +42,7 @@ final class Layout {
 
     Layout(FileName file, Row first, Map<ColumnRole, String> given) {
         names = first.names();
-        plainNames = names.stream().map(ColumnRole::plain).toList();
+        plainNames = names.stream().map(ColumnTranslations::english).toList();
         known = !first.hasNames() && given.containsKey(ColumnRole.TIME)
                 ? KnownLayout.NONE
                 : KnownLayout.find(file, first);
@@ -136,7 +136,7 @@ final class Layout {
         if (column == NONE && name.matches("\\d{1,4}")) {
             column = Integer.parseInt(name) <= names.size() ? Integer.parseInt(name) - 1 : NONE;
         } else if (column == NONE && name.length() > 1) {
-            column = plainNames.indexOf(ColumnRole.plain(name));
+            column = plainNames.indexOf(ColumnTranslations.english(name));
         }
         return !name.isEmpty()
                 && take(role, column, divided.matches() ? divided.group(2).length() : 0);
