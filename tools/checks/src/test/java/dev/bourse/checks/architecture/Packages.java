@@ -53,6 +53,7 @@ final class Packages {
             "data",
             "data.feed",
             "data.file",
+            "data.replay",
             "data.universe",
             "data.vendor",
             "state",

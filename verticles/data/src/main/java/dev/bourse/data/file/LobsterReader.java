@@ -93,7 +93,7 @@ public final class LobsterReader implements Closeable {
     }
 
     /** The reverse of {@link #bookOf}. */
-    static Optional<String> messagesOf(String bookFile) {
+    public static Optional<String> messagesOf(String bookFile) {
         return renamed(bookFile, "orderbook", "message");
     }
 

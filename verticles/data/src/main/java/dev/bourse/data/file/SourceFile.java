@@ -24,7 +24,7 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /** One file with rows. Its compression and its format are found from its content. */
-final class SourceFile {
+public final class SourceFile {
     private static final int HEAD = 1 << 16;
 
     /** Hidden files, documents, and what Databento puts beside the data of a download. */
@@ -43,7 +43,7 @@ final class SourceFile {
 
     /** Receives a file, which may exist only during the call. */
     @FunctionalInterface
-    interface Visitor {
+    public interface Visitor {
         void visit(SourceFile file) throws IOException;
     }
 
@@ -77,7 +77,7 @@ final class SourceFile {
     }
 
     /** Visits a file, or the files of a folder or a zip archive in the order of their names. */
-    static void forEach(Path path, int maxRatio, ReadListener listener, Visitor visitor) throws IOException {
+    public static void forEach(Path path, int maxRatio, ReadListener listener, Visitor visitor) throws IOException {
         if (Files.isDirectory(path)) {
             try (Stream<Path> all = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
                 for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
@@ -173,19 +173,19 @@ final class SourceFile {
     }
 
     /** The name without its folders. */
-    String ownName() {
+    public String ownName() {
         return Path.of(name).getFileName().toString();
     }
 
     /** Whether a file of this name is in the same folder, which can be one of an archive. */
-    boolean hasNeighbour(String other) {
+    public boolean hasNeighbour(String other) {
         return archive == null
                 ? Files.isRegularFile(path.resolveSibling(other))
                 : archive.getEntry(entryBeside(archive, other)) != null;
     }
 
     /** Opens the content of a {@link #hasNeighbour neighbour}, which is bounded as if it were given by itself. */
-    InputStream openNeighbour(String other) throws IOException {
+    public InputStream openNeighbour(String other) throws IOException {
         return archive == null
                 ? Compression.open(path.resolveSibling(other), allowance.maxRatio)
                 : allowance.bound(
@@ -204,16 +204,16 @@ final class SourceFile {
     }
 
     /** The name for messages. */
-    String name() {
+    public String name() {
         return name;
     }
 
-    FileName fileName() {
+    public FileName fileName() {
         return new FileName(Path.of(name).toAbsolutePath().normalize().toString());
     }
 
     /** The first bytes of the content. */
-    byte[] head() {
+    public byte[] head() {
         return head;
     }
 
@@ -222,7 +222,7 @@ final class SourceFile {
     }
 
     /** The first characters, without a byte order mark. */
-    String headText() {
+    public String headText() {
         return new String(head, charset()).replaceFirst("^\ufeff", "");
     }
 
@@ -262,7 +262,7 @@ final class SourceFile {
     }
 
     /** Opens the content, without its compression. */
-    InputStream open() throws IOException {
+    public InputStream open() throws IOException {
         InputStream content = compression.unpack(Files.newInputStream(path));
         return compression == Compression.NONE ? content : allowance.bound(content);
     }

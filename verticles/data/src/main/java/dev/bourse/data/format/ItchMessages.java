@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * ticks, and a broken trade (B) becomes a cancel. E has only the reference of its order, so open orders are tracked
  * with A, F, U, X and D. New instruments get 4 price decimals and no size decimals.
  */
-final class ItchMessages {
+public final class ItchMessages {
     /** Length of each message by its type, 0 for unknown types. */
     private static final int[] LENGTHS = lengths();
 
@@ -43,7 +43,7 @@ final class ItchMessages {
     }
 
     /** Length of a message of this type, 0 if the type is unknown. */
-    static int length(byte type) {
+    public static int length(byte type) {
         return type < 0 ? 0 : LENGTHS[type];
     }
 

@@ -27,16 +27,16 @@ public final class JsonValue {
         return new JsonValue("message", parsed);
     }
 
-    JsonValue get(String field) {
+    public JsonValue get(String field) {
         return new JsonValue(field, value instanceof Map<?, ?> fields ? fields.get(field) : null);
     }
 
-    JsonValue get(int index) {
+    public JsonValue get(int index) {
         return new JsonValue(name, value instanceof List<?> items && index < items.size() ? items.get(index) : null);
     }
 
     /** The items of a list, or the values of an object. */
-    Stream<JsonValue> items() {
+    public Stream<JsonValue> items() {
         Collection<?> items = switch (value) {
             case List<?> list -> list;
             case Map<?, ?> fields -> fields.values();
@@ -45,7 +45,7 @@ public final class JsonValue {
         return items.stream().map(item -> new JsonValue(name, item));
     }
 
-    boolean isPresent() {
+    public boolean isPresent() {
         return value != null;
     }
 
@@ -53,12 +53,12 @@ public final class JsonValue {
         return value instanceof List;
     }
 
-    boolean is(Object other) {
+    public boolean is(Object other) {
         return other.equals(value);
     }
 
     /** Empty if the value is absent. */
-    String text() {
+    public String text() {
         return value == null ? "" : value.toString();
     }
 

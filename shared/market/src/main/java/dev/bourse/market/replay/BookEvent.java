@@ -1,0 +1,41 @@
+package dev.bourse.market.replay;
+
+import java.util.List;
+
+/**
+ * A change of a recorded book. Prices are ticks, and sizes are lots. The resting orders of a recording never cross. In
+ * a recording by level, each level is one order.
+ */
+public sealed interface BookEvent {
+    /** Microseconds since 1970. */
+    long time();
+
+    /** The index in {@link MarketRecording#listings}. */
+    int instrument();
+
+    /**
+     * From now on, an order rests with this price and size.
+     *
+     * @param id unique among all instruments. It stays when the order is replaced
+     * @param size 0 removes the order
+     * @param requeued whether a known order goes to the end of its queue. It must if its price changes
+     */
+    record Resting(long time, int instrument, long id, boolean buy, long price, long size, boolean requeued)
+            implements BookEvent {}
+
+    /**
+     * An order arrives and trades at once. What it does not trade is cancelled.
+     *
+     * @param fills its recorded trades, each of which takes its size off a resting order
+     */
+    record Taking(long time, int instrument, boolean buy, long limit, long size, List<Fill> fills)
+            implements BookEvent {
+        /** Copies the list. */
+        public Taking {
+            fills = List.copyOf(fills);
+        }
+    }
+
+    /** A recorded trade, at the price of the resting order with this id. */
+    record Fill(long id, long size) {}
+}
