@@ -3,7 +3,7 @@ package dev.bourse.market.replay;
 import java.util.List;
 
 /**
- * A change of a recorded book. Prices are ticks, and sizes are lots. The resting orders of a recording never cross. In
+ * A change of a recorded book. Prices are ticks, and sizes are lots. The orders in the book never cross. In
  * a recording by level, each level is one order.
  */
 public sealed interface BookEvent {
@@ -13,14 +13,23 @@ public sealed interface BookEvent {
     /** The index in {@link MarketRecording#listings}. */
     int instrument();
 
+    /** Where an order stands after a change. */
+    enum Place {
+        /** Where it was, with the same price. What it has grown by is at the end of the queue. */
+        KEPT,
+        /** At the end of its queue. */
+        LAST,
+        /** Outside the book, since it would trade where the recording has no trade. */
+        OUTSIDE
+    }
+
     /**
      * From now on, an order rests with this price and size.
      *
      * @param id unique among all instruments. It stays when the order is replaced
      * @param size 0 removes the order
-     * @param requeued whether a known order goes to the end of its queue. It must if its price changes
      */
-    record Resting(long time, int instrument, long id, boolean buy, long price, long size, boolean requeued)
+    record Resting(long time, int instrument, long id, boolean buy, long price, long size, Place place)
             implements BookEvent {}
 
     /**

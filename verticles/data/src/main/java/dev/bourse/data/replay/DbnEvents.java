@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedSet;
+import java.util.TreeSet;
 
 /**
  * Reads Databento's DBN by order (mbo) or by level (mbp-1, mbp-10, tbbo), at the times at which Databento received it.
@@ -26,6 +28,9 @@ final class DbnEvents {
     private static final class Trading {
         /** By order: what its fills have taken off, which the cancel that follows must not take again. */
         private final Map<Long, Long> filled = new HashMap<>();
+
+        /** The orders that the snapshot which is being read has not repeated yet. */
+        private final SequencedSet<Long> unconfirmed = new TreeSet<>();
 
         private char aggressor = 'N';
 
@@ -75,10 +80,13 @@ final class DbnEvents {
         if ((dbn.flags() & DbnReader.TOP_OF_BOOK) != 0) {
             throw new IllegalArgumentException("it is a best level and no order. Use the schema mbp-1 of this dataset");
         }
+        if ((dbn.flags() & DbnReader.SNAPSHOT) == 0) {
+            endSnapshot(book, trading);
+        }
         switch (dbn.action()) {
             case 'A', 'M' -> set(book, trading);
             case 'C' -> cancel(book, trading);
-            case 'R' -> book.clear();
+            case 'R' -> clear(book, trading);
             case 'T' -> {
                 endTrade(trading);
                 trading.aggressor = dbn.side();
@@ -89,8 +97,29 @@ final class DbnEvents {
                 // N only carries flags.
             }
         }
+        if ((dbn.flags() & DbnReader.LAST) != 0) {
+            endSnapshot(book, trading);
+        }
         if (trading.filled.size() > ShadowMarket.MAX_ORDERS) {
             throw new IllegalArgumentException("the recording has fills, and no cancels of their orders");
+        }
+    }
+
+    /** The snapshot of each midnight repeats the book. Its orders keep their places, and what was taken stays taken. */
+    private void clear(ShadowBook book, Trading trading) {
+        if ((dbn.flags() & DbnReader.SNAPSHOT) == 0) {
+            book.clear();
+        } else {
+            trading.unconfirmed.addAll(book.names());
+        }
+    }
+
+    private static void endSnapshot(ShadowBook book, Trading trading) {
+        while (!trading.unconfirmed.isEmpty()) {
+            Order gone = book.find(trading.unconfirmed.removeFirst());
+            if (gone != null) {
+                book.reduce(gone, gone.size);
+            }
         }
     }
 
@@ -106,6 +135,7 @@ final class DbnEvents {
             throw new IllegalArgumentException("the side of the order is N, allowed are A and B");
         }
         trading.filled.remove(dbn.orderId());
+        trading.unconfirmed.remove(dbn.orderId());
         boolean buy = dbn.side() == 'B';
         long price = dbn.price() == DbnReader.NO_PRICE ? 0 : dbn.price();
         Order order = book.find(dbn.orderId());

@@ -25,8 +25,9 @@ final class EventSpool implements AutoCloseable {
     private static final int EVENT_BYTES = 35;
     private static final int FILL_BYTES = 16;
     private static final int BUY = 1;
-    private static final int REQUEUED = 2;
-    private static final int TAKING = 4;
+    private static final int TAKING = 2;
+    private static final int PLACE_SHIFT = 2;
+    private static final List<BookEvent.Place> PLACES = List.of(BookEvent.Place.values());
 
     /** Not a channel, which the interruption of one reader would close for all. */
     private final RandomAccessFile file;
@@ -51,7 +52,7 @@ final class EventSpool implements AutoCloseable {
         room(EVENT_BYTES).putLong(event.time()).putShort((short) event.instrument());
         switch (event) {
             case BookEvent.Resting order ->
-                put((order.buy() ? BUY : 0) | (order.requeued() ? REQUEUED : 0), order.id(), order.price(), order.size());
+                put((order.buy() ? BUY : 0) | (PLACES.indexOf(order.place()) << PLACE_SHIFT), order.id(), order.price(), order.size());
             case BookEvent.Taking taker -> {
                 put((taker.buy() ? BUY : 0) | TAKING, taker.fills().size(), taker.limit(), taker.size());
                 taker.fills().forEach(fill -> room(FILL_BYTES).putLong(fill.id()).putLong(fill.size()));
@@ -155,8 +156,8 @@ final class EventSpool implements AutoCloseable {
             long price = buffer.getLong() / steps.tick;
             long size = buffer.getLong() / steps.lot;
             if ((flags & TAKING) == 0) {
-                boolean requeued = (flags & REQUEUED) != 0;
-                return new BookEvent.Resting(time, steps.instrument, idOrCount, buy, price, size, requeued);
+                BookEvent.Place place = PLACES.get(flags >> PLACE_SHIFT);
+                return new BookEvent.Resting(time, steps.instrument, idOrCount, buy, price, size, place);
             }
             List<BookEvent.Fill> fills = new ArrayList<>();
             while (fills.size() < idOrCount) {

@@ -1,6 +1,7 @@
 package dev.bourse.data.replay;
 
 import dev.bourse.market.replay.BookEvent;
+import dev.bourse.market.replay.BookEvent.Place;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The book of one instrument as its venue had it, in the units of its file. Each change becomes a {@link BookEvent}.
  *
  * <p>A recorded book can be crossed, as before an auction. Its orders did not trade, so an order that would cross
- * <em>waits</em> outside until it no longer does. What a level has beyond its known orders is one order without a name.
+ * <em>waits</em> outside until it no longer does. What a level has beyond its known orders has no name.
  */
 final class ShadowBook {
     final String symbol;
@@ -61,7 +62,6 @@ final class ShadowBook {
     private static final class Level {
         private final long price;
         private final SequencedSet<Order> orders = new LinkedHashSet<>();
-        private @Nullable Order unnamed;
         private long size;
         private boolean shown;
 
@@ -116,6 +116,11 @@ final class ShadowBook {
         return count;
     }
 
+    /** The venue's ids of all orders. */
+    Collection<Long> names() {
+        return named.keySet();
+    }
+
     /** The order with this id of the venue. */
     @Nullable
     Order find(long name) {
@@ -130,14 +135,12 @@ final class ShadowBook {
 
     /** Sends an order to the end of a queue, with a new id of the venue or with the same. */
     void replace(Order order, long name, long price, long size) {
-        boolean wasShown = order.level != null && order.level.shown;
-        long oldPrice = order.price;
+        if (price <= 0 && order.level != null) {
+            market.emit(new BookEvent.Resting(time(), index, order.id, order.buy, order.price, 0, Place.KEPT));
+        }
         leave(order);
         named.remove(order.name);
         name(order, name);
-        if (wasShown && (price <= 0 || crosses(order.buy, price))) {
-            market.emit(new BookEvent.Resting(time(), index, order.id, order.buy, oldPrice, 0, false));
-        }
         enter(order, price, size);
         admit();
     }
@@ -152,16 +155,19 @@ final class ShadowBook {
     }
 
     void reduce(Order order, long by) {
-        boolean shown = order.level != null && order.level.shown;
+        Level level = order.level;
         subtract(order, by);
-        if (shown) {
-            show(order, order.size, /* requeued= */ false);
+        if (level != null) {
+            tell(order, level, Place.KEPT);
             admit();
         }
     }
 
-    /** A taker of which only this trade is known. */
+    /** A taker of which only this trade is known. Better levels, which it has not met, wait outside for the moment. */
     void execute(Order order, long size) {
+        if (order.level != null) {
+            List.copyOf(side(order.buy).upTo(order.price, false)).forEach(better -> turn(side(order.buy), better));
+        }
         take(!order.buy, order.price, size, List.of(new Execution(order, size)));
     }
 
@@ -185,7 +191,8 @@ final class ShadowBook {
         if (!fills.isEmpty()) {
             market.emit(new BookEvent.Taking(time(), index, buy, limit, size, fills));
         }
-        admit();
+        admit(side(!buy));
+        admit(side(buy));
     }
 
     /** Removes the orders that a taker has passed on its way to a price, whose deletions the recording has missed. */
@@ -209,9 +216,21 @@ final class ShadowBook {
         execute(order, size);
     }
 
-    private @Nullable Order unnamed(boolean buy, long price) {
-        Level level = side(buy).at(price);
-        return level == null ? null : level.unnamed;
+    /** The first order of a level that has no name and at least this size. */
+    private @Nullable Order unnamed(Quote quote, long size) {
+        Level level = side(quote.buy).at(quote.price);
+        return level == null
+                ? null
+                : level.orders.stream()
+                        .filter(order -> order.name == null && order.size >= size)
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /** The last order of a level, if it has no name. */
+    private @Nullable Order growing(Quote quote) {
+        Level level = side(quote.buy).at(quote.price);
+        return level == null || level.orders.getLast().name != null ? null : level.orders.getLast();
     }
 
     /**
@@ -229,9 +248,11 @@ final class ShadowBook {
             throw new IllegalArgumentException("the recording has trades, and no updates of the book");
         }
         resize(proven);
-        Order order = unnamed(!takerBuys, price);
-        grow(met, size - (order == null ? 0 : order.size));
-        order = unnamed(!takerBuys, price);
+        if (unnamed(met, size) == null) {
+            Order last = growing(met);
+            grow(met, size - (last == null ? 0 : last.size));
+        }
+        Order order = unnamed(met, size);
         if (order != null && size > 0) {
             executeAsFirst(order, size);
         }
@@ -287,7 +308,10 @@ final class ShadowBook {
 
     private void shrink(@Nullable Level level, long size) {
         while (level != null && level.size > size) {
-            Order order = level.unnamed != null ? level.unnamed : level.orders.getLast();
+            Order order = level.orders.reversed().stream()
+                    .filter(each -> each.name == null)
+                    .findFirst()
+                    .orElse(level.orders.getLast());
             reduce(order, Math.min(order.size, level.size - size));
         }
     }
@@ -303,13 +327,13 @@ final class ShadowBook {
         while (crosses(quote.buy, quote.price)) {
             shrink(side(!quote.buy).shown.firstEntry().getValue(), 0);
         }
-        Order order = unnamed(quote.buy, quote.price);
+        Order order = growing(quote);
         if (order == null) {
             enter(create(quote.buy), quote.price, by);
         } else if (order.level != null) {
             order.size += by;
             order.level.size += by;
-            show(order, order.size, /* requeued= */ false);
+            tell(order, order.level, Place.KEPT);
         }
     }
 
@@ -353,10 +377,7 @@ final class ShadowBook {
         order.level = level;
         level.orders.add(order);
         level.size += size;
-        level.unnamed = order.name == null ? order : level.unnamed;
-        if (level.shown) {
-            show(order, size, /* requeued= */ true);
-        }
+        tell(order, level, Place.LAST);
     }
 
     private void subtract(Order order, long size) {
@@ -376,14 +397,12 @@ final class ShadowBook {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality")
     private void leave(Order order) {
         Level level = order.level;
         if (level != null) {
             order.level = null;
             level.orders.remove(order);
             level.size -= order.size;
-            level.unnamed = level.unnamed == order ? null : level.unnamed;
             if (level.orders.isEmpty()) {
                 side(order.buy).levels(level.shown).remove(side(order.buy).rank(level.price));
             }
@@ -416,11 +435,12 @@ final class ShadowBook {
         side.levels(level.shown).remove(side.rank(level.price));
         level.shown = !level.shown;
         side.levels(level.shown).put(side.rank(level.price), level);
-        level.orders.forEach(order -> show(order, level.shown ? order.size : 0, /* requeued= */ false));
+        level.orders.forEach(order -> tell(order, level, Place.LAST));
     }
 
-    private void show(Order order, long size, boolean requeued) {
-        market.emit(new BookEvent.Resting(time(), index, order.id, order.buy, order.price, size, requeued));
+    private void tell(Order order, Level level, Place ifShown) {
+        Place place = level.shown ? ifShown : Place.OUTSIDE;
+        market.emit(new BookEvent.Resting(time(), index, order.id, order.buy, order.price, order.size, place));
     }
 
     private long time() {

@@ -19,6 +19,9 @@ final class PlayedOrder {
     /** How much of that size has gone to own orders, or to takers that own orders have displaced. */
     long taken;
 
+    /** Whether it waits outside the book. */
+    boolean outside;
+
     /** An order in the exchange. */
     static final class Part {
         final PlayedOrder order;
@@ -53,7 +56,7 @@ final class PlayedOrder {
     /** How much more the exchange should show than it does. Negative if it shows too much. */
     long shortage() {
         taken = Math.min(taken, size);
-        long shortage = size - taken;
+        long shortage = outside ? 0 : size - taken;
         for (Part part : parts) {
             shortage -= part.open();
         }

@@ -181,9 +181,10 @@ public final class ReplayFlow extends OrderFlow {
     private void rest(BookEvent.Resting event, int instrumentId, FlowCommands commands) {
         PlayedOrder order =
                 orders.computeIfAbsent(event.id(), _ -> new PlayedOrder(instrumentId, event.buy(), event.price()));
-        while (event.requeued() && !order.parts.isEmpty()) {
+        while (event.place() != BookEvent.Place.KEPT && !order.parts.isEmpty()) {
             cancelNewest(order, commands);
         }
+        order.outside = event.place() == BookEvent.Place.OUTSIDE;
         order.price = event.price();
         order.size = event.size();
         if (order.size == 0) {
@@ -380,7 +381,7 @@ public final class ReplayFlow extends OrderFlow {
     /** The exchange has refused what the recording did during a halt. */
     @Override
     public void onPhaseChanged(PhaseChangedDecoder event) {
-        if (event.phase() == Phase.CONTINUOUS) {
+        if (event.phase() != Phase.HALTED && event.phase() != Phase.CLOSED) {
             orders.values().stream()
                     .filter(order -> order.instrumentId == event.instrumentId())
                     .forEach(toCorrect::add);
