@@ -11,6 +11,7 @@ import dev.bourse.cli.configure.ConfigCommand;
 import dev.bourse.cli.develop.Develop;
 import dev.bourse.cli.inspect.InspectCommand;
 import dev.bourse.cli.report.ReportCommand;
+import dev.bourse.cli.simulate.SimulateCommand;
 import dev.bourse.cli.start.RunCommand;
 import dev.bourse.cli.start.StartCommand;
 import dev.bourse.cli.status.StatusCommand;
@@ -69,6 +70,7 @@ public final class Bourse implements Runnable {
                     List.of(
                             AnalyseCommand.class,
                             BacktestCommand.class,
+                            SimulateCommand.class,
                             MatchTool.class,
                             JournalTool.class,
                             ReplayTool.class,

@@ -10,6 +10,7 @@ import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.RejectedDecoder;
+import dev.bourse.exchange.risk.Shares;
 import dev.bourse.exchange.schedule.SchedulePlanner;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.market.calendar.TradingCalendar;
@@ -77,7 +78,8 @@ public final class SimulatedExchange implements FlowCommands {
 
     private void setUp(long seed) {
         List<FlowInstrument> instruments = flow.instruments();
-        int holdings = 2 * ownAccount() * (instruments.size() + 1);
+        // An account may use only a share of what is free.
+        int holdings = 2 * (ownAccount() + Shares.OF_ACCOUNT) * (instruments.size() + 1);
         writer.setCapacities(0, MAX_ORDERS, OrderBook.MAX_ORDERS_PER_SIDE, MAX_ORDERS, 0, holdings);
         // A recording may have any number of orders in one second.
         send(writer.withIds(Integer.MAX_VALUE, 0));

@@ -83,21 +83,26 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
      * @param faults receives each fault with its place
      */
     public static Optional<MarketFile> parse(String name, String text, Consumer<String> faults) {
+        return parse(name, text, SECTIONS, faults);
+    }
+
+    /** Reads the text of a file that describes a market in other sections, such as the scenario of a simulation. */
+    public static Optional<MarketFile> parse(String name, String text, List<String> allowed, Consumer<String> faults) {
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(MAX_ALIASES);
         options.setCodePointLimit(MAX_CHARACTERS);
         MarketFile file = new MarketFile(name, sha256(text), new LinkedHashMap<>());
         try {
             if (!(new Yaml(options).compose(new StringReader(text)) instanceof MappingNode root)) {
-                faults.accept(file.at(1) + "the file has no sections, allowed are " + SECTIONS);
+                faults.accept(file.at(1) + "the file has no sections, allowed are " + allowed);
                 return Optional.empty();
             }
             file.fields(root, 1, faults).forEach((section, entry) -> {
-                if (SECTIONS.contains(section)) {
+                if (allowed.contains(section)) {
                     file.sections.put(section, entry);
                 } else {
                     faults.accept(
-                            file.at(entry.line()) + "The field " + section + " is unknown, allowed are " + SECTIONS);
+                            file.at(entry.line()) + "The field " + section + " is unknown, allowed are " + allowed);
                 }
             });
             return Optional.of(file);

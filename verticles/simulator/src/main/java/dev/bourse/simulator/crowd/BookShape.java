@@ -1,0 +1,26 @@
+package dev.bourse.simulator.crowd;
+
+/**
+ * How much the market makers of a stock offer. The quantity up to a price grows with the square of its distance from
+ * the centre, so an order reaches into the book by the square root of its size.
+ *
+ * @param unit a distance, as a share of the price
+ * @param depth the lots within one unit
+ */
+record BookShape(double unit, double depth) {
+    static BookShape of(CrowdStock stock, CrowdMix mix) {
+        double depth = 6.0 * stock.orderSize() * StrictMath.pow(stock.activity(), 0.3) * mix.depth();
+        return new BookShape(4.5e-4 * stock.beta(), depth);
+    }
+
+    /** The lots up to a distance. The quote at a price also stands for the half unit behind it. */
+    double within(double distance) {
+        double units = distance / unit + 0.5;
+        return depth * units * units;
+    }
+
+    /** The distance that so many lots reach, with their sign. */
+    double reach(double lots) {
+        return Math.copySign(unit * Math.sqrt(Math.abs(lots) / depth), lots);
+    }
+}

@@ -1,0 +1,323 @@
+package dev.bourse.simulator.crowd;
+
+import dev.bourse.exchange.matching.TickTable;
+import dev.bourse.exchange.protocol.DayEndedDecoder;
+import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
+import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
+import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderReplacedDecoder;
+import dev.bourse.exchange.protocol.OrderRestedDecoder;
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.protocol.PhaseChangedDecoder;
+import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.RejectedDecoder;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TicksSetDecoder;
+import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.simulator.FlowCommands;
+import dev.bourse.simulator.FlowInstrument;
+import dev.bourse.simulator.FlowStart;
+import dev.bourse.simulator.Headline;
+import dev.bourse.simulator.OrderFlow;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The invented traders of a market. This class gives each output to the traders of its stock, and lets those act whose
+ * time has come. Every account that is not the crowd's is an <i>outsider</i>.
+ */
+public final class Crowd extends OrderFlow {
+    /** The lowest factor of {@link #speed}. */
+    public static final double MIN_SPEED = 0.01;
+
+    /** The highest factor of {@link #speed}. */
+    public static final double MAX_SPEED = 1_000;
+
+    private final CrowdScenario scenario;
+    private final long seed;
+    private final OptionalLong origin;
+    private final List<FlowInstrument> instruments;
+    private final Agenda agenda = new Agenda();
+    private final List<StockCrowd> stocks = new ArrayList<>();
+    private final Long2ObjectHashMap<QuoteSlot> quotes = new Long2ObjectHashMap<>();
+    private @Nullable StockCrowd[] byId = {};
+    private @Nullable Economy economy;
+    private double speed = 1;
+    /** A match has two outputs. These are the match and the role of the first. */
+    private long firstMatch = -1;
+
+    private int firstRole;
+
+    /** A crowd whose events count from the time at which it joins. */
+    public Crowd(CrowdScenario scenario, long seed) {
+        this(scenario, seed, OptionalLong.empty());
+    }
+
+    /** A crowd whose events count from a time in microseconds since 1970, such as the first start of a market. */
+    public Crowd(CrowdScenario scenario, long seed, long origin) {
+        this(scenario, seed, OptionalLong.of(origin));
+    }
+
+    private Crowd(CrowdScenario scenario, long seed, OptionalLong origin) {
+        this.scenario = scenario;
+        this.seed = seed;
+        this.origin = origin;
+        instruments = scenario.stocks().stream().map(CrowdStock::instrument).toList();
+    }
+
+    /** Makes the crowd live so many seconds in one. The calendar and the events of the scenario keep their times. */
+    public void speed(double factor) {
+        if (!(factor >= MIN_SPEED && factor <= MAX_SPEED)) {
+            throw new IllegalArgumentException("the speed is " + factor + ", allowed is 0.01 to 1000");
+        }
+        speed = factor;
+        if (economy != null) {
+            economy.speed(factor);
+        }
+    }
+
+    /** Tells the crowd the tick table that an instrument had when it joined. */
+    public void useTicks(int instrumentId, TickTable ticks) {
+        StockCrowd crowd = find(instrumentId);
+        if (crowd != null) {
+            crowd.venue.ticks = ticks;
+            crowd.makers.restart();
+        }
+    }
+
+    @Override
+    public List<FlowInstrument> instruments() {
+        return instruments;
+    }
+
+    @Override
+    public int accounts() {
+        return CrowdVenue.ROLES;
+    }
+
+    @Override
+    public void join(FlowStart start) {
+        Economy shared = new Economy(seed, start.time(), start.calendar(), speed);
+        economy = shared;
+        int highest = start.instruments().stream().mapToInt(FlowStart.Listed::id).max().orElse(0);
+        byId = new StockCrowd[highest + 1];
+        for (CrowdStock stock : scenario.stocks()) {
+            CrowdVenue venue = new CrowdVenue(start, stocks.size(), stock.instrument().banded());
+            StockCrowd crowd = new StockCrowd(stock, scenario.mix(), venue, shared, agenda, quotes);
+            stocks.add(crowd);
+            byId[venue.id] = crowd;
+            agenda.add(crowd, start.time());
+            crowd.enter(venue.phase, start.time());
+        }
+        if (scenario.mix().news() > 0 && !stocks.isEmpty()) {
+            planNews(shared, start.time());
+        }
+        for (ScenarioEvent event : scenario.events()) {
+            List<StockCrowd> hit = stocks.stream()
+                    .filter(each -> event.symbols().isEmpty() || event.symbols().contains(each.stock.symbol()))
+                    .toList();
+            if (!hit.isEmpty()) {
+                PlayedEvent played = new PlayedEvent(event, hit, shared, origin.orElse(start.time()));
+                agenda.add(played, played.first(start.time()));
+            }
+        }
+    }
+
+    private void planNews(Economy shared, long now) {
+        Map<String, List<StockCrowd>> sectors = new LinkedHashMap<>();
+        List<NewsDesk> desks = new ArrayList<>(List.of(NewsDesk.ofMarket(stocks, shared, scenario.mix())));
+        for (StockCrowd crowd : stocks) {
+            sectors.computeIfAbsent(crowd.stock.sector(), name -> new ArrayList<>()).add(crowd);
+            desks.add(NewsDesk.ofCompany(crowd, shared, scenario.mix()));
+            Earnings earnings = new Earnings(crowd, shared);
+            agenda.add(earnings, earnings.after(now));
+        }
+        sectors.values().forEach(members -> desks.add(NewsDesk.ofSector(members, shared, scenario.mix())));
+        desks.forEach(desk -> agenda.add(desk, desk.after(now)));
+        agenda.add(new Greeting(stocks.getFirst().stock), now);
+    }
+
+    /** A first headline that moves nothing, so that a new market is not without news for minutes. */
+    private static final class Greeting extends Agenda.Actor {
+        private final CrowdStock stock;
+
+        Greeting(CrowdStock stock) {
+            this.stock = stock;
+        }
+
+        @Override
+        long act(long now, FlowCommands commands) {
+            commands.publish(new Headline(now, List.of(stock.symbol()), stock.name() + " confirms its outlook"));
+            return NEVER;
+        }
+    }
+
+    @Override
+    public long nextTime() {
+        return agenda.nextTime();
+    }
+
+    @Override
+    public void act(long now, FlowCommands commands) {
+        agenda.act(now, commands);
+    }
+
+    private @Nullable StockCrowd find(int instrumentId) {
+        return instrumentId >= 0 && instrumentId < byId.length ? byId[instrumentId] : null;
+    }
+
+    private static int sign(Side side) {
+        return side == Side.BUY ? 1 : -1;
+    }
+
+    @Override
+    public void onOrderAccepted(OrderAcceptedDecoder event) {
+        StockCrowd crowd = find(event.instrumentId());
+        if (crowd != null
+                && event.timeInForce() == TimeInForce.DAY
+                && crowd.venue.role(event.accountId()) != CrowdVenue.OUTSIDER
+                && crowd.makers.accepted(
+                        event.orderId(), event.accountId(), sign(event.side()), event.price(), event.quantity())) {
+            crowd.react(outputTime());
+        }
+    }
+
+    @Override
+    public void onOrderRested(OrderRestedDecoder event) {
+        StockCrowd crowd = find(event.instrumentId());
+        if (crowd != null && crowd.venue.role(event.accountId()) == CrowdVenue.OUTSIDER && event.price() > 0) {
+            crowd.venue.outside.rest(
+                    event.orderId(), sign(event.side()), event.price(), event.displayed(), crowd.makers.centre());
+        }
+    }
+
+    @Override
+    public void onOrderReplaced(OrderReplacedDecoder event) {
+        StockCrowd crowd = find(event.instrumentId());
+        if (crowd != null && crowd.venue.role(event.accountId()) == CrowdVenue.OUTSIDER) {
+            // An order that has lost its place rests anew.
+            crowd.venue.outside.reduce(event.orderId(), 0, event.keptPriority() == Flag.YES ? event.remaining() : 0);
+        }
+    }
+
+    @Override
+    public void onExecuted(ExecutedDecoder event) {
+        StockCrowd crowd = find(event.instrumentId());
+        if (crowd == null) {
+            return;
+        }
+        int role = crowd.venue.role(event.accountId());
+        int side = sign(event.side());
+        long lots = event.quantity();
+        crowd.venue.lastPrice = event.price();
+        if (role == CrowdVenue.OUTSIDER) {
+            crowd.venue.outside.reduce(event.orderId(), lots, event.remaining());
+        } else {
+            crowd.venue.bought(role, side * lots);
+            QuoteSlot slot = quotes.get(event.orderId());
+            if (slot != null) {
+                slot.fill(lots, event.remaining());
+            }
+            if (role < CrowdVenue.MAKERS) {
+                crowd.makers.traded(role, side, event.price(), lots);
+            }
+        }
+        if (event.matchId() == firstMatch && (role == CrowdVenue.OUTSIDER) != (firstRole == CrowdVenue.OUTSIDER)) {
+            crowd.tradedWithOutsider(Math.max(role, firstRole), role == CrowdVenue.OUTSIDER ? side * lots : -side * lots);
+        }
+        firstMatch = event.matchId() == firstMatch ? -1 : event.matchId();
+        firstRole = role;
+        crowd.react(outputTime());
+    }
+
+    @Override
+    public void onOrderCancelled(OrderCancelledDecoder event) {
+        StockCrowd crowd = find(event.instrumentId());
+        if (crowd == null) {
+            return;
+        }
+        QuoteSlot slot = quotes.get(event.orderId());
+        if (slot != null) {
+            slot.forget();
+            crowd.makers.review();
+            crowd.react(outputTime());
+        } else {
+            crowd.venue.outside.reduce(event.orderId(), 0, 0);
+        }
+    }
+
+    /** After a rejected change, the order is not where its maker believes. So it is cancelled and placed anew. */
+    @Override
+    public void onRejected(RejectedDecoder event) {
+        QuoteSlot slot = quotes.get(event.orderId());
+        StockCrowd crowd = slot == null ? null : find(slot.venue().id);
+        if (slot != null && crowd != null && slot.account() == event.accountId()) {
+            slot.forget();
+            if (event.reason() != RejectReason.UNKNOWN_ORDER) {
+                crowd.makers.disown(event.accountId(), event.orderId());
+            }
+            crowd.makers.review();
+            crowd.react(outputTime());
+        }
+    }
+
+    @Override
+    public void onPhaseChanged(PhaseChangedDecoder event) {
+        StockCrowd crowd = find(event.instrumentId());
+        if (crowd != null) {
+            crowd.enter(event.phase(), outputTime());
+        }
+    }
+
+    @Override
+    public void onInstrumentDelisted(InstrumentDelistedDecoder event) {
+        StockCrowd crowd = find(event.instrumentId());
+        if (crowd != null) {
+            crowd.enter(Phase.CLOSED, outputTime());
+        }
+    }
+
+    @Override
+    public void onDayEnded(DayEndedDecoder event) {
+        stocks.forEach(crowd -> crowd.endDay(outputTime()));
+    }
+
+    @Override
+    public void onPriceBandsSet(PriceBandsSetDecoder event) {
+        StockCrowd crowd = find(event.instrumentId());
+        if (crowd != null) {
+            crowd.venue.collarBps = event.collarBps();
+            crowd.venue.lastPrice = event.marketPrice() > 0 ? event.marketPrice() : crowd.venue.lastPrice;
+        }
+    }
+
+    @Override
+    public void onInstrumentAdjusted(InstrumentAdjustedDecoder event) {
+        StockCrowd crowd = find(event.instrumentId());
+        if (crowd != null) {
+            double afterDividend = Math.max(0.01, 1 - (double) event.priceCut() / crowd.venue.lastPrice);
+            if (event.oldShares() != event.newShares()) {
+                crowd.settleFootprint(outputTime());
+            }
+            crowd.rescale(afterDividend * event.oldShares() / event.newShares(), outputTime());
+        }
+    }
+
+    @Override
+    public void onTicksSet(TicksSetDecoder event) {
+        StockCrowd crowd = find(event.instrumentId());
+        if (crowd != null) {
+            crowd.venue.ticks = TickTable.read(event::starts, event::steps);
+            crowd.rescale(event.factor(), outputTime());
+        }
+    }
+}

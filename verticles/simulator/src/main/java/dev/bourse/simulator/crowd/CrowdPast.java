@@ -1,0 +1,178 @@
+package dev.bourse.simulator.crowd;
+
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.DayPhase;
+import dev.bourse.market.calendar.Interval;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.calendar.Transition;
+import dev.bourse.simulator.FlowInstrument;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The candles of the ten years before a crowd began. They come from the crowd's model without its book: the walks of
+ * market, sector and stock with their volatilities, the pace of the day, and each stock's activity. All periods show
+ * the same course, which ends at the opening price. Candles are computed on request. Safe for all threads.
+ */
+public final class CrowdPast {
+    private static final Duration REACH = Duration.ofDays(3_653);
+    /** Real candles below a minute are not kept for long. After a longer gap, the invented ones would not join them. */
+    private static final Duration LONGEST_GAP = Duration.ofMinutes(1);
+
+    private static final int SAMPLES = 12;
+    private static final double MINUTE = 60e6;
+
+    /** A date, and the minutes at a pace of 1 from its start to the end of the date on which the crowd began. */
+    private record PastDay(DayShape shape, double minutesBefore) {}
+
+    private record Course(CrowdStock stock, PastWalk market, PastWalk sector, PastWalk own, PastWalk activity) {
+        /** The logarithm of the price, plus a constant. */
+        double at(double minutesBefore) {
+            return stock.beta() * (market.at(minutesBefore) + sector.at(minutesBefore) + own.at(minutesBefore));
+        }
+    }
+
+    private final Map<String, Course> courses = new HashMap<>();
+    private final TradingCalendar calendar;
+    private final Instant start;
+    /** The starts of the first real candles. They open at the opening price, so the past must pass through it there. */
+    private final NavigableSet<Long> anchors = new TreeSet<>();
+    /** The dates by their starts, as far back as they were needed. */
+    private final NavigableMap<Long, PastDay> days = new TreeMap<>();
+
+    /** @param start when the crowd began */
+    public CrowdPast(CrowdScenario scenario, long seed, TradingCalendar calendar, Instant start) {
+        this.calendar = calendar;
+        this.start = start;
+        double ownVolatility = Math.sqrt(square(CrowdStock.VOLATILITY * 1e-4)
+                - square(Economy.MARKET_VOLATILITY)
+                - square(Economy.SECTOR_VOLATILITY));
+        PastWalk market = new PastWalk(seed, "market", Economy.MARKET_VOLATILITY);
+        for (CrowdStock stock : scenario.stocks()) {
+            PastWalk sector = new PastWalk(seed, "sector " + stock.sector(), Economy.SECTOR_VOLATILITY);
+            PastWalk own = new PastWalk(seed, "stock " + stock.symbol(), ownVolatility);
+            PastWalk activity = new PastWalk(seed, "activity " + stock.symbol(), 1);
+            courses.put(stock.symbol(), new Course(stock, market, sector, own, activity));
+        }
+        Stream.of("1s", "1m", "5m", "15m", "1h", "4h", "1d", "1w", "1mo")
+                .map(size -> BarSize.parse(size).interval(calendar, start))
+                .forEach(first -> anchors.add(DayShape.micros(first.start())));
+        DayShape first = DayShape.of(calendar, DayShape.micros(start));
+        days.put(first.start(), new PastDay(first, first.elapsed(first.end()) / MINUTE));
+    }
+
+    private static double square(double number) {
+        return number * number;
+    }
+
+    /**
+     * Invents up to {@code limit} candles, oldest first. There are none of other symbols, and no bars of activity.
+     *
+     * @param next the oldest real candle, which the invented ones join
+     * @param before only candles that start before this time, in microseconds since 1970
+     */
+    public List<Bar> bars(String symbol, BarSize period, Optional<Bar> next, long before, int limit) {
+        Course course = courses.get(symbol);
+        Instant real =
+                next.map(bar -> Instant.ofEpochMilli(bar.start() / 1_000)).orElse(start);
+        boolean joins = real.isBefore(start.plus(LONGEST_GAP));
+        if (course == null || !period.isTime() || (!joins && period.compareTo(BarSize.MINUTE) < 0)) {
+            return List.of();
+        }
+        long end = DayShape.micros(period.interval(calendar, joins ? real : start).start());
+        BigDecimal tick = course.stock().instrument().tick();
+        Optional<Long> open = next.flatMap(Bar::prices).map(first -> Math.round(first.open().doubleValue() / tick.doubleValue()));
+        LongUnaryOperator prices = time -> time == end && open.isPresent() ? open.get() : ticksAt(course, time);
+        return intervals(period, Math.ceilDiv(Math.min(end, before), 1_000), limit).reversed().stream()
+                .map(interval -> candle(course, prices, DayShape.micros(interval.start()), DayShape.micros(interval.end())))
+                .toList();
+    }
+
+    /** The intervals before a time in which the market traded, newest first. */
+    private List<Interval> intervals(BarSize period, long endMillis, int limit) {
+        List<Interval> found = new ArrayList<>();
+        Instant time = Instant.ofEpochMilli(endMillis - 1);
+        Instant oldest = start.minus(REACH);
+        Transition phase = calendar.at(time.isAfter(oldest) ? time : oldest);
+        while (found.size() < limit && time.isAfter(oldest)) {
+            phase = time.isBefore(phase.time()) ? calendar.at(time) : phase;
+            Interval interval = period.interval(calendar, time);
+            boolean traded =
+                    phase.phase() == DayPhase.CONTINUOUS && !interval.start().isAfter(time);
+            if (traded) {
+                found.add(interval);
+            }
+            time = (traded ? interval.start() : phase.time()).minusMillis(1);
+        }
+        return found;
+    }
+
+    /** The clock of the walks. It runs backwards, fast at the opening and slowly at night. */
+    private synchronized double minutesBefore(long time) {
+        while (time < days.firstKey()) {
+            DayShape day = DayShape.of(calendar, days.firstKey() - 1);
+            double later = days.firstEntry().getValue().minutesBefore();
+            days.put(day.start(), new PastDay(day, later + day.elapsed(day.end()) / MINUTE));
+        }
+        PastDay day = days.floorEntry(time).getValue();
+        return Math.max(0, day.minutesBefore() - day.shape().elapsed(time) / MINUTE);
+    }
+
+    private long ticksAt(Course course, long time) {
+        Long earlier = anchors.floor(time);
+        Long later = anchors.higher(time);
+        double present = minutesBefore(time);
+        double from = minutesBefore(earlier == null ? anchors.first() : earlier);
+        double level = course.at(from);
+        if (earlier != null && later != null) {
+            double to = minutesBefore(later);
+            level += (course.at(to) - level) * (from - present) / (from - to);
+        }
+        double factor = StrictMath.exp(Math.clamp(course.at(present) - level, -10, 10));
+        return Math.max(1, Math.round(course.stock().instrument().referencePrice() * factor));
+    }
+
+    private Bar candle(Course course, LongUnaryOperator prices, long from, long to) {
+        LongSummaryStatistics ticks = new LongSummaryStatistics();
+        for (int sample = 0; sample <= SAMPLES; sample++) {
+            ticks.accept(prices.applyAsLong(from + (to - from) * sample / SAMPLES));
+        }
+        long open = prices.applyAsLong(from);
+        long close = prices.applyAsLong(to);
+        // A candle with a clear direction has more volume, most of it in that direction.
+        double direction = (close - open) / (ticks.getMax() - ticks.getMin() + 1.0);
+        double minutes = minutesBefore(from) - minutesBefore(to);
+        double scatter = Math.clamp(2 / Math.sqrt(60 * minutes * course.stock().activity()), 0.2, 0.9);
+        double orders = 60 * minutes * course.stock().activity() * (0.6 + Math.abs(direction))
+                * StrictMath.exp(scatter * (course.activity().normal(from) - scatter / 2));
+        long volume = 1 + Math.round(orders * Takers.MEAN_SIZE * course.stock().orderSize());
+        long bought = Math.round(volume * (0.5 + 0.2 * direction));
+        FlowInstrument instrument = course.stock().instrument();
+        Bar.Totals totals = new Bar.Totals(
+                instrument.quantity(volume),
+                instrument.quantity(bought),
+                instrument.quantity(volume - bought),
+                instrument.quantity(volume).multiply(instrument.price(ticks.getSum() / ticks.getCount())),
+                Math.ceilDiv(volume, course.stock().orderSize()));
+        Bar.Prices range = new Bar.Prices(
+                instrument.price(open),
+                instrument.price(ticks.getMax()),
+                instrument.price(ticks.getMin()),
+                instrument.price(close));
+        return new Bar(from, to, Optional.of(range), totals);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.bourse.simulator.crowd;
+
+import dev.bourse.simulator.FlowInstrument;
+
+/**
+ * A stock of a scenario, and how the crowd trades it.
+ *
+ * @param instrument its reference price is the opening price
+ * @param name of the company
+ * @param sector stocks of one sector move together
+ * @param activity aggressive orders in a second, on average over the day
+ * @param volatility the deviation of the value's change in a minute, in basis points
+ * @param orderSize the most common size of an order in lots. The depth of the book grows with it
+ * @param levels how many prices the market makers quote on each side
+ */
+public record CrowdStock(
+        FlowInstrument instrument,
+        String name,
+        String sector,
+        double activity,
+        double volatility,
+        long orderSize,
+        int levels) {
+    /** The activity of the busiest standard stock. */
+    public static final double ACTIVITY = 1;
+
+    /** The volatility of the standard stocks. */
+    public static final double VOLATILITY = 7;
+
+    /** The order size of the standard stocks. */
+    public static final long ORDER_SIZE = 100;
+
+    /** The levels of the busiest standard stock. */
+    public static final int LEVELS = 40;
+
+    /** The symbol of the instrument. */
+    public String symbol() {
+        return instrument.symbol();
+    }
+
+    /** How strongly the stock moves, compared with a standard one. */
+    double beta() {
+        return volatility / VOLATILITY;
+    }
+}

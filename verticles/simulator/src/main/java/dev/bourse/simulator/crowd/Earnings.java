@@ -1,0 +1,49 @@
+package dev.bourse.simulator.crowd;
+
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.simulator.FlowCommands;
+import dev.bourse.simulator.Headline;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** The quarterly results of a company. They come between two dates. The date is no secret, but the result is. */
+final class Earnings extends Agenda.Actor {
+    /** How many aggressive orders results provoke. */
+    static final double PROVOKED_ORDERS = 40;
+
+    private static final int QUARTER_DAYS = 91;
+
+    private final StockCrowd crowd;
+    private final Economy economy;
+    private final Dice dice;
+
+    Earnings(StockCrowd crowd, Economy economy) {
+        this.crowd = crowd;
+        this.economy = economy;
+        dice = economy.dice("earnings " + crowd.stock.symbol());
+    }
+
+    static String headline(String company, double change) {
+        return company + " reports quarterly earnings "
+                + (change > 0 ? "above" : change < 0 ? "below" : "in line with") + " estimates";
+    }
+
+    long after(long now) {
+        TradingCalendar calendar = economy.calendar();
+        LocalDate tomorrow =
+                calendar.dateOf(Instant.EPOCH.plus(now, ChronoUnit.MICROS)).plusDays(1);
+        long wait = Math.floorMod(17L * crowd.stock.symbol().hashCode() - tomorrow.toEpochDay(), QUARTER_DAYS);
+        return DayShape.micros(calendar.bounds(tomorrow.plusDays(wait)).start());
+    }
+
+    @Override
+    long act(long now, FlowCommands commands) {
+        economy.advanceTo(now);
+        double share = dice.sign(0) * Math.min(0.5, dice.between(0.01, 0.06) * crowd.stock.beta());
+        crowd.shock(now, commands, share, PROVOKED_ORDERS);
+        commands.publish(new Headline(now, List.of(crowd.stock.symbol()), headline(crowd.stock.name(), share)));
+        return after(now);
+    }
+}

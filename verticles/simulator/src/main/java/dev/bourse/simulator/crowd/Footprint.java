@@ -1,0 +1,61 @@
+package dev.bourse.simulator.crowd;
+
+/**
+ * How far outsiders have moved a price by what they bought from the market makers. It grows with the square root of the
+ * net quantity. One part stays as long as the position, and one fades.
+ *
+ * <p>It depends only on the net quantity of all outsiders together, and the book is always steeper than it. So neither
+ * many small orders nor many accounts can move the price for less than the way back yields.
+ */
+final class Footprint {
+    /** The parts, as shares of the distance that the same quantity reaches into the book. */
+    private static final double LASTING = 0.35;
+
+    private static final double FADING = 0.3;
+    private static final double FADE_MICROS = 600e6;
+
+    private final BookShape shape;
+    private double position;
+    private double recent;
+    private long time;
+
+    Footprint(BookShape shape) {
+        this.shape = shape;
+    }
+
+    /** Outsiders have bought so many lots from market makers, or sold them if it is negative. */
+    void add(long lots) {
+        position += lots;
+        recent += lots;
+    }
+
+    /**
+     * Outsiders have bought so many lots from other traders, who came to their orders. That can only undo a footprint:
+     * otherwise a waiting order would move the price in its own favour by being filled.
+     */
+    void undo(long lots) {
+        position = towardsZero(position, lots);
+        recent = towardsZero(recent, lots);
+    }
+
+    void clear() {
+        position = 0;
+        recent = 0;
+    }
+
+    /** The factor for the price at a time. */
+    double factor(long now, double speed) {
+        if (recent != 0) {
+            recent *= StrictMath.exp(Math.min(0, time - now) * speed / FADE_MICROS);
+            recent = Math.abs(recent) < 1e-3 ? 0 : recent;
+        }
+        time = now;
+        return position == 0 && recent == 0
+                ? 1
+                : StrictMath.exp(LASTING * shape.reach(position) + FADING * shape.reach(recent));
+    }
+
+    private static double towardsZero(double quantity, long change) {
+        return Math.clamp(quantity + change, Math.min(quantity, 0), Math.max(quantity, 0));
+    }
+}

@@ -1,0 +1,303 @@
+package dev.bourse.simulator.crowd;
+
+import dev.bourse.simulator.FlowCommands;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongArrayList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The market makers of one stock. Each keeps a ladder of orders on both sides of the centre: one a deep ladder, the
+ * others short ones. A ladder is a ring, so when the price moves by one level, only the order at its end moves.
+ *
+ * <p>A maker who holds much bids for less, and all of them lower their prices a little. The reverse holds if they are
+ * short.
+ */
+final class MarketMakers {
+    private static final int[] MAX_LEVELS = {Integer.MAX_VALUE, 5, 2};
+    /** The levels that are looked at while nothing has happened deeper in the book. */
+    private static final int NEAR = 2;
+    /** A size is drawn between this share of the book's shape and all of it. */
+    private static final double LEAST_DRAWN = 0.5;
+
+    private static final double LEAST_KEPT = 0.3;
+    private static final double MOST_KEPT = 1.2;
+    private static final int MAX_QUOTE_IN_ORDERS = 500;
+    private static final int LIMIT_IN_ORDERS = 2_000;
+    /** Two levels are about a 1,500th of the price apart, or one tick. */
+    private static final double LEVELS_IN_PRICE = 1_500;
+
+    private final CrowdVenue venue;
+    private final BookShape shape;
+    private final Dice dice;
+    private final double halfSpread;
+    private final double maxQuote;
+    private final double inventoryLimit;
+    private final long[] inventories = new long[CrowdVenue.MAKERS];
+    private final Ladders bids;
+    private final Ladders asks;
+    private final QuoteSlot[] all;
+    /** Accounts and ids of orders that no slot stands for. */
+    private final LongArrayList strays = new LongArrayList();
+
+    private @Nullable QuoteSlot latest;
+    private long spacing;
+    private double spacedAt;
+    private double centre;
+    private double courage = 1;
+    private boolean hindered;
+
+    /** @param halfSpread the least distance of a quote from the centre, as a share of the price */
+    MarketMakers(
+            CrowdStock stock,
+            CrowdVenue venue,
+            BookShape shape,
+            Dice dice,
+            double halfSpread,
+            Long2ObjectHashMap<QuoteSlot> byOrder) {
+        this.venue = venue;
+        this.shape = shape;
+        this.dice = dice;
+        this.halfSpread = halfSpread;
+        maxQuote = MAX_QUOTE_IN_ORDERS * Math.max(stock.orderSize(), shape.depth() / 6);
+        inventoryLimit = (double) LIMIT_IN_ORDERS * stock.orderSize();
+        bids = new Ladders(1, stock.levels(), byOrder);
+        asks = new Ladders(-1, stock.levels(), byOrder);
+        all = Stream.of(bids, asks)
+                .flatMap(ladders -> Arrays.stream(ladders.slots))
+                .flatMap(Arrays::stream)
+                .toArray(QuoteSlot[]::new);
+        centre = venue.lastPrice;
+    }
+
+    /** The ticks between two levels. */
+    long spacing() {
+        return spacing;
+    }
+
+    double centre() {
+        return centre;
+    }
+
+    /** The best price that they want to quote on a side. */
+    long best(int side) {
+        return (side > 0 ? bids : asks).first * spacing;
+    }
+
+    /** What they hold together, from -1 for their limit of a short position to 1 for that of a long one. */
+    double load() {
+        long sum = 0;
+        for (long inventory : inventories) {
+            sum += inventory;
+        }
+        return Math.clamp(sum / inventoryLimit, -1, 1);
+    }
+
+    /** Whether the collar has kept them from their prices, so that they need another step. */
+    boolean isHindered() {
+        return hindered;
+    }
+
+    /**
+     * Brings the orders in line with a price.
+     *
+     * @param share how much of their usual sizes they dare to quote
+     */
+    void quote(long now, FlowCommands commands, double price, double share) {
+        cancelStrays(commands);
+        if (price > 1.5 * spacedAt || price < spacedAt / 1.5) {
+            space(price);
+        }
+        if (share != courage) {
+            courage = share;
+            review();
+        }
+        double before = centre;
+        centre = price * (1 - 0.3 * shape.unit() * load());
+        hindered = false;
+        // The side that retreats goes first, so that the other does not run into it.
+        (centre > before ? asks : bids).quote(now, commands);
+        (centre > before ? bids : asks).quote(now, commands);
+    }
+
+    /** One maker thinks again about an order near the price. Most messages of a real market are of this kind. */
+    void reconsider(long now, FlowCommands commands) {
+        Ladders ladders = dice.below(2) == 0 ? bids : asks;
+        int maker = dice.below(CrowdVenue.MAKERS);
+        int level = dice.below(1 + dice.below(Math.min(ladders.slots[maker].length, 8)));
+        QuoteSlot slot = ladders.slot(maker, level);
+        if (maker > 0 && dice.below(3) == 0) {
+            slot.cancel(commands);
+        }
+        ladders.renew(now, commands, slot, maker, level);
+    }
+
+    void withdraw(FlowCommands commands) {
+        cancelStrays(commands);
+        for (QuoteSlot slot : all) {
+            slot.cancel(commands);
+        }
+        review();
+    }
+
+    /** Makes the next {@link #quote} look at all levels. */
+    void review() {
+        bids.deep = true;
+        asks.deep = true;
+    }
+
+    /** Chooses the levels anew, and tries at once what was rejected. */
+    void restart() {
+        spacedAt = 0;
+        for (QuoteSlot slot : all) {
+            slot.retrySoon();
+        }
+    }
+
+    /** Finds the slot of an accepted order. Returns whether the answer came late, so that prices may have moved. */
+    boolean accepted(long orderId, int account, int side, long price, long lots) {
+        if (latest != null && latest.adopt(orderId, account, side, price, lots)) {
+            return false;
+        }
+        review();
+        for (QuoteSlot slot : all) {
+            if (slot.adopt(orderId, account, side, price, lots)) {
+                return true;
+            }
+        }
+        disown(account, orderId);
+        return true;
+    }
+
+    /** Has an order cancelled that no slot stands for. */
+    void disown(int account, long orderId) {
+        strays.addLong(account);
+        strays.addLong(orderId);
+    }
+
+    void traded(int maker, int side, long price, long lots) {
+        inventories[maker] += side * lots;
+        if (Math.abs(price - best(side)) >= NEAR * spacing) {
+            review();
+        }
+    }
+
+    private void cancelStrays(FlowCommands commands) {
+        while (!strays.isEmpty()) {
+            long orderId = strays.removeAt(strays.size() - 1);
+            int account = (int) strays.removeAt(strays.size() - 1);
+            commands.send(commands.writer().cancelOrder(0, account, orderId));
+        }
+    }
+
+    /** The spacing is a round number of ticks: 1, 2, 5, 10, 20 and so on. */
+    private void space(double price) {
+        long step = venue.ticks.step(Math.max(1, (long) price));
+        double wanted = price / LEVELS_IN_PRICE * shape.unit() / 4.5e-4;
+        spacing = step;
+        for (int turn = 0; (turn % 3 == 1 ? spacing * 5 / 2 : spacing * 2) <= wanted; turn++) {
+            spacing = turn % 3 == 1 ? spacing * 5 / 2 : spacing * 2;
+        }
+        spacedAt = price;
+        review();
+    }
+
+    /** The ladders of all makers on one side. */
+    private final class Ladders {
+        private final int side;
+        private final QuoteSlot[][] slots = new QuoteSlot[CrowdVenue.MAKERS][];
+        /** The best price, divided by the spacing. */
+        private long first;
+
+        private boolean deep = true;
+
+        Ladders(int side, int levels, Long2ObjectHashMap<QuoteSlot> byOrder) {
+            this.side = side;
+            for (int maker = 0; maker < CrowdVenue.MAKERS; maker++) {
+                slots[maker] = new QuoteSlot[Math.min(levels, MAX_LEVELS[maker])];
+                Arrays.setAll(slots[maker], level -> new QuoteSlot(venue, byOrder, side));
+            }
+        }
+
+        QuoteSlot slot(int maker, int level) {
+            return slots[maker][Math.floorMod(level - side * first, slots[maker].length)];
+        }
+
+        void quote(long now, FlowCommands commands) {
+            long wanted = firstLevel();
+            boolean everyLevel = deep || wanted != first;
+            first = wanted;
+            deep = false;
+            for (int maker = 0; maker < CrowdVenue.MAKERS; maker++) {
+                QuoteSlot[] ring = slots[maker];
+                int account = venue.account(maker);
+                double appetite = appetite(maker);
+                int index = Math.floorMod(-side * first, ring.length);
+                for (int level = 0; level < (everyLevel ? ring.length : Math.min(NEAR, ring.length)); level++) {
+                    QuoteSlot slot = ring[index];
+                    index = index + 1 == ring.length ? 0 : index + 1;
+                    double size = Math.max(1, appetite * size(level));
+                    if (!slot.rests()
+                            || slot.price() != price(level)
+                            || slot.account() != account
+                            || slot.open() > MOST_KEPT * size
+                            || slot.open() < LEAST_KEPT * size) {
+                        renew(now, commands, slot, maker, level);
+                        deep |= slot.isAwaited();
+                    }
+                }
+            }
+        }
+
+        void renew(long now, FlowCommands commands, QuoteSlot slot, int maker, int level) {
+            long price = price(level);
+            long lots = Math.max(1, (long) (appetite(maker) * size(level) * dice.between(LEAST_DRAWN, 1)));
+            lots -= lots > 1_000 ? lots % 100 : lots > 100 ? lots % 10 : 0;
+            int account = venue.account(maker);
+            if (price == 0) {
+                slot.cancel(commands);
+            } else if (!slot.rests() || slot.price() != price || slot.open() != lots || slot.account() != account) {
+                latest = slot;
+                slot.quote(now, commands, account, price, lots);
+                latest = null;
+            }
+        }
+
+        private long price(int level) {
+            return venue.valid(side, (first - (long) side * level) * spacing);
+        }
+
+        /** The lots of one maker at a level. */
+        private double size(int level) {
+            double step = spacing / centre;
+            double distance = Math.max(0, side * (1 - first * step)) + level * step;
+            double lots = shape.within(distance) - (level == 0 ? 0 : shape.within(distance - step));
+            return Math.min(lots, maxQuote) / (level < MAX_LEVELS[2] ? 3 : level < MAX_LEVELS[1] ? 2 : 1);
+        }
+
+        private double appetite(int maker) {
+            return courage * Math.clamp(1 - side * inventories[maker] / inventoryLimit, 0.25, 1);
+        }
+
+        /** After a jump, the collar lets quotes come only step by step. Each own quote widens it. */
+        private long firstLevel() {
+            long wanted = level(centre * (1 - side * halfSpread));
+            if (side * (wanted * spacing - venue.collar(side, venue.lastPrice)) <= 0) {
+                return wanted;
+            }
+            long around = venue.lastPrice;
+            for (QuoteSlot slot : slots[0]) {
+                around = slot.rests() && side * (slot.price() - around) > 0 ? slot.price() : around;
+            }
+            long allowed = level(venue.collar(side, around));
+            boolean stopped = side * (wanted - allowed) > 0;
+            hindered |= stopped;
+            return stopped ? allowed : wanted;
+        }
+
+        private long level(double price) {
+            return (long) (side > 0 ? Math.floor(price / spacing) : Math.ceil(price / spacing));
+        }
+    }
+}

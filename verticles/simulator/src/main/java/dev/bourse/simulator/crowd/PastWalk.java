@@ -1,0 +1,53 @@
+package dev.bourse.simulator.crowd;
+
+/**
+ * A random walk of which any point can be computed without the others. It halves the time again and again, and draws
+ * the middle of each half between its ends. The halves share their parent's variance unequally, so calm and wild
+ * stretches follow each other, as with the crowd. Immutable.
+ */
+final class PastWalk {
+    /** The minutes that it covers, which are more than ten years. */
+    private static final double SPAN = 1 << 23;
+    /** The last halves are a quarter of a second long. */
+    private static final int HALVINGS = 25;
+    /** Stretches longer than about a month have equal halves, and move less, like the prices that are drawn back. */
+    private static final int LONG_HALVINGS = 7;
+
+    private final long key;
+    private final double volatility;
+
+    /** @param volatility the deviation of its change in a minute */
+    PastWalk(long seed, String name, double volatility) {
+        this.key = new Dice(seed, "past " + name).bits();
+        this.volatility = volatility;
+    }
+
+    double at(double minutes) {
+        double position = Math.min(minutes / SPAN, 1);
+        double variance = SPAN * volatility * volatility;
+        double left = 0;
+        double right = 0;
+        long node = 1;
+        for (int halving = 0; halving < HALVINGS; halving++) {
+            boolean isLong = halving < LONG_HALVINGS;
+            double share = isLong ? 0.5 : 0.5 + 0.07 * normal(-node);
+            double deviation = Math.sqrt(variance * share * (1 - share)) * Math.min(1, (halving + 1.0) / LONG_HALVINGS);
+            double middle = left + (right - left) * share + deviation * normal(node);
+            boolean first = position < 0.5;
+            left = first ? left : middle;
+            right = first ? middle : right;
+            variance *= first ? share : 1 - share;
+            position = 2 * position - (first ? 0 : 1);
+            node = 2 * node + (first ? 0 : 1);
+        }
+        return left + (right - left) * position;
+    }
+
+    /** A number from a bell curve that depends only on this walk and the index. The mixing is that of SplitMix64. */
+    double normal(long index) {
+        long bits = key + index * 0x9E3779B97F4A7C15L;
+        bits = (bits ^ (bits >>> 30)) * 0xBF58476D1CE4E5B9L;
+        bits = (bits ^ (bits >>> 27)) * 0x94D049BB133111EBL;
+        return Dice.normal(bits ^ (bits >>> 31));
+    }
+}

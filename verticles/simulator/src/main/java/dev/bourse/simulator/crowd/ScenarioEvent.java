@@ -1,0 +1,36 @@
+package dev.bourse.simulator.crowd;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Something that happens at a set time.
+ *
+ * @param day the trading day, from 1
+ * @param at the time after that day's opening, or after the start if the market is already open then
+ * @param length how long a crash, a squeeze or a halt lasts
+ * @param percent the change of value: the fall of a crash, the rise of a squeeze, or with its sign that of news
+ * @param symbols the stocks that it hits, none for all
+ * @param headline the text of the news, empty for a usual one
+ */
+public record ScenarioEvent(
+        Kind kind, int day, Duration at, Duration length, double percent, List<String> symbols, String headline) {
+    /** What happens. */
+    public enum Kind {
+        /** Values fall for good, while large traders sell and market makers quote less. */
+        CRASH,
+        /** Prices rise while large traders have to buy. Then they lose two thirds of the rise in the same time. */
+        SQUEEZE,
+        /** Trading stops, and begins again with an auction. */
+        HALT,
+        /** A headline moves values at once. */
+        NEWS,
+        /** Quarterly results move values at once. */
+        EARNINGS
+    }
+
+    /** Copies the list. */
+    public ScenarioEvent {
+        symbols = List.copyOf(symbols);
+    }
+}

@@ -1,0 +1,181 @@
+package dev.bourse.simulator.crowd;
+
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.simulator.FlowCommands;
+import dev.bourse.simulator.OrderFlow;
+import java.util.concurrent.TimeUnit;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/** All traders of one stock, and when each of them acts. */
+final class StockCrowd extends Agenda.Actor {
+    /** How soon market makers answer a trade. */
+    private static final long REACTION = TimeUnit.MILLISECONDS.toMicros(1);
+    /** How long they wait for the answer to a command that should change their view. */
+    private static final long PATIENCE = TimeUnit.MILLISECONDS.toMicros(100);
+    /** How often they look at their orders for each aggressive order, and how many they then change. */
+    private static final double LOOKS = 2;
+
+    private static final int CHANGES = 3;
+    private static final double MIN_LOOKS_PER_SECOND = 0.1;
+    /** A night moves a stock on its own as much as so many minutes of trading. */
+    private static final double NIGHT_MINUTES = 30;
+
+    private static final double COURAGE_UNDER_PRESSURE = 0.4;
+
+    final CrowdStock stock;
+    final CrowdVenue venue;
+    final MarketMakers makers;
+
+    private final Footprint footprint;
+    private final Agenda agenda;
+    private final Economy economy;
+    private final StockValue valuation;
+    private final Takers takers;
+    private final Dice timing;
+    private final Dice nights;
+    private long nextTrade;
+    private long nextLook;
+    private long nextReaction = OrderFlow.NEVER;
+    private boolean owesAuctionOrders;
+    private boolean mustWithdraw;
+    private boolean hasSlept;
+    private int forcedSide;
+    private long forcedUntil;
+
+    StockCrowd(
+            CrowdStock stock,
+            CrowdMix mix,
+            CrowdVenue venue,
+            Economy economy,
+            Agenda agenda,
+            Long2ObjectHashMap<QuoteSlot> byOrder) {
+        this.stock = stock;
+        this.venue = venue;
+        this.economy = economy;
+        this.agenda = agenda;
+        BookShape shape = BookShape.of(stock, mix);
+        double halfSpread = 0.7 * Takers.step(stock);
+        makers = new MarketMakers(stock, venue, shape, economy.dice("makers " + stock.symbol()), halfSpread, byOrder);
+        footprint = new Footprint(shape);
+        valuation = new StockValue(stock, venue.lastPrice, economy);
+        takers = new Takers(stock, mix, venue, valuation, makers, economy.dice("takers " + stock.symbol()));
+        timing = economy.dice("timing " + stock.symbol());
+        nights = economy.dice("nights " + stock.symbol());
+    }
+
+    @Override
+    long act(long now, FlowCommands commands) {
+        nextReaction = OrderFlow.NEVER;
+        if (mustWithdraw || !venue.takesOrders()) {
+            mustWithdraw = false;
+            makers.withdraw(commands);
+        }
+        if (!venue.takesOrders()) {
+            return OrderFlow.NEVER;
+        }
+        economy.advanceTo(now);
+        quote(now, commands);
+        if (owesAuctionOrders) {
+            owesAuctionOrders = false;
+            takers.joinAuction(commands);
+        }
+        boolean trades = venue.phase == Phase.CONTINUOUS;
+        if (nextLook <= now) {
+            for (int change = 0; trades && change < CHANGES; change++) {
+                makers.reconsider(now, commands);
+            }
+            double looks = trades ? LOOKS * stock.activity() * economy.tradingPace() : 0;
+            nextLook = now + (long) (timing.between(1, 2e6) / Math.max(looks, MIN_LOOKS_PER_SECOND * economy.speed()));
+        }
+        if (trades && nextTrade <= now) {
+            takers.trade(commands, economy, now < forcedUntil ? forcedSide : 0);
+            nextTrade = now + takers.delay(economy);
+            nextReaction = Math.min(nextReaction, now + PATIENCE);
+        }
+        return Math.min(Math.min(nextLook, nextReaction), venue.phase == Phase.CONTINUOUS ? nextTrade : nextLook);
+    }
+
+    private void quote(long now, FlowCommands commands) {
+        valuation.follow();
+        double price = Math.clamp(valuation.belief() * footprint.factor(now, economy.speed()), 1.5, 1e13);
+        makers.quote(now, commands, price, now < forcedUntil ? COURAGE_UNDER_PRESSURE : 1);
+        if (makers.isHindered()) {
+            nextReaction = Math.min(nextReaction, now + PATIENCE);
+        }
+    }
+
+    /** Lets the makers look at their orders, because of an output with this time. */
+    void react(long time) {
+        nextReaction = Math.min(nextReaction, time + REACTION);
+        agenda.wake(this, nextReaction);
+    }
+
+    /** An outsider has bought so many lots from a trader with this role, or sold them if it is negative. */
+    void tradedWithOutsider(int role, long lots) {
+        if (role < CrowdVenue.MAKERS) {
+            footprint.add(lots);
+        } else {
+            footprint.undo(lots);
+        }
+    }
+
+    /** The instrument has entered a phase, or the crowd has found it there. */
+    void enter(Phase phase, long time) {
+        if (hasSlept && phase != Phase.CLOSED) {
+            valuation.move(stock.volatility() * 1e-4 * Math.sqrt(NIGHT_MINUTES) * nights.normal());
+        }
+        hasSlept = phase == Phase.CLOSED && venue.phase != Phase.CLOSED;
+        venue.phase = phase;
+        owesAuctionOrders = venue.takesOrders() && phase != Phase.CONTINUOUS && phase != Phase.PRE_OPEN;
+        nextTrade = time + (long) nights.between(2e5, 1e6);
+        nextLook = time;
+        makers.restart();
+        react(time);
+    }
+
+    void endDay(long time) {
+        venue.swapAccounts();
+        valuation.endDay();
+        makers.review();
+        react(time);
+    }
+
+    /**
+     * Changes the value by a share that everybody learns at once. The makers move their orders before anybody else can
+     * act.
+     *
+     * @param orders how many aggressive orders it provokes in a stock with the standard activity
+     */
+    void shock(long now, FlowCommands commands, double share, double orders) {
+        valuation.move(share);
+        if (venue.takesOrders()) {
+            quote(now, commands);
+            takers.provoke((int) (orders * Math.sqrt(stock.activity()) + nights.uniform()));
+            nextTrade = Math.min(nextTrade, now + takers.delay(economy));
+            agenda.wake(this, Math.min(nextTrade, nextReaction));
+        }
+    }
+
+    /** Makes large traders take one side until a time, and market makers careful. */
+    void force(int side, long until) {
+        forcedSide = side;
+        forcedUntil = until;
+    }
+
+    /** The exchange has multiplied the prices by a factor, in a split, a dividend or for a finer tick. */
+    void rescale(double factor, long time) {
+        valuation.rescale(factor);
+        takers.rescale(factor);
+        venue.lastPrice = Math.max(1, Math.round(venue.lastPrice * factor));
+        venue.outside.clear();
+        mustWithdraw = true;
+        makers.restart();
+        react(time);
+    }
+
+    /** A split changes what a lot is, so the footprint so far becomes a part of the belief. */
+    void settleFootprint(long time) {
+        valuation.move(footprint.factor(time, economy.speed()) - 1);
+        footprint.clear();
+    }
+}
