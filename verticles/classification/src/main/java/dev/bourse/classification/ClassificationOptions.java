@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param layout the columns that the state group computes
  * @param payloads locations and checksums of the engines' payloads
  * @param instrumentGrace how long states wait for an instrument that this process does not know yet
+ * @param closeWait how long the close of a bar waits for the partitions of other instruments
  * @param recent signals that each partition keeps for queries
  * @param log the log of results
  */
@@ -27,6 +28,7 @@ public record ClassificationOptions(
         StateLayout layout,
         ConfiguredPayloads payloads,
         Duration instrumentGrace,
+        Duration closeWait,
         int recent,
         ResultLogOptions log) {
 
@@ -73,6 +75,7 @@ public record ClassificationOptions(
                         Duration.ofSeconds(5),
                         Duration.ofMillis(100),
                         Duration.ofMinutes(5)),
+                settings.duration("classification.close-wait", "10s", "0s", "5m"),
                 settings.integer("classification.recent", 1_000, 1, 1_000_000),
                 new ResultLogOptions(
                         settings.choice("classification.log", Logged.OFF),

@@ -52,6 +52,11 @@ final class TestRegistry implements AutoCloseable {
 
     /** Stores a version whose payload is this text with zeros after it. */
     void put(String engine, String text, long bytes) throws IOException {
+        put(engine, text, bytes, List.of());
+    }
+
+    /** Stores a version that reads other instruments. */
+    void put(String engine, String text, long bytes, List<String> market) throws IOException {
         Path file = folder.resolve("payload");
         byte[] start = text.getBytes(StandardCharsets.UTF_8);
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
@@ -59,7 +64,7 @@ final class TestRegistry implements AutoCloseable {
             out.setLength(bytes);
         }
         EngineVersion version =
-                new EngineVersion(engine, text, PayloadFolder.sha256(file), bytes, List.of(), "", List.of());
+                new EngineVersion(engine, text, PayloadFolder.sha256(file), bytes, List.of(), "", market);
         registry.put(version, offset -> Future.succeededFuture(chunk(start, offset, bytes)), 0, stored -> {})
                 .await();
     }

@@ -1,5 +1,6 @@
 package dev.bourse.state;
 
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.platform.bus.Observers;
@@ -7,15 +8,16 @@ import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cache.CacheWriter;
 import dev.bourse.platform.cache.RedisCache;
 import dev.bourse.platform.cluster.Node;
-import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +30,7 @@ final class StateEndpoint {
     private final StateQueries queries;
     private final BooleanSupplier upToDate;
     private final Supplier<BatchHeader> last;
+    private final Consumer<List<BarInput>> requested;
     private final Observers<StateBatch> observers;
     private final MessageConsumer<JsonObject> consumer;
     private final Optional<CacheWriter> cache;
@@ -36,18 +39,21 @@ final class StateEndpoint {
      * @param sequence the newest batch of states
      * @param upToDate whether the states are up to date. Until then, observers and queries are rejected
      * @param last the header of the newest batch
+     * @param requested receives what the engines need from the bars
      */
     StateEndpoint(
             Node node,
             StatePartition partition,
-            StateRules rules,
+            StateQueries queries,
             long epoch,
             long sequence,
             BooleanSupplier upToDate,
-            Supplier<BatchHeader> last) {
+            Supplier<BatchHeader> last,
+            Consumer<List<BarInput>> requested) {
+        this.requested = requested;
         this.number = partition.partition();
         this.partition = partition;
-        this.queries = new StateQueries(partition, rules);
+        this.queries = queries;
         this.upToDate = upToDate;
         this.last = last;
         EventBus bus = node.vertx().eventBus();
@@ -71,7 +77,7 @@ final class StateEndpoint {
 
     /** A batch of states was sent to classification. */
     void sent(StateBatch states) {
-        observers.sent(states);
+        observers.sent(states.withoutBars());
     }
 
     /** The states are up to date, so observers can register. */
@@ -90,10 +96,7 @@ final class StateEndpoint {
             return;
         }
         if (upToDate.getAsBoolean()) {
-            queries.answer(
-                    message,
-                    () -> partition.latest().batch(last.get()),
-                    last.get().watermark());
+            queries.answer(message, last.get(), requested);
         } else {
             message.fail(Observers.NOT_READY, "partition " + number + " is not up to date yet, retry later");
         }

@@ -2,13 +2,15 @@ package dev.bourse.state;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.indicator.Indicator;
+import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.LookbackField;
-import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
 import dev.bourse.platform.bus.BarJson;
+import dev.bourse.platform.bus.Observers;
 import dev.bourse.state.bar.ScaledTrade;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
@@ -18,7 +20,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +32,11 @@ final class StateQueries {
 
     private final StatePartition partition;
     private final StateRules rules;
+    private final BooleanSupplier stalled;
 
-    StateQueries(StatePartition partition, StateRules rules) {
+    /** @param stalled whether the partition waits for its own classification, which may wait for this answer */
+    StateQueries(StatePartition partition, StateRules rules, BooleanSupplier stalled) {
+        this.stalled = stalled;
         this.partition = partition;
         this.rules = rules;
     }
@@ -53,22 +59,27 @@ final class StateQueries {
     /**
      * Answers a query, or rejects it with the reason.
      *
-     * @param latest returns the newest record of each instrument
-     * @param watermark all ticks before this time are applied
+     * @param last the header of the newest batch
+     * @param requested receives what the engines need from the bars
      */
-    void answer(Message<JsonObject> message, Supplier<StateBatch> latest, long watermark) {
+    void answer(Message<JsonObject> message, BatchHeader last, Consumer<List<BarInput>> requested) {
         JsonObject query = message.body();
         try {
             switch (query.getString("op", "")) {
-                case "latest" -> message.reply(latest.get());
+                case "latest" -> message.reply(partition.latest().batch(last));
                 case "bars" -> message.reply(bars(query));
                 case "state" -> message.reply(values(query));
-                case "closes" -> ClosesQuery.answer(message, partition, watermark);
+                case "closes" -> ClosesQuery.answer(message, partition, last.watermark());
+                case "closed" -> message.reply(closed(query, last.watermark()).batch(last));
+                case "request" -> {
+                    requested.accept(barInputs(query.getJsonArray("inputs", new JsonArray())));
+                    message.reply(new JsonObject());
+                }
                 default ->
                     message.fail(
                             400,
                             "op: '" + query.getString("op")
-                                    + "' is not allowed, allowed are latest, bars, state and closes");
+                                    + "' is not allowed, allowed are latest, bars, state, closes, closed and request");
             }
         } catch (Rejection rejection) {
             message.fail(rejection.code(), rejection.getMessage());
@@ -76,6 +87,37 @@ final class StateQueries {
             LOG.debug("state: rejecting a query that has a field of the wrong type", notThatType);
             message.fail(400, "a field has the wrong type: " + query.encode());
         }
+    }
+
+    /** The states of some instruments at the close of a bar, once they have reached it. */
+    private StatePartition.Applied closed(JsonObject query, long watermark) {
+        long end = query.getLong("end", 0L);
+        List<Integer> instruments = query.getJsonArray("instruments", new JsonArray()).stream()
+                .map(id -> ((Number) id).intValue())
+                .distinct()
+                .toList();
+        if (query.getBoolean("wait", true)
+                && !stalled.getAsBoolean()
+                && !instruments.stream().allMatch(id -> partition.hasReached(id, end, watermark))) {
+            throw new Rejection(Observers.NOT_READY, "the bar has not ended in partition " + partition.partition());
+        }
+        return partition.before(end, instruments);
+    }
+
+    private static List<BarInput> barInputs(JsonArray names) {
+        if (names.size() > BarInput.MAX_REQUESTED) {
+            throw new Rejection(
+                    400,
+                    "inputs: the engines name " + names.size() + " indicators and windows of bars, allowed are "
+                            + BarInput.MAX_REQUESTED);
+        }
+        return names.stream()
+                .map(name -> BarInput.named(String.valueOf(name))
+                        .orElseThrow(() -> new Rejection(
+                                400,
+                                "inputs: '" + name + "' is not allowed, allowed is one like rsi_14_5m or bars_20_5m")))
+                .distinct()
+                .toList();
     }
 
     /** Bars of one period, oldest first. */

@@ -118,14 +118,16 @@ class StateGroupIT {
     @Test
     void aPartitionThatIsNotUpToDateRejectsAllQueries() {
         int unused = node.partitions().count();
+        StatePartition partition = new StatePartition(unused, node.partitions(), StateRules.DEFAULT);
         StateEndpoint endpoint = onContext(() -> new StateEndpoint(
                 node,
-                new StatePartition(unused, node.partitions(), StateRules.DEFAULT),
-                StateRules.DEFAULT,
+                partition,
+                new StateQueries(partition, StateRules.DEFAULT, () -> false),
                 1,
                 0,
                 () -> false,
-                () -> new BatchHeader(unused, 1, 0, 0, 0, 0)));
+                () -> new BatchHeader(unused, 1, 0, 0, 0, 0),
+                inputs -> {}));
         endpoint.registered().await();
         for (String op : List.of("latest", "bars", "state")) {
             JsonObject query =

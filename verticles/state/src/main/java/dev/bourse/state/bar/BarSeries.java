@@ -31,6 +31,8 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
     /** The microsecond after the start of the last evicted bar. */
     private long keptFrom = Long.MIN_VALUE;
 
+    private long revision;
+
     BarSeries(BarSize size, BarRules rules, Scale scale) {
         this.size = size;
         this.capacity = Objects.requireNonNull(rules.kept().get(size));
@@ -105,6 +107,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         MutableBar bar = open.removeFirst();
         closed.add(bar);
         spare = bar;
+        revision++;
         if (indicators != null) {
             indicators.close(value(bar));
         }
@@ -112,9 +115,28 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
 
     /** Notes that the completed bars have changed, or that there is a further one. */
     final void completedBarsChanged() {
+        revision++;
         if (indicators != null) {
             indicators.invalidate();
         }
+    }
+
+    /** A number that changes whenever the {@link #completed} bars may have changed. */
+    final long revision() {
+        return revision;
+    }
+
+    /** The kept bars that the indicators of a state have seen, oldest first. */
+    final List<Bar> completed(long closedUntil) {
+        List<MutableBar> bars = unpack();
+        return bars.subList(0, bars.size() - forming(closedUntil)).stream()
+                .map(this::value)
+                .toList();
+    }
+
+    /** 1 if the newest bar is not complete yet, else 0. */
+    private int forming(long closedUntil) {
+        return open.isEmpty() || (size.isTime() && open.getLast().end <= closedUntil) ? 0 : 1;
     }
 
     final boolean hasIndicators() {
@@ -136,10 +158,9 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
     final int writeIndicators(long[] record, int at, long closedUntil) {
         SeriesIndicators present = Objects.requireNonNull(indicators);
         if (present.isStale()) {
-            int forming = !size.isTime() || nextClose(closedUntil) != Long.MAX_VALUE ? 1 : 0;
             present.refresh(
                     open.stream()
-                            .limit(Math.max(0, open.size() - forming))
+                            .limit(open.size() - forming(closedUntil))
                             .map(this::value)
                             .toList(),
                     scale);
@@ -184,6 +205,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
     /** Keeps these {@linkplain #unpack unpacked} bars only, and computes the indicators again. */
     final void replace(List<MutableBar> bars, Scale newScale) {
         scale = newScale;
+        revision++;
         closed = new ClosedBars();
         if (indicators != null) {
             indicators.rewind();

@@ -51,6 +51,11 @@ public final class ClosingPrices {
         interval = millis;
     }
 
+    /** Whether an interval ends at this time. */
+    public boolean endsInterval(long time) {
+        return interval != 0 && time % interval == 0;
+    }
+
     /**
      * Notes the state record of a tick, which starts at {@code at}. A cancellation has no effect before the next tick,
      * because the interval of its trade may have been used already.

@@ -39,6 +39,7 @@ public final class InstrumentState {
     private long newestTime = -1;
     private long newestTrade = -1;
     private long missing;
+    private long delay;
     private boolean barsOnly;
 
     /** The origin of the last price. */
@@ -168,6 +169,22 @@ public final class InstrumentState {
         bars.closeUntil(end);
         appliedTime = Math.max(appliedTime, end - 1);
         return hasTicks();
+    }
+
+    /** Notes how far the newest tick was behind the watermark when it came, as those of a delayed feed are. */
+    public void arrivedAt(long watermark) {
+        delay = Math.max(newestTime, watermark) - newestTime;
+    }
+
+    /** By so many milliseconds the time of this instrument follows the watermark. */
+    public long delay() {
+        return delay;
+    }
+
+    /** The watermark at which the next bar closes that engines see, or the largest long if there is none. */
+    public long closingWatermark() {
+        long end = bars.nextClose();
+        return end > Long.MAX_VALUE - delay ? Long.MAX_VALUE : end + delay;
     }
 
     private static boolean isValid(long time, long price, long size) {
@@ -322,6 +339,9 @@ public final class InstrumentState {
         newestTime = snapshot.number("newest time", newestTime);
         newestTrade = snapshot.number("newest trade", newestTrade);
         missing = snapshot.number("missing", missing);
+        if (snapshot.since(3)) {
+            delay = snapshot.number("delay", delay);
+        }
         source = snapshot.value("source", source);
         units.transfer(snapshot);
         trades.transfer(snapshot);
