@@ -20,6 +20,8 @@ _WAITING_EVENTS = 10_000
 _BARS_TOGETHER = 0.1
 # Cash and equity cost a call, so they are kept for so many seconds unless an order has an event.
 _MONEY_KEPT = 1.0
+# A change has come too late. The last event of the order says so.
+_ENDED = "unknown-order"
 
 
 def trade(strategy: Strategy, bourse: Bourse) -> None:
@@ -109,18 +111,16 @@ class _LiveMarket:
                 self._bourse.cancel_all(subject)
             elif kind == "cancel":
                 self._bourse.cancel(_reference(subject))
-            elif subject in self._desk.orders:
-                self._bourse.replace(_reference(subject), **command[2])
             else:
-                raise Problem(404, "unknown-order", "The order is not open")
+                self._bourse.replace(_reference(subject), **command[2])
         except Problem as problem:
             # If nobody knows what became of a command, the strategy must not go on as if it had failed.
             if kind == "cancel-all" or problem.status in (0, 401, 504):
                 raise
-            name = subject["clientOrderId"] if kind == "place" else subject
-            symbol = self._desk.orders[name].symbol if name in self._desk.orders else ""
-            event = "rejected" if kind == "place" else kind + "-rejected"
-            self._refusals.append(["order", name, symbol, _now(), event, str(problem)])
+            if kind == "place" or problem.code != _ENDED:
+                order = self._desk.orders[subject["clientOrderId"] if kind == "place" else subject]
+                event = "rejected" if kind == "place" else "change-rejected"
+                self._refusals.append(["order", order.id, order.symbol, _now(), event, str(problem)])
 
     def money(self) -> tuple[float, float]:
         if self._money is None or time.monotonic() > self._money[0]:
@@ -230,7 +230,7 @@ class _LiveMarket:
 def _terms(name: str, moment: int, event: str, order: Json) -> Event:
     price, stop = (float(order[field]) if field in order else None for field in ("price", "stopPrice"))
     return ["order", name, order["symbol"], moment, event, order.get("reason", ""), order["side"],
-            float(order.get("remainingQuantity", order["quantity"])), price, stop]
+            float(order.get("remainingQuantity") or order["quantity"]), price, stop]
 
 
 def _name(order: Json, number: str) -> str:

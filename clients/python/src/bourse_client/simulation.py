@@ -27,6 +27,7 @@ from .strategy import NEVER, Desk, Strategy, subscription
 if TYPE_CHECKING:
     import pandas
 
+_ROWS_DROPPED = 3  # The table `rejects` has them.
 _decode = json.JSONDecoder().raw_decode
 
 
@@ -35,7 +36,7 @@ class SimulationError(Exception):
 
 
 class Results:
-    """The tables of a backtest as DataFrames, by the names of their files: `results.fills`, `results.equity`.
+    """The tables of a backtest as DataFrames, by the names of their files: `results.trades`, `results.equity`.
 
     Times are Timestamps in UTC. It needs pandas.
     """
@@ -242,7 +243,7 @@ class Simulation(Run):
 
 
 def backtest(strategy: Strategy | str | Path, *files: str | Path, **options: Any) -> Results:
-    """Runs a strategy, or the file of one, with the arguments of `Simulation`. `start` and `end` are --from and --to.
+    """Runs a strategy, or the file of one, with the arguments of `Simulation`. `from_` stands for --from.
 
     With a file, `param={"fall": [0.01, 0.02]}` and `seeds=range(100)` make a sweep, whose table is `results.sweep`.
     """
@@ -253,7 +254,7 @@ def backtest(strategy: Strategy | str | Path, *files: str | Path, **options: Any
     with tempfile.TemporaryDirectory(prefix="bourse") as folder:
         options = {"out": Path(folder, "result"), **options, "strategy": strategy}
         done = subprocess.run(_command(files, options), stdout=subprocess.DEVNULL)
-        if done.returncode:
+        if done.returncode not in (0, _ROWS_DROPPED):
             raise SimulationError(f"bourse has ended with the code {done.returncode}, see its message above")
         return Results(options["out"])
 
@@ -264,9 +265,11 @@ def _command(files: Iterable[str | Path], options: Json) -> list[str]:
         raise SimulationError("there is no ./bourse, and none on the PATH: set BOURSE to the path of that program")
     command = [program, "backtest"]
     for name, value in _given(**options).items():
-        option = "--" + {"start": "from", "end": "to"}.get(name, name).replace("_", "-")
+        option = "--" + name.rstrip("_").replace("_", "-")
         if isinstance(value, Mapping):
             command += [f"{option}={key}={_text(each)}" for key, each in value.items()]
+        elif name == "replay" and isinstance(value, (list, tuple)):
+            command += [f"{option}={each}" for each in value]
         elif value is not False:
             command.append(option if value is True else f"{option}={_text(value)}")
     return [*command, "--", *map(str, files)]
@@ -290,6 +293,6 @@ def _table(file: Path) -> pandas.DataFrame:
 
     table = pandas.read_csv(file, dtype={"symbol": str}, keep_default_na=False, na_values=[""])
     for name in table.columns:
-        if name in ("time", "opened", "closed"):
+        if name in ("time", "signal_time", "entry_time", "exit_time"):
             table[name] = pandas.to_datetime(table[name].astype("Int64"), unit="ms", utc=True)
     return table

@@ -104,7 +104,7 @@ class Fill(NamedTuple):
 
 
 class OrderEvent(NamedTuple):
-    """`event` is accepted, replaced, triggered, cancelled, rejected, replace-rejected or cancel-rejected."""
+    """`event` is accepted, replaced, triggered, cancelled, rejected or change-rejected."""
 
     order: str
     symbol: str
@@ -241,11 +241,11 @@ class Strategy:
 
     def replace(self, order: str, quantity: Amount | None = None, price: Amount | None = None, **fields: Any) -> None:
         """Changes an open order. What you leave out stays. The quantity includes the filled part."""
-        self._desk.replace(order, _given(quantity=quantity, price=price, **fields))
+        self._desk.change("replace", order, _given(quantity=quantity, price=price, **fields))
 
     def cancel(self, order: str) -> None:
-        """Cancels an order. It can still trade until `on_order` says that it is cancelled."""
-        self._desk.market.send(["cancel", order])
+        """Cancels an order. It can still trade until `on_order` says so. For one that has ended, it does nothing."""
+        self._desk.change("cancel", order, None)
 
     def cancel_all(self, symbol: str | None = None) -> None:
         """Cancels all open orders of the account, or those in one instrument."""
@@ -324,10 +324,14 @@ class Desk:
                 missing -= _decimal("quantity", order.quantity) * (1 if order.side == "buy" else -1)
         return self.place(symbol, "buy" if missing > 0 else "sell", {"quantity": abs(missing)}) if missing else None
 
-    def replace(self, name: str, fields: Json) -> None:
-        """Sends a change. If the order has ended, the market will say so."""
+    def change(self, kind: str, name: str, fields: Json | None) -> None:
+        """Sends a change, unless the strategy was told that the order has ended."""
+        if not isinstance(name, str):
+            raise ValueError(f"order: {name!r} is not allowed, allowed is an id as buy and sell return it")
         order = self.orders.get(name)
-        self.market.send(["replace", name, self._exact(order.symbol, order.side, fields) if order else {}])
+        if order:
+            terms = [] if fields is None else [self._exact(order.symbol, order.side, fields)]
+            self.market.send([kind, name, *terms])
 
     def _exact(self, symbol: str, side: Side, fields: Json) -> Json:
         tick, lot = self.steps(symbol)
@@ -406,7 +410,7 @@ class Desk:
             self.orders[event.order] = Order(event.order, event.symbol, *terms)
         elif event.event in ("cancelled", "rejected"):
             self.orders.pop(event.order, None)
-        if event.event.endswith("rejected") and not event.reason.startswith("unknown-order"):
+        if event.event.endswith("rejected") and event.reason != "before-the-start":
             self.rejected += 1
             if self.rejected <= _WARNINGS:
                 more = " Further ones are not printed." if self.rejected == _WARNINGS else ""

@@ -1,5 +1,6 @@
 package dev.bourse.cli;
 
+import dev.bourse.cli.strategy.TradeCommand;
 import dev.bourse.classification.registry.EngineCommand;
 import dev.bourse.cli.analyse.AnalyseCommand;
 import dev.bourse.cli.backtest.BacktestCommand;
@@ -63,6 +64,7 @@ public final class Bourse implements Runnable {
                             StatusCommand.class,
                             MulticastCommand.class,
                             EngineCommand.class,
+                            TradeCommand.class,
                             SqlCommand.class,
                             ReportCommand.class)),
             new Section(

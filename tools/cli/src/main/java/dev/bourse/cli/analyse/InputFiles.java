@@ -1,5 +1,7 @@
 package dev.bourse.cli.analyse;
 
+import dev.bourse.data.replay.ReplayFiles;
+import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.data.file.FileOptions;
 import dev.bourse.data.file.ReadListener;
 import dev.bourse.data.file.Recording;
@@ -98,6 +100,11 @@ public final class InputFiles {
      */
     public Recording read(Map<String, String> settings, ReadListener listener) throws IOException {
         return Recording.read(paths, options(settings), new LocalInstruments(Universe.EMPTY, true), listener);
+    }
+
+    /** Reads recordings of order books, with the same options. No symbols mean all. */
+    public MarketRecording replay(List<Path> recordings, List<String> symbols) throws IOException {
+        return ReplayFiles.open(recordings, Set.copyOf(symbols), options(Map.of()));
     }
 
     private FileOptions options(Map<String, String> settings) {

@@ -42,7 +42,7 @@ public final class InputReport implements ReadListener, AutoCloseable {
     }
 
     @Override
-    public void progress(String step, long ticks, long total) {
+    public synchronized void progress(String step, long ticks, long total) {
         progress.show(step, ticks, total);
     }
 

@@ -71,6 +71,16 @@ public final class NamedEngines implements AutoCloseable {
         }
     }
 
+    /** No engine at all. */
+    public static NamedEngines none() {
+        return new NamedEngines();
+    }
+
+    /** Whether there is no engine. */
+    public boolean isEmpty() {
+        return all.isEmpty();
+    }
+
     private static boolean isFile(String name) {
         return name.contains(".");
     }

@@ -144,6 +144,15 @@ public final class StateReplay {
      * that there and returns false.
      */
     public boolean apply(FileTick tick, Recording recording) {
+        boolean applied = apply(tick);
+        if (!applied) {
+            recording.drop(tick, RecordVerdict.NOT_APPLIED, REFUSAL);
+        }
+        return applied;
+    }
+
+    /** As {@link #apply(FileTick, Recording)}, for a further reader of a recording, which reports nothing. */
+    public boolean apply(FileTick tick) {
         long time = tick.millis();
         closeUntil(time);
         if (TickFlags.opensBar(tick.flags)) {
@@ -157,15 +166,11 @@ public final class StateReplay {
         if (TickFlags.closesBar(tick.flags)) {
             closingEnd = time + 1;
         }
-        boolean applied = tick(tick.instrument, time, tick.price, tick.size, tick.flags);
-        if (!applied) {
-            recording.drop(tick, RecordVerdict.NOT_APPLIED, REFUSAL);
-        }
-        return applied;
+        return tick(tick.instrument, time, tick.price, tick.size, tick.flags);
     }
 
     /** Goes through the moments at which something ends: bars of the files, intervals of topics, bars of ticks. */
-    private void closeUntil(long time) {
+    public void closeUntil(long time) {
         for (long end = nextClose(); end <= time; end = nextClose()) {
             closingEnd = end;
             if (derived.nextClose() == end) {
@@ -179,7 +184,8 @@ public final class StateReplay {
         }
     }
 
-    private long nextClose() {
+    /** The next time for {@link #closeUntil} in milliseconds, or the largest long. */
+    public long nextClose() {
         return Math.min(closingEnd, Math.min(derived.nextClose(), nextBarEnd));
     }
 

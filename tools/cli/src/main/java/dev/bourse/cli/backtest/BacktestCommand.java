@@ -1,22 +1,20 @@
 package dev.bourse.cli.backtest;
 
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.IModelTransformer;
+import dev.bourse.cli.simulate.CrowdOptions;
+import java.util.stream.Stream;
+import java.util.LinkedHashMap;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.InputFiles;
-import dev.bourse.cli.analyse.InputReport;
 import dev.bourse.cli.analyse.NamedEngines;
 import dev.bourse.cli.analyse.ResultFolder;
-import dev.bourse.data.file.Recording;
 import dev.bourse.simulation.backtest.Backtest;
-import dev.bourse.simulation.backtest.BacktestResult;
 import dev.bourse.simulation.backtest.BacktestTerms;
-import dev.bourse.simulation.backtest.FileMarket;
-import dev.bourse.simulation.backtest.RecordedInstrument;
 import dev.bourse.simulation.backtest.TradingStrategy;
-import dev.bourse.simulation.backtest.report.ReportPage;
 import dev.bourse.tables.TableFormat;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -25,7 +23,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,26 +30,40 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code bourse backtest --engine E FILE...}: trades the signals of an engine in a recorded market. */
+/** {@code bourse backtest}: lets a strategy trade against files, a recording of books, or the crowd. */
 @Command(
         name = "backtest",
         description = {
-            "Trades the signals of an engine in recorded files.",
+            "Trades a strategy, or the signals of an engine, in files, in a replay or against the crowd.",
             "It writes trades, equity, measures and report.html. The exit codes are those of analyse."
-        })
+        },
+        modelTransformer = BacktestCommand.OptionalFiles.class)
 public final class BacktestCommand implements Callable<Integer> {
-    private static final String PAGE = "report.html";
-    private static final String LINE = "%-20s %s%n";
+    private static final List<String> OF_CROWD = List.of("--scenario", "--days", "--start");
+    private static final List<String> OF_BUILT_IN = List.of("--long", "--short", "--hold", "--quantity");
+    private static final List<String> OF_RECORDINGS = List.of("--date", "--symbol", "--max-ratio");
 
     @Spec
     private @Nullable CommandSpec spec;
 
     @Option(
+            names = "--strategy",
+            paramLabel = "FILE",
+            description = "A strategy in Python (.py), or a jar with a TradingStrategy (default: follow the engine).")
+    private @Nullable Path strategy;
+
+    @Option(
             names = "--engine",
             paramLabel = "ENGINE",
-            required = true,
             description = "The engine: range, crossover, reversion, or a .py or .onnx file.")
-    private String engine = "";
+    private List<String> engines = List.of();
+
+    @Option(
+            names = "--replay",
+            paramLabel = "FILE",
+            arity = "1..*",
+            description = "Trades in a recording of order books. Without it and without files, the crowd trades.")
+    private List<Path> recordings = List.of();
 
     @Option(names = "--out", paramLabel = "DIR", description = "Folder of the output files (default: result).")
     private Path directory = Path.of("result");
@@ -76,10 +87,28 @@ public final class BacktestCommand implements Callable<Integer> {
     @Mixin
     private final InputFiles input = new InputFiles();
 
+    @Mixin
+    private final CrowdOptions crowd = new CrowdOptions();
+
+    @Mixin
+    private final SweepOptions sweep = new SweepOptions();
+
+    /** Other commands need files. This one has other markets too. */
+    static final class OptionalFiles implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            PositionalParamSpec files = command.positionalParameters().getFirst();
+            return command.remove(files)
+                    .addPositional(files.toBuilder().arity("0..*").required(false).build());
+        }
+    }
+
     @Override
     public Integer call() throws IOException {
-        try (NamedEngines engines = NamedEngines.load(List.of(engine), analysis)) {
-            return run(engines, Objects.requireNonNull(spec).commandLine().getOut());
+        refuseOptionsOfOthers();
+        input.checkOutput(directory);
+        try (NamedEngines followed = isPython() ? NamedEngines.none() : NamedEngines.load(engines, analysis)) {
+            return run(followed);
         } catch (ArithmeticException overflow) {
             throw new IllegalArgumentException(
                     "a number does not fit (" + overflow.getMessage()
@@ -88,78 +117,93 @@ public final class BacktestCommand implements Callable<Integer> {
         }
     }
 
-    private int run(NamedEngines engines, PrintWriter out) throws IOException {
+    private boolean isPython() {
+        return sweep.socket().isPresent() || String.valueOf(strategy).endsWith(".py");
+    }
+
+    private boolean isCrowd() {
+        return input.paths().isEmpty() && recordings.isEmpty();
+    }
+
+    private CommandSpec spec() {
+        return Objects.requireNonNull(spec);
+    }
+
+    private void refuseOptionsOfOthers() {
+        boolean files = !input.paths().isEmpty();
+        if (!isPython() && engines.size() != 1) {
+            throw new IllegalArgumentException(
+                    "backtest needs --strategy with a .py file, or one --engine, './bourse backtest --help' shows how");
+        }
+        refuse(files, List.of("--replay"), "together with files");
+        refuse(!isCrowd(), OF_CROWD, "with files or --replay, since it describes the crowd");
+        refuse(!files, List.of("--slippage-bps"), "without files, since the order book has the real slippage");
+        refuse(!files, namesOf("input").filter(name -> isCrowd() || !OF_RECORDINGS.contains(name)).toList(), "without files");
+        refuse(strategy != null || isPython(), OF_BUILT_IN, "with --strategy, which decides what to trade");
+        refuse(!isPython(), namesOf("sweep").toList(), "without a strategy in Python");
+        refuse(!isPython() && !isCrowd(), List.of("--seed"), "here, since nothing is left to chance");
+        refuse(!isPython() && files, List.of("--symbols"), "with files and without a strategy in Python");
+        refuse(crowd.hasSeed(), List.of("--seeds"), "together with --seed");
+        refuse(
+                sweep.socket().isPresent(),
+                List.of("--strategy", "--param", "--seeds", "--jobs", "--python", "--timeout"),
+                "for a strategy that runs in your own process, give the path of its file");
+    }
+
+    private Stream<String> namesOf(String mixin) {
+        return spec().mixins().get(mixin).options().stream().map(OptionSpec::longestName);
+    }
+
+    private void refuse(boolean condition, List<String> options, String where) {
+        for (String option : options) {
+            if (condition && spec().commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new IllegalArgumentException(option + " is not allowed " + where);
+            }
+        }
+    }
+
+    private int run(NamedEngines followed) throws IOException {
         BacktestTerms plain = trading.terms(analysis.rules().calendar());
-        var period = new SignalReplay.Period(account.from(plain.calendar()), account.to(plain.calendar()));
-        input.checkOutput(directory);
+        var period = new BacktestRun.Period(account.from(plain.calendar()), account.to(plain.calendar()));
+        // Only the crowd has a seed that is drawn, so that other runs always give the same bytes.
+        long seed = isCrowd() || crowd.hasSeed() ? crowd.seed() : 0;
+        List<PythonSweep.Case> cases = sweep.cases(seed);
         try (ResultFolder results = new ResultFolder(directory);
-                InputReport report = new InputReport(
-                        results.unfinished(), Objects.requireNonNull(spec).commandLine());
-                Recording recording = input.read(analysis.settings(), report)) {
-            RecordingSurvey survey = RecordingSurvey.of(recording, plain.calendar());
-            List<RecordedInstrument> instruments = survey.instruments();
-            BacktestTerms terms = account.apply(
-                    plain,
-                    instruments.stream().map(each -> each.instrument().symbol()).toList());
-            ReportPage page = new ReportPage();
-            TradingStrategy strategy;
-            BacktestResult result;
-            List<String> traded;
-            try (BacktestFiles files = new BacktestFiles(results.unfinished(), formats, page)) {
-                FileMarket market = new FileMarket(instruments, terms, files);
-                traded = market.broker().account().investments();
-                strategy = trading.strategy(engines.signalClasses(), Math.max(1, traded.size()), account.invested());
-                Backtest backtest = new Backtest(market.broker(), terms, strategy);
-                result = new SignalReplay(recording, analysis, engines, market, backtest, period, page).run();
-                files.write(result);
+                BacktestMarket market = open(results.unfinished())) {
+            var setup = new BacktestRun.Setup(market, account.apply(plain, market.symbols()), period);
+            Map<String, String> terms = trading.describe();
+            terms.putAll(account.describe());
+            terms.putAll(new TreeMap<>(analysis.settings()));
+            var report = new BacktestReport(setup, results, directory, formats, terms, spec().commandLine().getOut());
+            var python = new PythonBacktest(report, analysis, engines, crowd.symbols());
+            if (sweep.socket().isPresent()) {
+                python.serve(sweep.socket().get(), seed);
+            } else if (isPython()) {
+                python.run(Objects.requireNonNull(strategy), cases, sweep);
+            } else {
+                follow(followed, report, seed);
             }
-            int code = report.conclude(recording.report());
-            if (result.months().isEmpty() && (period.from() != 0 || period.to() != Long.MAX_VALUE)) {
-                throw new IllegalArgumentException("the files have no prices between --from and --to");
-            }
-            result = result.withWarnings(untraded(result, Set.copyOf(traded))).withWarnings(survey.warnings());
-            Map<String, String> described = describe(strategy);
-            String title = "Backtest of " + Path.of(engine).getFileName();
-            Files.writeString(
-                    results.unfinished().resolve(PAGE),
-                    page.html(title, described, result, terms.calendar().zone()));
-            results.publish();
-            print(described, result, out);
-            return code;
+            return market.conclude();
         }
     }
 
-    private static List<String> untraded(BacktestResult result, Set<String> traded) {
-        long untraded = result.instruments().stream()
-                .filter(each -> each.orders() == 0 && traded.contains(each.symbol()))
-                .count();
-        return untraded == 0
-                ? List.of()
-                : List.of("Instruments without an order: " + untraded + ". They had no signal to trade, or their"
-                        + " position is below the smallest size (see --quantity, --leverage and --size-decimals).");
-    }
-
-    private Map<String, String> describe(TradingStrategy strategy) {
-        Map<String, String> described = trading.describe(strategy);
-        described.putAll(account.describe());
-        described.put(
-                "Files",
-                input.paths().stream()
-                        .map(path -> String.valueOf(path.getFileName()))
-                        .collect(Collectors.joining(", ")));
-        described.putAll(new TreeMap<>(analysis.settings()));
-        return described;
-    }
-
-    private void print(Map<String, String> described, BacktestResult result, PrintWriter out) {
-        out.println();
-        described.forEach((name, text) -> out.printf(LINE, name, text));
-        out.println();
-        result.measures().forEach((measure, value) -> out.printf(LINE, measure.label(), measure.format(value)));
-        if (!result.warnings().isEmpty()) {
-            out.println();
-            result.warnings().forEach(warning -> out.println("warning   " + warning));
+    private BacktestMarket open(Path folder) throws IOException {
+        if (isCrowd()) {
+            return FlowMarket.of(crowd, analysis);
         }
-        out.printf("%nThe charts are in %s, and the tables beside it.%n", directory.resolve(PAGE));
+        return recordings.isEmpty()
+                ? new RecordedFiles(input, analysis, folder, spec().commandLine())
+                : FlowMarket.of(input.replay(recordings, crowd.symbols()), recordings, analysis);
+    }
+
+    private void follow(NamedEngines followed, BacktestReport report, long seed) throws IOException {
+        Map<String, String> described = new LinkedHashMap<>();
+        BacktestRun.Traders traders = broker -> {
+            int traded = Math.max(1, broker.account().investments().size());
+            TradingStrategy made = trading.strategy(strategy, followed.signalClasses(), traded, account.invested());
+            described.putAll(trading.describe(made));
+            return new SignalTrader(new Backtest(broker, report.setup().terms(), made), broker);
+        };
+        report.run(String.valueOf(Path.of(engines.getFirst()).getFileName()), seed, followed, traders, () -> described);
     }
 }

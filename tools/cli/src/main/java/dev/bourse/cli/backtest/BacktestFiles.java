@@ -1,5 +1,6 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.simulation.backtest.report.ReportPage;
 import dev.bourse.market.message.Signal;
 import dev.bourse.simulation.backtest.BacktestListener;
 import dev.bourse.simulation.backtest.BacktestResult;
@@ -51,17 +52,21 @@ final class BacktestFiles implements BacktestListener, AutoCloseable {
 
     private final Path directory;
     private final Set<TableFormat> formats;
-    private final BacktestListener page;
+    private final ReportPage page;
     private final List<TableWriter> open = new ArrayList<>();
     private final List<TableWriter> trades;
     private final List<TableWriter> equity;
 
-    BacktestFiles(Path directory, Set<TableFormat> formats, BacktestListener page) throws IOException {
+    BacktestFiles(Path directory, Set<TableFormat> formats, ReportPage page) throws IOException {
         this.directory = directory;
         this.formats = formats;
         this.page = page;
         this.trades = create("trades", TRADES);
         this.equity = create("equity", EQUITY);
+    }
+
+    ReportPage page() {
+        return page;
     }
 
     @Override

@@ -1,5 +1,10 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.simulation.backtest.Broker;
+import dev.bourse.cli.strategy.BarPrices;
+import dev.bourse.cli.strategy.BacktestTrader;
+import java.util.HashMap;
+import java.util.Map;
 import dev.bourse.classification.evaluation.ReplayedEngines;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.NamedEngines;
@@ -12,11 +17,8 @@ import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.partition.Partitions;
-import dev.bourse.simulation.backtest.Backtest;
-import dev.bourse.simulation.backtest.BacktestResult;
 import dev.bourse.simulation.backtest.ClosedBar;
 import dev.bourse.simulation.backtest.FileMarket;
-import dev.bourse.simulation.backtest.report.ReportPage;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
@@ -29,27 +31,35 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes ticks and their signals to a backtest. Engines work in batches, so ticks wait here until their signals are
- * known. The backtest gets each signal directly after its tick, and those of a close after the bars of all instruments.
+ * Passes ticks and their signals to a trader. Engines work in batches, so ticks wait here until their signals are
+ * known. The trader gets each signal directly after its tick, and those of a close after the bars of all instruments.
  */
 final class SignalReplay implements StateReplay.Listener {
     private static final int MAX_WAITING = 4_096;
+    private static final long MICROS = 1_000;
 
     private final Recording recording;
     private final FileMarket market;
-    private final Backtest backtest;
-    private final Period period;
-    private final ReportPage page;
+    private final BacktestRun run;
+    private final BacktestTrader trader;
+    private final BacktestRun.Period period;
     private final StateReplay states;
     private final ReplayedEngines engines;
     private final List<Runnable> waiting = new ArrayList<>();
     private final Deque<Signal> signals = new ArrayDeque<>();
     private final BarParts parts = new BarParts();
     private @Nullable BigDecimal last;
+    private final Map<String, Long> barStarts = new HashMap<>();
+    private final Map<String, List<BigDecimal>> bids = new HashMap<>();
+    private final Map<String, List<BigDecimal>> asks = new HashMap<>();
     private boolean started;
+    /** The millisecond of the last event. The trader has had its turns for all earlier ones. */
+    private long moment = Long.MIN_VALUE;
 
-    /** Trading begins at {@code from}, and the data ends before {@code to}. Both are milliseconds since 1970. */
-    record Period(long from, long to) {}
+    /** Leaves the recording early. */
+    private static final class Stopped extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
 
     /** Joins the ticks with which a bar ends. They come one after the other. */
     private static final class BarParts {
@@ -79,12 +89,13 @@ final class SignalReplay implements StateReplay.Listener {
         }
     }
 
-    SignalReplay(Recording recording, AnalysisOptions options, NamedEngines named, FileMarket market, Backtest backtest, Period period, ReportPage page) {
+    SignalReplay(Recording recording, AnalysisOptions options, FileMarket market, BacktestRun run) {
         this.market = market;
-        this.period = period;
         this.recording = recording;
-        this.backtest = backtest;
-        this.page = page;
+        this.run = run;
+        this.period = run.period();
+        this.trader = run.trader();
+        NamedEngines named = run.engines();
         this.states = new StateReplay(new Partitions(1), options, named, recording.universe(), this);
         this.engines = named.replay(states, (signal, state) -> {
             if (isTraded(signal.instrument())) {
@@ -93,19 +104,28 @@ final class SignalReplay implements StateReplay.Listener {
         });
     }
 
-    BacktestResult run() throws IOException {
-        recording.replay(this::apply);
-        states.finish();
-        trade();
-        return market.finish();
+    /** @param reports whether the recording hears of the ticks that are refused, which only one of its readers may say */
+    void run(boolean reports) throws IOException {
+        try {
+            recording.replay(tick -> apply(tick, reports));
+            states.finish();
+            trade();
+            if (moment == Long.MIN_VALUE) {
+                trader.begin(0);
+            } else {
+                turnsBefore(moment + 1);
+            }
+        } catch (Stopped _) {
+            // The trader wants no more.
+        }
     }
 
-    private void apply(FileTick tick) {
+    private void apply(FileTick tick, boolean reports) {
         if ((TickFlags.opensBar(tick.flags) ? tick.barEnd() - 1 : tick.millis()) >= period.to()) {
             return;
         }
         last = null;
-        if (states.apply(tick, recording)) {
+        if (reports ? states.apply(tick, recording) : states.apply(tick)) {
             add(recording.universe().byId(tick.instrument).orElseThrow(), tick);
         }
         if (waiting.size() >= MAX_WAITING) {
@@ -119,12 +139,16 @@ final class SignalReplay implements StateReplay.Listener {
         if (TickFlags.opensBar(tick.flags)) {
             long end = tick.barEnd();
             long volume = volume(tick);
-            waiting.add(() -> at(time).barOpens(instrument, time, end, price, volume));
+            waiting.add(() -> {
+                at(time).barOpens(instrument, time, end, price, volume);
+                barStarts.put(instrument.symbol(), time);
+            });
         } else if (TickFlags.closesBar(tick.flags)) {
             ClosedBar bar = parts.close(tick);
             waiting.add(() -> {
                 at(time).barCloses(instrument, time, bar);
-                chart(instrument, time, BigDecimal.valueOf(price, instrument.priceDecimals()));
+                chart(instrument, time, price(instrument, price));
+                passBar(instrument, time, bar);
             });
         } else if (TickFlags.isTrade(tick.flags) && TickFlags.isBarPart(tick.flags)) {
             parts.add(tick);
@@ -133,19 +157,93 @@ final class SignalReplay implements StateReplay.Listener {
         }
     }
 
-    /** The market for an event. The strategy starts before the first one of the period. */
+    /** The market for an event, after the trader has had its turns before it. */
     private FileMarket at(long time) {
+        if (moment == Long.MIN_VALUE) {
+            advance(time);
+            trader.begin(time * MICROS);
+            moment = time;
+        }
+        turnsBefore(time);
+        moment = time;
+        startBy(time);
+        return market;
+    }
+
+    /** Between two events, the trader has a turn for each timer and bar, and when one of its commands has arrived. */
+    private void turnsBefore(long time) {
+        while (moment < time) {
+            advance(moment);
+            long due = trader.due();
+            trader.turn(Math.floorDiv(due, MICROS) == moment ? due : moment * MICROS);
+            if (!trader.isRunning()) {
+                throw new Stopped();
+            }
+            long arrived = Math.floorDiv(market.broker().nextArrival(), MICROS) + 1;
+            long next = Math.min(Math.floorDiv(trader.due(), MICROS), arrived);
+            moment = Math.clamp(next, moment + 1, time);
+        }
+    }
+
+    private void advance(long time) {
+        startBy(time);
+        market.advance(time);
+    }
+
+    /** The trader starts before the first event of the period. */
+    private void startBy(long time) {
         if (!started && time >= period.from()) {
             started = true;
             market.advance(period.from());
-            backtest.start();
+            trader.start();
         }
-        return market;
     }
 
     private void chart(Instrument instrument, long time, BigDecimal price) {
         if (started) {
-            page.price(instrument.symbol(), time, price);
+            run.chart(instrument.symbol(), time, price);
+        }
+    }
+
+    private static BigDecimal price(Instrument instrument, long units) {
+        return BigDecimal.valueOf(units, instrument.priceDecimals());
+    }
+
+    private static BigDecimal size(Instrument instrument, long units) {
+        return BigDecimal.valueOf(Math.max(0, units), instrument.sizeDecimals());
+    }
+
+    private void passBar(Instrument of, long time, ClosedBar bar) {
+        if (trader.follows(of.symbol())) {
+            trader.bar(
+                    of.symbol(),
+                    barStarts.getOrDefault(of.symbol(), time) * MICROS,
+                    (time + 1) * MICROS,
+                    new BarPrices(
+                            price(of, bar.open()),
+                            price(of, bar.high()),
+                            price(of, bar.low()),
+                            price(of, bar.close()),
+                            size(of, bar.volume())));
+        }
+    }
+
+    private void passTick(Instrument of, long time, long price, long size, int flags) {
+        String symbol = of.symbol();
+        if (TickFlags.kind(flags) == TickFlags.SPLIT) {
+            Broker broker = market.broker();
+            trader.position(symbol, broker.account().position(broker.instrumentId(symbol)));
+        } else if (TickFlags.isTrade(flags) && TickFlags.setsLast(flags) && trader.follows(symbol)) {
+            boolean hasSide = TickFlags.isBuy(flags) || TickFlags.isSell(flags);
+            trader.trade(
+                    symbol, time * MICROS, price(of, price), size(of, size), hasSide ? TickFlags.aggressor(flags) : null);
+        } else if (TickFlags.isQuote(flags) && trader.depth() > 0 && trader.follows(symbol)) {
+            List<BigDecimal> level = (flags & TickFlags.EMPTY) == 0 ? List.of(price(of, price), size(of, size)) : List.of();
+            (TickFlags.kind(flags) == TickFlags.BID ? bids : asks).put(symbol, level);
+            if ((flags & TickFlags.ASK_FOLLOWS) == 0) {
+                trader.book(
+                        symbol, time * MICROS, bids.getOrDefault(symbol, List.of()), asks.getOrDefault(symbol, List.of()));
+            }
         }
     }
 
@@ -158,6 +256,7 @@ final class SignalReplay implements StateReplay.Listener {
         BigDecimal lastPrice = last;
         waiting.add(() -> {
             at(time).tick(instrument, time, price, size, flags);
+            passTick(instrument, time, price, size, flags);
             if (lastPrice != null) {
                 chart(instrument, time, lastPrice);
                 if (TickFlags.isQuote(flags)) {
@@ -202,7 +301,7 @@ final class SignalReplay implements StateReplay.Listener {
 
     private void passSignals(Predicate<Signal> isDue) {
         while (!signals.isEmpty() && isDue.test(signals.element())) {
-            backtest.signal(signals.remove());
+            trader.signal(signals.remove());
         }
     }
 

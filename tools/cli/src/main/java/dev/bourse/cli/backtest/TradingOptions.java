@@ -57,10 +57,7 @@ final class TradingOptions {
             description = "Size of a position (default: an equal share of the equity).")
     private @Nullable BigDecimal quantity;
 
-    @Option(names = "--strategy", paramLabel = "JAR", description = "Your own TradingStrategy.")
-    private @Nullable Path jar;
-
-    @Option(names = "--latency", paramLabel = "TIME", description = "From a signal to the market (default: 10ms).")
+    @Option(names = "--latency", paramLabel = "TIME", description = "From a decision to the market (default: 10ms).")
     private String latency = "10ms";
 
     @Option(names = "--fee-bps", paramLabel = "N", description = "Fee in basis points of the value (default: 1).")
@@ -103,11 +100,12 @@ final class TradingOptions {
     /**
      * Creates the strategy.
      *
+     * @param jar has a strategy in Java, or is null for the built-in one
      * @param classes the classes of the engine
      * @param invested how many times the equity all positions together are worth
      * @throws IllegalArgumentException if the options do not fit them
      */
-    TradingStrategy strategy(List<String> classes, int instruments, BigDecimal invested) throws IOException {
+    TradingStrategy strategy(@Nullable Path jar, List<String> classes, int instruments, BigDecimal invested) throws IOException {
         if (jar != null) {
             try {
                 return load(jar);
@@ -141,7 +139,7 @@ final class TradingOptions {
         return strategy;
     }
 
-    /** The strategy and the terms for people, by name. */
+    /** A strategy of signals for people, by name. */
     Map<String, String> describe(TradingStrategy strategy) {
         Map<String, String> lines = new LinkedHashMap<>();
         if (strategy instanceof FollowSignals follow) {
@@ -153,6 +151,12 @@ final class TradingOptions {
         } else {
             lines.put("Strategy", strategy.getClass().getName());
         }
+        return lines;
+    }
+
+    /** The terms for people, by name. */
+    Map<String, String> describe() {
+        Map<String, String> lines = new LinkedHashMap<>();
         lines.put("Cash", cash.toPlainString());
         lines.put("Latency", latency);
         lines.put("Fee rates", feeBps + " bps, as maker " + fees().makerBps() + " bps, plus " + feePerUnit + " a unit");
@@ -177,7 +181,7 @@ final class TradingOptions {
                                 + TradingStrategy.class.getName()));
     }
 
-    private static Duration duration(String option, String text) {
+    static Duration duration(String option, String text) {
         try {
             return Durations.parse(text);
         } catch (IllegalArgumentException invalid) {

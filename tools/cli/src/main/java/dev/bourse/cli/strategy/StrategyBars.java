@@ -3,7 +3,6 @@ package dev.bourse.cli.strategy;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.Interval;
 import dev.bourse.market.calendar.TradingCalendar;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,22 +11,9 @@ import java.util.TreeMap;
 final class StrategyBars {
     private final BarSize size;
     private final TradingCalendar calendar;
-    private final Map<String, Prices> growing = new TreeMap<>();
+    private final Map<String, BarPrices> growing = new TreeMap<>();
     private long start;
     private long end = Long.MAX_VALUE;
-
-    /** A trade, a bar, or several of them. */
-    record Prices(BigDecimal open, BigDecimal high, BigDecimal low, BigDecimal close, BigDecimal volume) {
-        Prices then(Prices later) {
-            return new Prices(open, high.max(later.high), low.min(later.low), later.close, volume.add(later.volume));
-        }
-
-        /** Times are in microseconds. */
-        void write(StrategyEvents events, String symbol, long start, long end) {
-            events.begin("bar").text(symbol).whole(start).whole(end);
-            events.number(open).number(high).number(low).number(close).number(volume).end();
-        }
-    }
 
     StrategyBars(BarSize size, TradingCalendar calendar) {
         this.size = size;
@@ -40,13 +26,13 @@ final class StrategyBars {
     }
 
     /** Adds prices of a time in microseconds, which is before {@link #end}. */
-    void add(String symbol, long time, Prices prices) {
+    void add(String symbol, long time, BarPrices prices) {
         if (growing.isEmpty()) {
             Interval interval = size.interval(calendar, Instant.ofEpochMilli(Math.floorDiv(time, 1_000)));
             start = interval.start().toEpochMilli() * 1_000;
             end = interval.end().toEpochMilli() * 1_000;
         }
-        growing.merge(symbol, prices, Prices::then);
+        growing.merge(symbol, prices, BarPrices::then);
     }
 
     /** Ends the growing bars. */

@@ -3,7 +3,6 @@ package dev.bourse.cli.strategy;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.message.Signal;
-import dev.bourse.simulation.backtest.BacktestListener;
 import dev.bourse.simulation.backtest.Broker;
 import dev.bourse.simulation.backtest.OrderStatus;
 import dev.bourse.simulator.FlowInstrument;
@@ -17,11 +16,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a strategy in any market. The market passes what happens, and gives the strategy a {@link #turn} after
- * each moment. It then hears all events of that moment at once, and its answer goes to the broker. Times are
- * microseconds since 1970. Used by one thread.
+ * One run of a strategy in Python. In its turn, the strategy hears all events of a moment at once, and its answer goes
+ * to the broker. Used by one thread.
  */
-public final class StrategyDialogue {
+public final class StrategyDialogue implements BacktestTrader {
     /** A strategy that answers each rejection with a new order would otherwise stop the clock for ever. */
     private static final int MAX_TURNS_AT_ONCE = 10_000;
 
@@ -32,11 +30,13 @@ public final class StrategyDialogue {
     private final StrategyOrders orders;
     private final StrategyBars bars;
     private final Set<String> followed = new HashSet<>();
+    private final long seed;
     private final boolean wantsTrades;
     private final boolean wantsBars;
     private State state = State.RUNNING;
     private long wake = Long.MAX_VALUE;
     private long told = Long.MIN_VALUE;
+    private long closedAt = Long.MIN_VALUE;
     private int turnsAtOnce;
 
     private enum State {
@@ -46,7 +46,8 @@ public final class StrategyDialogue {
     }
 
     /** @throws IllegalArgumentException if the strategy follows a symbol that the market does not have */
-    StrategyDialogue(StrategyLink link, StrategyRequest request, Broker broker, TradingCalendar calendar) {
+    public StrategyDialogue(StrategyLink link, StrategyRequest request, Broker broker, TradingCalendar calendar, long seed) {
+        this.seed = seed;
         this.link = link;
         this.request = request;
         this.broker = broker;
@@ -61,45 +62,20 @@ public final class StrategyDialogue {
         }
     }
 
-    /** Passes the events of the account to a listener, and to the dialogue once it exists. */
-    static final class Relay implements BacktestListener {
-        private final BacktestListener results;
-        private @Nullable StrategyDialogue dialogue;
+    @Override
+    public void filled(Fill fill, BigDecimal position) {
+        position(fill.symbol(), position);
+        orders.filled(fill);
+    }
 
-        Relay(BacktestListener results) {
-            this.results = results;
-        }
-
-        StrategyDialogue to(StrategyDialogue made) {
-            dialogue = made;
-            return made;
-        }
-
-        @Override
-        public void filled(Fill fill, BigDecimal position) {
-            results.filled(fill, position);
-            if (dialogue != null) {
-                dialogue.position(fill.symbol(), position);
-                dialogue.orders.filled(fill);
-            }
-        }
-
-        @Override
-        public void ordered(OrderStatus status) {
-            results.ordered(status);
-            if (dialogue != null) {
-                dialogue.orders.changed(status);
-            }
-        }
-
-        @Override
-        public void valued(Valuation valuation) {
-            results.valued(valuation);
-        }
+    @Override
+    public void ordered(OrderStatus status) {
+        orders.changed(status);
     }
 
     /** Describes the market, and takes the strategy's first orders. */
-    void begin(long time, long seed) {
+    @Override
+    public void begin(long time) {
         JsonArray instruments = new JsonArray();
         for (FlowInstrument instrument : broker.instruments()) {
             instruments.add(JsonObject.of(
@@ -110,45 +86,54 @@ public final class StrategyDialogue {
         told = time;
         ask(JsonObject.of("time", time, "seed", seed, "instruments", instruments)
                 .encode());
+        turn(time);
     }
 
-    boolean follows(String symbol) {
+    @Override
+    public boolean follows(String symbol) {
         return followed.contains(symbol);
     }
 
-    /** Whether the strategy wants more of the market. */
-    boolean isRunning() {
+    @Override
+    public int depth() {
+        return request.wants("book") ? request.depth() : 0;
+    }
+
+    @Override
+    public boolean isRunning() {
         return state == State.RUNNING;
     }
 
-    /** The last microsecond that may pass before the next {@link #turn}, because of a timer or of a bar's end. */
-    long due() {
-        return Math.min(wake, bars.end() - 1);
+    /** A timer and the end of a bar come before all else that happens at their time. */
+    @Override
+    public long due() {
+        return Math.min(wake, bars.end()) - 1;
     }
 
-    boolean hasEvents() {
+    @Override
+    public boolean hasEvents() {
         return !events.isEmpty();
     }
 
-    /** @param aggressor null if it is not known */
-    void trade(String symbol, long time, BigDecimal price, BigDecimal quantity, @Nullable String aggressor) {
+    @Override
+    public void trade(String symbol, long time, BigDecimal price, BigDecimal quantity, @Nullable String aggressor) {
         if (wantsTrades) {
             events.begin("trade").text(symbol).whole(time);
             events.number(price).number(quantity).text(aggressor).end();
         }
         if (wantsBars) {
-            bars.add(symbol, time, new StrategyBars.Prices(price, price, price, price, quantity));
+            bars.add(symbol, time, new BarPrices(price, price, price, price, quantity));
         }
     }
 
-    /** A bar of a file has ended. */
-    void bar(String symbol, long start, long end, StrategyBars.Prices prices) {
+    @Override
+    public void bar(String symbol, long start, long end, BarPrices prices) {
         if (!wantsBars) {
             return;
         }
         if (request.bars().isEmpty()) {
             prices.write(events, symbol, start, end);
-            told = Math.max(told, end);
+            closedAt = end;
             return;
         }
         bars.add(symbol, start, prices);
@@ -158,12 +143,21 @@ public final class StrategyDialogue {
         }
     }
 
-    /** Begins the event of a book. The caller adds both sides, and ends it. */
-    StrategyEvents book(String symbol, long time) {
-        return events.begin("book").text(symbol).whole(time);
+    @Override
+    public void book(String symbol, long time, List<BigDecimal> bids, List<BigDecimal> asks) {
+        events.begin("book").text(symbol).whole(time);
+        for (List<BigDecimal> side : List.of(bids, asks)) {
+            events.open();
+            for (int i = 0; i < side.size(); i += 2) {
+                events.open().number(side.get(i)).number(side.get(i + 1)).end();
+            }
+            events.end();
+        }
+        events.end();
     }
 
-    void signal(Signal signal) {
+    @Override
+    public void signal(Signal signal) {
         if (request.wants("signal") && follows(signal.symbol())) {
             events.begin("signal").text(signal.symbol()).whole(signal.cause().time() * 1_000);
             events.text(signal.source().engine()).text(signal.signalClass());
@@ -171,7 +165,8 @@ public final class StrategyDialogue {
         }
     }
 
-    void news(Headline news) {
+    @Override
+    public void news(Headline news) {
         List<String> symbols = news.symbols();
         if (request.wants("news") && (symbols.isEmpty() || symbols.stream().anyMatch(this::follows))) {
             events.begin("news").open();
@@ -180,20 +175,26 @@ public final class StrategyDialogue {
         }
     }
 
-    void position(String symbol, BigDecimal position) {
+    @Override
+    public void position(String symbol, BigDecimal position) {
         events.begin("position").text(symbol).text(position.toPlainString()).end();
     }
 
-    /** All that happens up to and including this time has happened. Tells the strategy, if there is anything. */
-    void turn(long time) {
-        long now = Math.max(told, time);
+    @Override
+    public void turn(long time) {
+        long now = Math.max(Math.max(told, time), closedAt);
         if (time >= bars.end() - 1) {
             now = Math.max(now, bars.end());
             bars.close(events);
         }
-        if (!isRunning() || (events.isEmpty() && now < wake)) {
-            return;
+        now = time >= wake - 1 ? Math.max(now, wake) : now;
+        // An order that is wrong in itself is rejected at once, which gives a further turn.
+        while (isRunning() && (!events.isEmpty() || now >= wake)) {
+            tell(now);
         }
+    }
+
+    private void tell(long now) {
         turnsAtOnce = now == told ? turnsAtOnce + 1 : 0;
         if (turnsAtOnce == MAX_TURNS_AT_ONCE) {
             throw new IllegalArgumentException("the strategy has answered its own orders " + MAX_TURNS_AT_ONCE
@@ -204,17 +205,20 @@ public final class StrategyDialogue {
         ask(events.take(now));
     }
 
-    /** Tells the strategy that the market has ended. Returns whether it wants the results. */
-    boolean end(long time) {
+    @Override
+    public boolean end(long time) {
         if (isRunning()) {
             ask(events.begin("end").end().take(Math.max(told, time)));
         }
         return state == State.FINISHED;
     }
 
-    /** How many new orders were rejected. */
-    long rejected() {
-        return orders.rejected();
+    @Override
+    public List<String> warnings() {
+        return request.events().stream()
+                .filter(kind -> !events.hasHad(kind))
+                .map(kind -> "on_" + kind + " was never called, since this market has had no such event.")
+                .toList();
     }
 
     private void ask(String line) {

@@ -1,5 +1,7 @@
 package dev.bourse.cli.strategy;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.vertx.core.json.Json;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
@@ -7,12 +9,18 @@ import org.jspecify.annotations.Nullable;
 /** Collects the events of a moment as the JSON of one line. Each event is an array that begins with its kind. */
 final class StrategyEvents {
     private final StringBuilder json = new StringBuilder();
+    private final Set<String> kinds = new HashSet<>();
+
+    boolean hasHad(String kind) {
+        return kinds.contains(kind);
+    }
 
     boolean isEmpty() {
         return json.isEmpty();
     }
 
     StrategyEvents begin(String kind) {
+        kinds.add(kind);
         json.append(",[\"").append(kind).append('"');
         return this;
     }

@@ -10,8 +10,8 @@ import dev.bourse.gateway.order.OrderReader;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.Side;
-import dev.bourse.platform.http.ErrorCode;
-import dev.bourse.platform.http.Problem;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.simulation.backtest.BacktestListener.Fill;
 import dev.bourse.simulation.backtest.Broker;
 import dev.bourse.simulation.backtest.OrderStatus;
@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * reads them, so they have the fields and the errors of {@code POST /v1/order}.
  */
 final class StrategyOrders {
+    private static final String CHANGE_REJECTED = Fields.word(OrderStatus.Event.CHANGE_REJECTED);
     private static final List<String> OF_PLACE = Stream.concat(
                     Stream.of("symbol", "clientOrderId"),
                     OrderField.OF_CLIENTS.stream().map(OrderField::word))
@@ -44,7 +45,6 @@ final class StrategyOrders {
     private final Map<String, Own> byName = new HashMap<>();
     private final Map<Long, Own> byNumber = new HashMap<>();
     private @Nullable Fill fill;
-    private long rejected;
 
     /** An order that is on its way or open. */
     private record Own(String name, long number, Steps instrument) {}
@@ -64,11 +64,6 @@ final class StrategyOrders {
     StrategyOrders(Broker broker, StrategyEvents events) {
         this.broker = broker;
         this.events = events;
-    }
-
-    /** How many new orders were rejected. */
-    long rejected() {
-        return rejected;
     }
 
     void place(Map<String, @Nullable Object> body) {
@@ -94,13 +89,12 @@ final class StrategyOrders {
             }
             note(new Own(name, broker.place(order), instrument));
         } catch (Problem problem) {
-            rejected++;
             refuse(name, instrument.listed().symbol(), "rejected", problem);
         }
     }
 
     void replace(String name, Map<String, @Nullable Object> body) {
-        Own own = find(name, "replace-rejected");
+        Own own = byName.get(name);
         if (own == null) {
             return;
         }
@@ -114,23 +108,15 @@ final class StrategyOrders {
                     fields.steps("stopPrice", tick),
                     OrderReader.change(fields, own.instrument()));
         } catch (Problem problem) {
-            refuse(name, own.instrument().listed().symbol(), "replace-rejected", problem);
+            refuse(name, own.instrument().listed().symbol(), CHANGE_REJECTED, problem);
         }
     }
 
     void cancel(String name) {
-        Own own = find(name, "cancel-rejected");
+        Own own = byName.get(name);
         if (own != null) {
             broker.cancel(own.number());
         }
-    }
-
-    private @Nullable Own find(String name, String refusal) {
-        Own own = byName.get(name);
-        if (own == null) {
-            refuse(name, "", refusal, Rejections.problem(RejectReason.UNKNOWN_ORDER));
-        }
-        return own;
     }
 
     private static Fields known(Map<String, @Nullable Object> body, List<String> allowed) {
@@ -169,7 +155,20 @@ final class StrategyOrders {
         fill = traded;
     }
 
+    /** If the order has ended since, its own event has said so. */
+    private void refusedChange(OrderStatus status) {
+        Own own = byNumber.get(status.number());
+        if (own != null) {
+            begin("order", own.name(), own.instrument().listed().symbol(), status.time());
+            events.text(CHANGE_REJECTED).text(status.reason()).end();
+        }
+    }
+
     void changed(OrderStatus status) {
+        if (status.event() == OrderStatus.Event.CHANGE_REJECTED) {
+            refusedChange(status);
+            return;
+        }
         NewOrder order = status.order();
         Own own = byNumber.get(status.number());
         if (own == null) {
@@ -199,7 +198,6 @@ final class StrategyOrders {
                     .number(order.triggerPrice() == 0 ? null : listed.price(order.triggerPrice()));
         }
         events.end();
-        rejected += status.event() == OrderStatus.Event.REJECTED ? 1 : 0;
         if (status.remaining() == 0) {
             byName.remove(own.name(), own);
             byNumber.remove(own.number());

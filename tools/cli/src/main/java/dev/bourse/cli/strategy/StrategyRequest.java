@@ -35,6 +35,11 @@ public record StrategyRequest(
         return array.stream().map(String::valueOf).toList();
     }
 
+    /** This request for other symbols, unless there is none. */
+    public StrategyRequest following(List<String> others) {
+        return others.isEmpty() ? this : new StrategyRequest(seed, others, bars, depth, events);
+    }
+
     /** Whether the strategy has a method for a kind of event. */
     public boolean wants(String event) {
         return events.contains(event);

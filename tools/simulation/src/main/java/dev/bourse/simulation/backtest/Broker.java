@@ -187,6 +187,11 @@ public final class Broker {
         return true;
     }
 
+    /** When the next command arrives, or {@link Long#MAX_VALUE} if none is on its way. */
+    public long nextArrival() {
+        return inFlight.isEmpty() ? Long.MAX_VALUE : inFlight.element().arrival();
+    }
+
     /** Does all that is due up to and including a time, and moves the clock there. */
     public void runUntil(long time) {
         while (step(time)) {

@@ -1,5 +1,10 @@
-package dev.bourse.cli.strategy;
+package dev.bourse.cli.backtest;
 
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.cli.strategy.BacktestTrader;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
@@ -13,11 +18,11 @@ import dev.bourse.simulator.SimulatedExchange;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/** Tells a strategy of the trades and books of a simulated exchange. */
+/** Tells a trader of the trades and books of a simulated exchange. */
 final class FlowObserver extends OutputObserver {
     private final SimulatedExchange exchange;
-    private final StrategyDialogue dialogue;
-    private final Trades signals;
+    private final BacktestTrader trader;
+    private final Trades trades;
     private final boolean wantsBooks;
     private final BitSet followed = new BitSet();
     private final BitSet touched = new BitSet();
@@ -32,20 +37,20 @@ final class FlowObserver extends OutputObserver {
     /** Receives each trade of any instrument, in ticks and lots. */
     @FunctionalInterface
     interface Trades {
-        void trade(int instrument, long time, long price, long quantity);
+        void trade(int instrument, long time, long price, long quantity, int flags);
     }
 
-    FlowObserver(SimulatedExchange exchange, StrategyDialogue dialogue, StrategyRequest request, Trades signals) {
+    FlowObserver(SimulatedExchange exchange, BacktestTrader trader, Trades trades) {
         this.exchange = exchange;
-        this.dialogue = dialogue;
-        this.signals = signals;
-        this.wantsBooks = request.wants("book");
-        this.prices = new long[request.depth()];
-        this.quantities = new long[request.depth()];
-        this.orders = new int[request.depth()];
-        this.seen = new long[wantsBooks ? exchange.instruments().size() + 1 : 0][4][request.depth()];
+        this.trader = trader;
+        this.trades = trades;
+        this.wantsBooks = trader.depth() > 0;
+        this.prices = new long[trader.depth()];
+        this.quantities = new long[trader.depth()];
+        this.orders = new int[trader.depth()];
+        this.seen = new long[wantsBooks ? exchange.instruments().size() + 1 : 0][4][trader.depth()];
         for (int id = 1; id <= exchange.instruments().size(); id++) {
-            followed.set(id, dialogue.follows(instrument(id).symbol()));
+            followed.set(id, trader.follows(instrument(id).symbol()));
         }
     }
 
@@ -60,18 +65,19 @@ final class FlowObserver extends OutputObserver {
         }
         lastMatch = event.matchId();
         int id = event.instrumentId();
-        signals.trade(id, outputTime(), event.price(), event.quantity());
+        boolean buyer = event.side() == dev.bourse.exchange.protocol.Side.BUY;
+        int aggressor = buyer == (event.liquidity() == Liquidity.TAKER) ? TickFlags.BUY : TickFlags.SELL;
+        boolean auction = event.liquidity() == Liquidity.AUCTION;
+        trades.trade(id, outputTime(), event.price(), event.quantity(), auction ? TickFlags.TRADE : aggressor);
         if (followed.get(id)) {
             touch(id);
             FlowInstrument traded = instrument(id);
-            boolean buyer = event.side() == dev.bourse.exchange.protocol.Side.BUY;
-            String aggressor = buyer == (event.liquidity() == Liquidity.TAKER) ? "buy" : "sell";
-            dialogue.trade(
+            trader.trade(
                     traded.symbol(),
                     outputTime(),
                     traded.price(event.price()),
                     traded.quantity(event.quantity()),
-                    event.liquidity() == Liquidity.AUCTION ? "auction" : aggressor);
+                    auction ? "auction" : TickFlags.aggressor(aggressor));
         }
     }
 
@@ -108,10 +114,8 @@ final class FlowObserver extends OutputObserver {
             long[][] levels = seen[id];
             boolean bids = update(book, Side.BUY, levels[0], levels[1]);
             if (update(book, Side.SELL, levels[2], levels[3]) || bids) {
-                StrategyEvents event = dialogue.book(instrument(id).symbol(), exchange.now());
-                write(event, instrument(id), levels[0], levels[1]);
-                write(event, instrument(id), levels[2], levels[3]);
-                event.end();
+                FlowInstrument of = instrument(id);
+                trader.book(of.symbol(), exchange.now(), side(of, levels[0], levels[1]), side(of, levels[2], levels[3]));
             }
         }
         touched.clear();
@@ -127,11 +131,12 @@ final class FlowObserver extends OutputObserver {
         return changed;
     }
 
-    private static void write(StrategyEvents event, FlowInstrument of, long[] prices, long[] quantities) {
-        event.open();
+    private static List<BigDecimal> side(FlowInstrument of, long[] prices, long[] quantities) {
+        List<BigDecimal> side = new ArrayList<>(2 * prices.length);
         for (int i = 0; i < prices.length && quantities[i] > 0; i++) {
-            event.open().number(of.price(prices[i])).number(of.quantity(quantities[i])).end();
+            side.add(of.price(prices[i]));
+            side.add(of.quantity(quantities[i]));
         }
-        event.end();
+        return side;
     }
 }

@@ -1,0 +1,113 @@
+package dev.bourse.cli.backtest;
+
+import dev.bourse.cli.analyse.NamedEngines;
+import dev.bourse.cli.strategy.BacktestTrader;
+import dev.bourse.simulation.backtest.BacktestListener;
+import dev.bourse.simulation.backtest.BacktestResult;
+import dev.bourse.simulation.backtest.BacktestTerms;
+import dev.bourse.simulation.backtest.Broker;
+import dev.bourse.simulation.backtest.OrderStatus;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One run of any trader in any market. It passes the events of the account to the trader and to the files. */
+final class BacktestRun implements BacktestListener {
+    private final Setup setup;
+    private final long seed;
+    private final NamedEngines engines;
+    private final Optional<BacktestFiles> files;
+    private final Traders traders;
+    private @Nullable Broker broker;
+    private @Nullable BacktestTrader trader;
+
+    /** Trading begins at {@code from}, and the data ends before {@code to}. Both are milliseconds since 1970. */
+    record Period(long from, long to) {}
+
+    /** What all runs of a command share. */
+    record Setup(BacktestMarket market, BacktestTerms terms, Period period) {}
+
+    /** Makes the trader, once the market has a broker. */
+    @FunctionalInterface
+    interface Traders {
+        BacktestTrader at(Broker broker) throws IOException;
+    }
+
+    /** @param files empty if only the result counts */
+    BacktestRun(Setup setup, long seed, NamedEngines engines, Optional<BacktestFiles> files, Traders traders) {
+        this.setup = setup;
+        this.seed = seed;
+        this.engines = engines;
+        this.files = files;
+        this.traders = traders;
+    }
+
+    /** Runs to the end. There is no result if the trader has abandoned the run. */
+    Optional<BacktestResult> run() throws IOException {
+        setup.market().play(this);
+        Broker used = Objects.requireNonNull(broker);
+        if (!trader().end(used.now())) {
+            return Optional.empty();
+        }
+        BacktestResult result = used.finish();
+        if (result.months().isEmpty() && (period().from() != 0 || period().to() != Long.MAX_VALUE)) {
+            throw new IllegalArgumentException("the market has no prices between --from and --to");
+        }
+        return Optional.of(result.withWarnings(trader().warnings())
+                .withWarnings(setup.market().warnings()));
+    }
+
+    /** Lets the trader into a market. */
+    void join(Broker ofMarket) throws IOException {
+        broker = ofMarket;
+        trader = traders.at(ofMarket);
+    }
+
+    BacktestTrader trader() {
+        return Objects.requireNonNull(trader);
+    }
+
+    BacktestTerms terms() {
+        return setup.terms();
+    }
+
+    Period period() {
+        return setup.period();
+    }
+
+    long seed() {
+        return seed;
+    }
+
+    NamedEngines engines() {
+        return engines;
+    }
+
+    /** Whether the run has a page with charts. */
+    boolean charts() {
+        return files.isPresent();
+    }
+
+    /** @param time in milliseconds since 1970 */
+    void chart(String symbol, long time, BigDecimal price) {
+        files.ifPresent(open -> open.page().price(symbol, time, price));
+    }
+
+    @Override
+    public void filled(Fill fill, BigDecimal position) {
+        files.ifPresent(open -> open.filled(fill, position));
+        trader().filled(fill, position);
+    }
+
+    @Override
+    public void ordered(OrderStatus status) {
+        trader().ordered(status);
+    }
+
+    @Override
+    public void valued(Valuation valuation) {
+        files.ifPresent(open -> open.valued(valuation));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.bourse.cli.strategy;
+
+import dev.bourse.market.message.Signal;
+import dev.bourse.simulation.backtest.BacktestListener;
+import dev.bourse.simulator.Headline;
+import java.math.BigDecimal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who trades in a backtest, as any market sees it. The market passes what happens, and gives the trader a {@link #turn}
+ * after each moment. Times are microseconds since 1970. A trader of signals needs only three of the methods.
+ */
+public interface BacktestTrader extends BacktestListener {
+    /** The market has its first moment. */
+    default void begin(long time) {}
+
+    /** From now on, orders count. */
+    default void start() {}
+
+    /** An engine has sent a signal. */
+    void signal(Signal signal);
+
+    /** Whether the trader wants the trades, bars and books of an instrument. */
+    default boolean follows(String symbol) {
+        return false;
+    }
+
+    /** The levels of a book that the trader wants, or 0. */
+    default int depth() {
+        return 0;
+    }
+
+    /** @param aggressor null if it is not known */
+    default void trade(String symbol, long time, BigDecimal price, BigDecimal quantity, @Nullable String aggressor) {}
+
+    /** A bar of a file has ended. */
+    default void bar(String symbol, long start, long end, BarPrices prices) {}
+
+    /** Each side has a price and a quantity for each level, the best first. */
+    default void book(String symbol, long time, List<BigDecimal> bids, List<BigDecimal> asks) {}
+
+    /** News has come. */
+    default void news(Headline news) {}
+
+    /** A position has changed without a fill, as by a split. */
+    default void position(String symbol, BigDecimal position) {}
+
+    /** Whether the trader has something to hear in its next turn. */
+    default boolean hasEvents() {
+        return false;
+    }
+
+    /** The last microsecond that may pass before the next turn, even if nothing happens. */
+    default long due() {
+        return Long.MAX_VALUE;
+    }
+
+    /** All that happens up to and including this time has happened. */
+    default void turn(long time) {}
+
+    /** Whether the trader wants more of the market. */
+    default boolean isRunning() {
+        return true;
+    }
+
+    /** The market has ended. Returns false if nobody wants the results. */
+    default boolean end(long time) {
+        return true;
+    }
+
+    /** What a reader of the results should know of the trader. */
+    List<String> warnings();
+
+    @Override
+    default void filled(Fill fill, BigDecimal position) {}
+
+    @Override
+    default void valued(Valuation valuation) {}
+}

@@ -1,0 +1,214 @@
+"""Strategies in files, in a replay and against the crowd. StrategiesIT runs this in an empty folder."""
+
+import pickle
+import unittest
+from decimal import Decimal
+from pathlib import Path
+
+import gymnasium
+from gymnasium.utils.env_checker import check_env
+
+from bourse_client import Simulation, Strategy
+from bourse_client.simulation import SimulationError
+
+DAY = 86_400_000_000
+MONDAY = 1_740_960_000_000_000  # 2025-03-03
+
+
+class Script(Strategy):
+    """Notes what it hears, and does the action with the number of each bar."""
+
+    def __init__(self, actions=None, **parameters):
+        super().__init__(**parameters)
+        self.actions, self.heard, self.fills, self.events = actions or {}, [], [], []
+
+    def on_bar(self, bar):
+        self.heard.append((bar, dict(self.prices)))
+        self.actions.get(len(self.heard), lambda strategy: None)(self)
+
+    def on_fill(self, fill):
+        self.fills.append(((fill.time - MONDAY) // DAY, fill.side, fill.quantity, fill.price))
+
+    def on_order(self, event):
+        self.events.append((event.event, event.reason.split(":")[0]))
+
+
+class Market(unittest.TestCase):
+    files, options = [], {}
+
+    @classmethod
+    def setUpClass(cls):
+        cls.market = Simulation(*cls.files, fee_bps=0, **cls.options)
+        cls.addClassCleanup(cls.market.close)
+
+    def play(self, strategy, seconds=None, seed=None):
+        self.market.start(strategy, seed)
+        self.market.run(seconds)
+        return strategy
+
+
+class DailyBars(Market):
+    files = ["days.csv"]
+
+    @classmethod
+    def setUpClass(cls):
+        acme = [(100, 101, 99, 100), (102, 104, 101, 103), (103, 110, 102, 109), (108, 108, 95, 96), (90, 92, 88, 91),
+                None, None, (91, 92, 90, 91)]
+        rows = [f"2025-03-{3 + day:02},{symbol},{','.join(f'{price * scale}.00' for price in bar)},1000000"
+                for day, bar in enumerate(acme) if bar for symbol, scale in (("BOLT", 2), ("ACME", 1))]
+        Path("days.csv").write_text("\n".join(["date,symbol,open,high,low,close,volume", *rows]))
+        super().setUpClass()
+
+    def acme(self, actions):
+        return self.play(Script(actions, symbols=["ACME"]))
+
+    def test_a_bar_comes_at_its_end_with_the_closes_of_all_symbols(self):
+        bar, prices = self.play(Script()).heard[2]
+        self.assertEqual(("ACME", MONDAY + DAY, MONDAY + 2 * DAY, 102, 104, 101, 103, 1e6), bar)
+        self.assertEqual({"ACME": 103, "BOLT": 206}, prices)
+
+    def test_days_make_a_week_and_no_hour(self):
+        self.assertEqual(("ACME", MONDAY, MONDAY + 7 * DAY, 100, 110, 88, 91, 5e6), self.play(Script(bars="1w")).heard[0][0])
+        with self.assertRaisesRegex(SimulationError, "bars: '1h' is not allowed"):
+            self.play(Script(bars="1h"))
+
+    def test_an_order_trades_at_the_next_open_and_the_results_are_frames(self):
+        strategy = self.acme({1: lambda s: s.target("ACME", 10), 2: lambda s: s.target("ACME", -5)})
+        self.assertEqual([(1, "buy", 10, 102), (2, "sell", 15, 103)], strategy.fills)
+        self.assertEqual((-5, 100_000 + 10 + 5 * 12), (strategy.position("ACME"), strategy.equity))
+        trades = self.market.finish().trades
+        self.assertEqual(["2025-03-04 00:00:00+00:00", "2025-03-05 00:00:00+00:00"], list(map(str, trades["time"])))
+
+    def test_a_bracket_takes_its_profit(self):
+        strategy = self.acme({1: lambda s: s.buy("ACME", 10, takeProfitPrice=107, stopLossPrice=98)})
+        self.assertEqual([(1, "buy", 10, 102), (2, "sell", 10, 107)], strategy.fills)
+        self.assertEqual({}, strategy.orders)
+
+    def test_a_stop_that_a_gap_jumps_over_fills_at_the_open(self):
+        strategy = self.acme({1: lambda s: s.buy("ACME", 10), 2: lambda s: s.sell("ACME", 10, stopPrice=94)})
+        self.assertEqual((4, "sell", 10, 90), strategy.fills[1])
+
+    def test_a_trailing_stop_follows_the_high(self):
+        strategy = self.acme({1: lambda s: s.buy("ACME", 10), 2: lambda s: s.sell("ACME", 10, trailingDistance=9)})
+        self.assertEqual((3, "sell", 10, 101), strategy.fills[1])
+
+    def test_an_order_is_replaced_and_cancelled(self):
+        strategy = self.acme({1: lambda s: s.buy("ACME", 10, 50.129), 2: lambda s: s.replace("1", price=s.orders["1"].price + 1),
+                              3: lambda s: s.heard.append(s.orders["1"].price), 5: lambda s: s.cancel("1")})
+        self.assertEqual(["accepted", "replaced", "cancelled"], [event for event, _ in strategy.events])
+        self.assertEqual((51.12, {}), (strategy.heard[3], strategy.orders))
+
+    def test_wrong_orders_are_rejected_with_the_codes_of_the_gateway(self):
+        strategy = self.acme({1: lambda s: [s.buy("ACME", 1, Decimal("50.001")), s.buy("ACME", 1, colour="red"),
+                                            s.sell("ACME", 1, sellShort=False), s.buy("ACME", 10_000, 100)]})
+        self.assertEqual([("rejected", code) for code in
+                          ("invalid-field", "unknown-field", "insufficient-shares", "insufficient-funds")], strategy.events)
+        self.assertEqual({}, strategy.orders)
+
+    def test_timers_go_on_over_the_weekend_and_a_strategy_can_stop(self):
+        class Daily(Strategy):
+            def on_start(self):
+                self.days = []
+                self.every(86_400, "day")
+                self.after(6.5 * 86_400, "end")
+
+            def on_timer(self, name):
+                self.days.append((self.time - MONDAY) / DAY)
+                if name == "end":
+                    self.stop()
+
+        self.assertEqual([1, 2, 3, 4, 5, 6, 6.5], self.play(Daily()).days)
+
+    def test_a_method_with_a_wrong_name_and_an_unknown_symbol_are_refused(self):
+        with self.assertRaisesRegex(ValueError, "on_bars would never be called"):
+            self.play(type("Wrong", (Strategy,), {"on_bars": lambda self, bar: None})())
+        with self.assertRaisesRegex(SimulationError, "symbol: 'NONE' is not allowed"):
+            self.play(Script(symbols=["NONE"]))
+
+
+class Watcher(Script):
+    book = None
+    trades = 0
+
+    def on_book(self, book):
+        self.book = book
+
+    def on_trade(self, trade):
+        self.trades += 1
+
+
+class Replay(Market):
+    options = {"replay": "ACME_2025-03-03_34200000_57600000_message_1.csv"}
+
+    @classmethod
+    def setUpClass(cls):
+        # LOBSTER: 100 shares wait at 10.00, and 100 more come later. Then both trade, in three parts.
+        Path(cls.options["replay"]).write_text(
+            "34200,1,1,100,100000,1\n34200,1,2,100,100500,-1\n34210,1,3,100,100000,1\n"
+            "34220,4,1,60,100000,1\n34230,4,1,40,100000,1\n34240,4,3,100,100000,1\n34250,3,2,100,100500,-1\n")
+        super().setUpClass()
+
+    def test_an_own_order_waits_behind_earlier_ones_and_before_later_ones(self):
+        strategy = self.play(Watcher(), seconds=5)
+        self.assertEqual(([[10, 100]], [[10.05, 100]]), strategy.book[2:])
+        strategy.buy("ACME", 30, "10.00")
+        self.market.run(30)
+        self.assertEqual((0, [[10, 130]]), (strategy.position("ACME"), strategy.book.bids))
+        self.market.run()
+        self.assertEqual(30, strategy.position("ACME"))
+
+
+class Crowd(Market):
+    options = {"symbols": "AERO01", "cash": 10_000_000}
+
+    def test_a_saved_simulation_goes_on_twice_with_different_decisions(self):
+        self.play(Watcher(), seconds=300, seed=7).buy("AERO01", 10)
+        self.market.run(10)
+        saved = pickle.loads(pickle.dumps(self.market.save()))
+        self.market.run(60)
+        straight = self.market.strategy
+        ends = []
+        for quantity in (0, 50_000):
+            self.market.restore(saved)
+            self.market.strategy.target("AERO01", 10 + quantity)
+            self.market.run(60)
+            ends.append(self.market.strategy)
+        self.assertEqual((straight.book, straight.trades, 10), (ends[0].book, ends[0].trades, ends[0].position("AERO01")))
+        self.assertGreater(ends[1].prices["AERO01"], ends[0].prices["AERO01"])
+
+    def test_a_saved_simulation_knows_its_market(self):
+        self.play(Watcher(), seconds=10, seed=7)
+        saved = self.market.save()
+        with self.assertRaisesRegex(SimulationError, "not the market that was saved"):
+            self.market.restore(type(saved)(**{**vars(saved), "start": saved.start.replace(b":7,", b":8,")}))
+
+    def test_signals_and_news_come(self):
+        class Listener(Strategy):
+            heard = set()
+
+            def on_signal(self, signal):
+                self.heard.add(signal.engine)
+
+            def on_news(self, news):
+                self.heard.add("news")
+
+        self.assertLessEqual({"range", "news"}, self.play(Listener(), seconds=3_600, seed=7).heard)
+
+    def test_a_strategy_that_answers_each_rejection_does_not_stop_the_clock(self):
+        class Stubborn(Strategy):
+            def on_order(self, event=None):
+                self.buy("AERO01", 1, colour="red")
+
+            on_start = on_order
+
+        with self.assertRaisesRegex(SimulationError, "while no time has passed"):
+            self.play(Stubborn(), seed=7)
+
+
+class Gymnasium(unittest.TestCase):
+    def test_the_environment_passes_the_check(self):
+        with gymnasium.make("bourse_client.gym:Bourse-v0", window=3) as env:
+            check_env(env.unwrapped)
+            env.reset(seed=1)
+            observation, reward, _, _, info = env.step(2)
+            self.assertEqual((1, 100_000), (observation[-1], round(info["equity"] - reward, 6)))
