@@ -64,7 +64,8 @@ public final class InstrumentBars {
     private void arrange() {
         all = Stream.concat(ofRules.stream(), requested.stream().map(RequestedSeries::series))
                 .toArray(BarSeries[]::new);
-        ofEngines = Stream.concat(Arrays.stream(withIndicators), requested.stream().map(RequestedSeries::series))
+        ofEngines = Stream.concat(
+                        Arrays.stream(withIndicators), requested.stream().map(RequestedSeries::series))
                 .toArray(BarSeries[]::new);
         ofTime = Arrays.stream(all).filter(TimeBars.class::isInstance).toArray(TimeBars[]::new);
         ofActivity = Arrays.stream(all).filter(ActivityBars.class::isInstance).toArray(ActivityBars[]::new);
