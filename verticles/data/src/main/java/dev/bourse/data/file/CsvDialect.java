@@ -130,6 +130,19 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names, b
         return cells;
     }
 
+    /** The cells of the first lines of a text. */
+    List<List<String>> firstLines(String head, int count) {
+        return head.lines()
+                .limit(count)
+                .map(line -> split(line, separator, quote))
+                .toList();
+    }
+
+    /** This dialect with a header of several lines. */
+    CsvDialect withHeader(int lines, List<String> firstLine) {
+        return new CsvDialect(separator, quote, lines, firstLine, false);
+    }
+
     /** Whether a quote that is not closed has made further rows a part of this one. */
     boolean hasSwallowedRows(Row row) {
         return row.hasLineBreak() && row.count(separator) >= names.size() - 1;

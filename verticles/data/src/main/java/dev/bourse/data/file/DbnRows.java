@@ -17,7 +17,7 @@ final class DbnRows implements RowSource {
 
     private final SourceFile file;
     private final String description;
-    private final RowWriter cells = new RowWriter();
+    private final RowCells cells = new RowCells();
 
     DbnRows(SourceFile file) throws IOException {
         this.file = file;

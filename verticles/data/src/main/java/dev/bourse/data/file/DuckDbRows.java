@@ -92,6 +92,10 @@ final class DuckDbRows implements RowSource {
                 database, typed.stream().map(ParquetTrades.Column::text).toList(), source, names, typed, null);
     }
 
+    List<String> names() {
+        return names;
+    }
+
     @Override
     public void scan(Predicate<Row> rows, Faults faults) throws IOException {
         scanAfter(0, rows, faults);

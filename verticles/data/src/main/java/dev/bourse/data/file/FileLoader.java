@@ -9,6 +9,7 @@ import dev.bourse.data.layout.ReadHints;
 import dev.bourse.data.layout.Row;
 import dev.bourse.data.layout.RowReader;
 import dev.bourse.data.layout.Survey;
+import dev.bourse.data.layout.TickerColumns;
 import dev.bourse.data.record.LocalInstruments;
 import dev.bourse.data.record.RecordCounters;
 import dev.bourse.data.record.RecordVerdict;
@@ -79,7 +80,15 @@ final class FileLoader implements AutoCloseable {
 
     private RowSource rowsOf(SourceFile file) throws IOException, SQLException {
         if (file.beginsWith("PAR1")) {
-            return DuckDbRows.parquet(database(), file);
+            DuckDbRows parquet = DuckDbRows.parquet(database(), file);
+            return byTicker(parquet, parquet.names());
+        }
+        if (file.beginsWith(ArrowRows.MAGIC)) {
+            ArrowRows feather = new ArrowRows(file);
+            return byTicker(feather, feather.names());
+        }
+        if (file.beginsWith("FEA1")) {
+            throw new IOException("the file has version 1 of Feather, allowed is 2. Write it again with pandas");
         }
         if (DbnReader.begins(file.head())) {
             return new DbnRows(file);
@@ -92,6 +101,29 @@ final class FileLoader implements AutoCloseable {
             return new JsonRowSource(file);
         }
         CsvDialect dialect = CsvDialect.of(head);
+        List<List<String>> first = dialect.firstLines(head, 3);
+        if (first.size() == 3) {
+            // pandas puts the name of the index into a line of its own.
+            boolean index = String.join("", first.get(2)).equals(first.get(2).getFirst());
+            Optional<TickerColumns> tickers = TickerColumns.ofHeader(
+                    first.get(0),
+                    first.get(1),
+                    index ? first.get(2).getFirst() : "",
+                    hints.symbol().isPresent());
+            if (tickers.isPresent()) {
+                return new TickerRows(csv(file, dialect.withHeader(index ? 3 : 2, first.get(0))), tickers.get());
+            }
+        }
+        return byTicker(csv(file, dialect), dialect.names());
+    }
+
+    private RowSource byTicker(RowSource table, List<String> names) {
+        return TickerColumns.ofNames(names, hints.symbol().isPresent())
+                .<RowSource>map(columns -> new TickerRows(table, columns))
+                .orElse(table);
+    }
+
+    private RowSource csv(SourceFile file, CsvDialect dialect) throws IOException {
         return dialect.aligned()
                 ? DuckDbRows.csv(database(), file, dialect)
                 : new PlainCsvRows(

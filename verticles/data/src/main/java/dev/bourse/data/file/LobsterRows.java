@@ -25,7 +25,7 @@ final class LobsterRows implements RowSource {
     private final Optional<String> book;
     private final long midnight;
     private final String day;
-    private final RowWriter cells = new RowWriter();
+    private final RowCells cells = new RowCells();
 
     LobsterRows(SourceFile file, LocalDate date, ZoneId zone) throws IOException {
         this.file = file;

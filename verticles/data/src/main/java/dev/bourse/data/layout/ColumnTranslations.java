@@ -2,7 +2,9 @@ package dev.bourse.data.layout;
 
 import java.text.Normalizer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The usual names of columns in Chinese, Japanese, Korean, German, French, Spanish, Portuguese, Italian and Russian.
@@ -11,7 +13,8 @@ import java.util.Map;
 public final class ColumnTranslations {
     /** Each line has an English name and its translations. Case, accents, spaces and punctuation do not count. */
     private static final String TABLE = """
-        date      日期 交易日期 交易日 日付 年月日 取引日 날짜 일자 거래일 거래일자 기준일자 datum handelstag fecha data дата
+        date      日期 交易日期 交易日 日付 日付け 年月日 取引日 날짜 일자 거래일 거래일자 기준일자
+        date      datum handelstag fecha data дата
         datetime  日期时间 日期時間 日時 約定日時 일시 zeitstempel zeitpunkt datum/zeit datum/uhrzeit date/heure horodatage
         datetime  fecha/hora fecha-y-hora data/hora data-e-hora data/ora data-e-ora дата-и-время дата/время
         time      时间 時間 成交时间 成交時間 交易时间 時刻 約定時刻 시간 시각 체결시간 체결시각 zeit uhrzeit heure hora horário
@@ -22,15 +25,15 @@ public final class ColumnTranslations {
         price     cours precio cotización preço cotação prezzo цена
         last      zuletzt letzter letzter-kurs dernier dernier-cours último último-precio ultimo-prezzo последняя посл.
         open      开盘 开盘价 開盤 開盤價 今开 始値 시가 eröffnung eröffnungskurs erster eröffn. ouverture ouv. premier apertura
-        open      abertura preço-de-abertura precio-de-apertura открытие откр. цена-открытия
-        high      最高 最高价 最高價 高 高値 고가 hoch höchst höchstkurs tageshoch haut plus-haut máximo máxima máx. massimo
-        high      максимум макс. максимальная-цена
-        low       最低 最低价 最低價 低 安値 저가 tief tiefst tiefstkurs tagestief bas plus-bas mínimo mínima минимум мин.
+        open      eroeffnung abertura preço-de-abertura precio-de-apertura открытие откр. цена-открытия
+        high      最高 最高价 最高價 高値 고가 hoch höchst höchstkurs tageshoch haut plus-haut máximo máxima máx. massimo
+        high      hoechst максимум макс. максимальная-цена
+        low       最低 最低价 最低價 安値 저가 tief tiefst tiefstkurs tagestief bas plus-bas mínimo mínima минимум мин.
         low       минимальная-цена
         close     收盘 收盘价 收盤 收盤價 收市 終値 종가 schluss schlusskurs schluß schlußkurs clôture clot fermeture cierre
         close     precio-de-cierre fechamento fecho preço-de-fechamento chiusura закрытие закр. цена-закрытия
-        quantity  数量 數量 成交数量 成交股數 約定数量 株数 수량 체결량 체결수량 stück stücke stückzahl menge anzahl quantité
-        quantity  cantidad quantidade quantità количество кол-во
+        quantity  数量 數量 成交数量 成交股數 約定数量 株数 수량 체결량 체결수량 stück stücke stuecke stückzahl menge anzahl
+        quantity  quantité cantidad quantidade quantità количество кол-во
         volume    成交量 交易量 出来高 売買高 거래량 volumen volumi объём
         turnover  成交额 成交額 成交金额 成交金額 売買代金 거래대금 umsatz capitaux efectivo controvalore оборот
         bid       买价 买一价 買價 買気配 買気配値 매수호가 geld geldkurs
@@ -46,9 +49,19 @@ public final class ColumnTranslations {
         return ENGLISH.containsKey(key(name));
     }
 
-    /** The {@link ColumnRole#plain} form of the English name, or of the name itself if it has no translation. */
-    static String english(String name) {
-        return ENGLISH.getOrDefault(key(name), ColumnRole.plain(name));
+    /** The {@link ColumnRole#plain} names of a table's columns, in English unless another column has that name. */
+    static List<String> english(Row first) {
+        List<String> plain = first.names().stream().map(ColumnRole::plain).toList();
+        return IntStream.range(0, plain.size())
+                .mapToObj(column -> {
+                    String english = ENGLISH.get(key(first.names().get(column)));
+                    // In English, "data" is no date.
+                    boolean kept = plain.contains(english)
+                            || (plain.get(column).equals("data")
+                                    && !first.text(column).matches("\\d+[-/. ]\\w+[-/. ]\\d.*|\\d{8}|"));
+                    return english == null || kept ? plain.get(column) : english;
+                })
+                .toList();
     }
 
     /** A unit in brackets at the end does not count either. */

@@ -55,7 +55,6 @@ record KnownLayout(
             of("Sierra Chart bars", SIERRA + ".*", "close=6"),
             named("yfinance days", "Date Close Dividends", "").ofDays(),
             named("MetaTrader bars", "<TICKVOL> <VOL>", "size=<TICKVOL>"),
-            of("yfinance", ".*\\|Price,.*\\|Ticker,.*", "time=1"),
             of("CryptoDataDownload", "(?i).*\\|unix,date,symbol,open,high,low,close,volume usd.*", "size=9"),
             of("CryptoDataDownload", "(?i).*\\|unix,date,symbol,open,high,low,close,volume .*", "size=8"),
             of(

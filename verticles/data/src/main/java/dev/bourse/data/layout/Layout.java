@@ -42,7 +42,7 @@ final class Layout {
 
     Layout(FileName file, Row first, Map<ColumnRole, String> given) {
         names = first.names();
-        plainNames = names.stream().map(ColumnTranslations::english).toList();
+        plainNames = ColumnTranslations.english(first);
         known = !first.hasNames() && given.containsKey(ColumnRole.TIME)
                 ? KnownLayout.NONE
                 : KnownLayout.find(file, first);
@@ -136,7 +136,7 @@ final class Layout {
         if (column == NONE && name.matches("\\d{1,4}")) {
             column = Integer.parseInt(name) <= names.size() ? Integer.parseInt(name) - 1 : NONE;
         } else if (column == NONE && name.length() > 1) {
-            column = plainNames.indexOf(ColumnTranslations.english(name));
+            column = names.stream().map(ColumnRole::plain).toList().indexOf(ColumnRole.plain(name));
         }
         return !name.isEmpty()
                 && take(role, column, divided.matches() ? divided.group(2).length() : 0);
@@ -192,7 +192,7 @@ final class Layout {
             move(ColumnRole.DATE, ColumnRole.TIME);
         }
         // pandas writes its index without a name.
-        takeByName(ColumnRole.TIME, List.of("localtimestamp", Row.RECEIVED, "indexlevel0", "index", ""));
+        takeByName(ColumnRole.TIME, List.of("localtimestamp", "tsrecv", Row.RECEIVED, "indexlevel0", "index", ""));
     }
 
     /** Whether a price beside open, high and low ends a bar. In a ticker, these three are those of the day so far. */

@@ -5,27 +5,27 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Writes the values of a format that is no text as the cells of a row. Used by one thread, for one row after another. */
-final class RowWriter {
+/** Writes the values of a binary format as the cells of a row, one row after another. Used by one thread. */
+final class RowCells {
     private final StringBuilder cells = new StringBuilder();
 
-    RowWriter text(String text) {
+    RowCells text(String text) {
         cells.append(text).append(Row.SEPARATOR);
         return this;
     }
 
-    RowWriter whole(long number) {
+    RowCells whole(long number) {
         cells.append(number).append(Row.SEPARATOR);
         return this;
     }
 
     /** Writes only the decimals that the number needs. */
-    RowWriter decimal(long units, int decimals) {
+    RowCells decimal(long units, int decimals) {
         return text(BigDecimal.valueOf(units, decimals).stripTrailingZeros().toPlainString());
     }
 
     /** The price and the size of one side of a book. The highest long is the price of a side without orders. */
-    RowWriter level(long price, int decimals, long size) {
+    RowCells level(long price, int decimals, long size) {
         return price == Long.MAX_VALUE
                 ? whole(0).whole(0)
                 : decimal(price, decimals).whole(size);
