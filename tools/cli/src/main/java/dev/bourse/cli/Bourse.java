@@ -9,6 +9,7 @@ import dev.bourse.cli.backup.VerifyCommand;
 import dev.bourse.cli.cluster.RunsGroups;
 import dev.bourse.cli.configure.ConfigCommand;
 import dev.bourse.cli.develop.Develop;
+import dev.bourse.cli.history.HistoryCommand;
 import dev.bourse.cli.inspect.InspectCommand;
 import dev.bourse.cli.report.ReportCommand;
 import dev.bourse.cli.start.RunCommand;
@@ -63,6 +64,7 @@ public final class Bourse implements Runnable {
                             MulticastCommand.class,
                             EngineCommand.class,
                             SqlCommand.class,
+                            HistoryCommand.class,
                             ReportCommand.class)),
             new Section(
                     "Work with files",

@@ -23,8 +23,8 @@ public final class InputFiles {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Files or folders with trades, quotes or bars: CSV, JSON, Parquet or ITCH 5.0, also"
-                    + " in gz, zst or zip.")
+            description = "Files or folders with trades, quotes or bars: CSV, JSON, Parquet, Feather, DBN,"
+                    + " LOBSTER or ITCH 5.0, also in gz, zst, xz or zip.")
     private List<Path> paths = List.of();
 
     @Option(

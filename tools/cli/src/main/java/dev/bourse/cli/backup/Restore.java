@@ -9,6 +9,7 @@ import dev.bourse.exchange.archive.JournalArchive;
 import dev.bourse.exchange.archive.RestoredNode;
 import dev.bourse.exchange.sequencer.NextTimeline;
 import dev.bourse.exchange.state.Timelines;
+import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
@@ -283,7 +284,9 @@ final class Restore {
             return since;
         }
         DatabaseOptions reports = servers.filledSchemas().get("reporting");
-        if (reports == null || PrivateCopy.names(site.history(), file -> false).isEmpty()) {
+        Path imported = new HistoryFolder(site.history()).imported();
+        if (reports == null
+                || PrivateCopy.names(site.history(), imported::equals).isEmpty()) {
             return Long.MIN_VALUE;
         }
         if (backup.isPresent()) {

@@ -61,7 +61,8 @@ final class BarRows implements AutoCloseable {
 
     /** Keeps a tick that has a {@link FileTick#local} time. The ticks of a row come one after the other. */
     void add(FileTick tick) {
-        if (tick.origin != lastOrigin) {
+        // A line with columns for each ticker has several bars.
+        if (tick.origin != lastOrigin || tick.symbol != head.symbol) {
             lastOrigin = tick.origin;
             head.symbol = tick.symbol;
             head.nanos = tick.nanos;

@@ -118,14 +118,15 @@ final class Sandbox implements AutoCloseable {
             };
             for (Map.Entry<String, UnaryOperator<String>> view : ofTable.entrySet()) {
                 if (all || words.contains(view.getKey())) {
-                    define(view.getKey(), view.getValue().apply(HistorySql.rows(table, history.files(table.word()))));
+                    String rows = table == HistoryTable.TICKS
+                            ? history.allTicks()
+                            : HistorySql.rows(table, history.files(table.word()));
+                    define(view.getKey(), view.getValue().apply(rows));
                 }
             }
         }
         if (all || words.contains(HistorySql.BARS)) {
-            define(
-                    HistorySql.BARS,
-                    HistorySql.barsView(history.barFiles(HistorySql.BARS), history.files(HistoryTable.TICKS.word())));
+            define(HistorySql.BARS, history.allBars());
         }
     }
 

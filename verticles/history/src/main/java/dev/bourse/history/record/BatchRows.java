@@ -94,11 +94,17 @@ public final class BatchRows {
         for (int i = 0; i < ticks.size(); i++) {
             Instrument instrument = known.get(ticks.instrument(i));
             if (instrument != null && filter.isNew(instrument.symbol(), ticks.time(i))) {
-                rows.row(ticks.time(i) * MICROS).put(instrument.symbol()).put(ticks.sequence(i));
-                putValues(instrument, ticks.price(i), ticks.size(i), ticks.flags(i));
-                rows.end();
+                addTick(
+                        instrument, ticks.time(i) * MICROS, ticks.sequence(i), ticks.price(i), ticks.size(i), ticks.flags(i));
             }
         }
+    }
+
+    /** Adds the row of one tick. */
+    public void addTick(Instrument instrument, long micros, long sequence, long price, long size, int flags) {
+        rows.row(micros).put(instrument.symbol()).put(sequence);
+        putValues(instrument, price, size, flags);
+        rows.end();
     }
 
     private void putValues(Instrument instrument, long price, long size, int flags) {

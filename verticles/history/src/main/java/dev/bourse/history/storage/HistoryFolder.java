@@ -3,6 +3,7 @@ package dev.bourse.history.storage;
 import dev.bourse.history.table.HistoryFiles;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
+import dev.bourse.history.table.ImportSql;
 import dev.bourse.history.table.Segments;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
@@ -28,6 +29,7 @@ public record HistoryFolder(Path path) {
     private static final String DAY_OF_TYPES = "0001-01-01";
 
     private static final String COLUMNS = "columns";
+    private static final String TICKS = HistoryTable.TICKS.word();
 
     /** The names of all tables with files. */
     public static List<String> tables() {
@@ -74,9 +76,61 @@ public record HistoryFolder(Path path) {
 
     /** The folders with the files of all tables. Beside them are snapshots of the books, with hidden quantities. */
     public List<Path> tableFolders() {
-        return tables().stream()
-                .flatMap(table -> Stream.of(table(table), journal(table)))
+        return Stream.concat(
+                        tables().stream().flatMap(table -> Stream.of(table(table), journal(table))),
+                        Stream.of(imported().resolve(TICKS), imported().resolve(HistorySql.BARS)))
                 .toList();
+    }
+
+    /** The folder of all that a {@link HistoryImport} writes. The recorder neither writes nor deletes there. */
+    public Path imported() {
+        return path.resolve("imported");
+    }
+
+    /** The file with the imported ticks of a day. */
+    Path importedTicks(String day) {
+        return imported().resolve(TICKS).resolve(HistoryFiles.dayFolder(day)).resolve(TICKS + HistoryFiles.PARQUET);
+    }
+
+    /** The file with the imported bars of a month. Daily bars of decades would make too many files of days. */
+    Path importedBars(String month) {
+        return imported().resolve(HistorySql.BARS).resolve(month + HistoryFiles.PARQUET);
+    }
+
+    /** An empty file that exists if an imported price has more than nine decimals. */
+    Path fineImports() {
+        return imported().resolve(TICKS).resolve("fine");
+    }
+
+    boolean hasFineImports() {
+        return Files.exists(fineImports());
+    }
+
+    /** Selects all ticks, recorded or imported. */
+    public String allTicks() {
+        HistoryFiles recorded = files(TICKS);
+        List<String> imported = names(imported().resolve(TICKS)).stream()
+                .flatMap(name -> HistoryFiles.day(name).stream())
+                .map(this::importedTicks)
+                .filter(Files::exists)
+                .map(file -> file.toAbsolutePath().toString())
+                .toList();
+        return ImportSql.withTicks(
+                HistorySql.rows(HistoryTable.TICKS, recorded), imported, recorded.hasTypes() || hasFineImports());
+    }
+
+    /** Selects all bars, recorded or imported. */
+    public String allBars() {
+        HistoryFiles bars = barFiles(HistorySql.BARS);
+        HistoryFiles ticks = files(TICKS);
+        Path folder = imported().resolve(HistorySql.BARS);
+        List<String> months = names(folder).stream()
+                .filter(name -> name.endsWith(HistoryFiles.PARQUET))
+                .toList();
+        return ImportSql.withBars(
+                HistorySql.barsView(bars, ticks),
+                complete(months, folder::resolve),
+                ticks.hasTypes() || hasFineImports());
     }
 
     /** The folder of a day. */

@@ -36,7 +36,7 @@ public record HistoryFiles(List<String> journals, List<String> merged, List<Stri
     }
 
     /** Whether a file sets the types. The ticks have one since their first price with more than nine decimals. */
-    boolean hasTypes() {
+    public boolean hasTypes() {
         return Stream.concat(merged.stream(), parts.stream()).anyMatch(path -> path.endsWith(TYPES));
     }
 

@@ -168,7 +168,7 @@ public final class HistorySql {
                 .orElseThrow();
     }
 
-    private static String names(HistoryTable table) {
+    static String names(HistoryTable table) {
         return table.columns().stream().map(HistoryTable.Column::name).collect(Collectors.joining(", "));
     }
 

@@ -1,11 +1,14 @@
 package dev.bourse.standalone.trading;
 
 import dev.bourse.history.HistoryGroup;
+import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.platform.config.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The defaults that keep a simulated market within a few GB. Its traders write about 5 GB a day. */
 final class DemoRetention {
@@ -34,13 +37,20 @@ final class DemoRetention {
         try {
             if (!invented) {
                 Files.deleteIfExists(mark);
-            } else if (Files.notExists(history)) {
+            } else if (Files.notExists(history) || hasOnlyImports(history)) {
                 Files.createDirectories(history);
                 Files.createFile(mark);
             }
             return Files.exists(mark);
         } catch (IOException failed) {
             throw new UncheckedIOException("history.folder: cannot write " + mark, failed);
+        }
+    }
+
+    /** Imported rows have no retention, so they need no protection. */
+    private static boolean hasOnlyImports(Path history) throws IOException {
+        try (Stream<Path> content = Files.list(history)) {
+            return content.toList().equals(List.of(new HistoryFolder(history).imported()));
         }
     }
 }

@@ -1,0 +1,11 @@
+package dev.bourse.cli.history;
+
+import picocli.CommandLine.Command;
+
+/** {@code bourse history}: has the commands that change the history. */
+@Command(
+        name = "history",
+        description = "Imports files into the history, for queries in SQL.",
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = HistoryImportCommand.class)
+public final class HistoryCommand {}

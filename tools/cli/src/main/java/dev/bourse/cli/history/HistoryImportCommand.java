@@ -1,0 +1,86 @@
+package dev.bourse.cli.history;
+
+import dev.bourse.cli.analyse.InputFiles;
+import dev.bourse.cli.analyse.InputReport;
+import dev.bourse.data.file.Recording;
+import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.history.storage.HistoryImport;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code bourse history import FILE...}: adds recorded files to the history on this machine. */
+@Command(
+        name = "import",
+        description = {
+            "Adds files of trades, quotes or bars to the tables ticks, quotes, splits and bars.",
+            "The rows replace those of an earlier import for the same symbol and time. Bourse may run meanwhile."
+                    + " The exit code is 3 if rows were dropped."
+        })
+final class HistoryImportCommand implements Callable<Integer> {
+    private static final int NANOS_PER_MICRO = 1_000;
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Mixin
+    private final InputFiles input = new InputFiles();
+
+    @Option(names = "--folder", paramLabel = "FOLDER", description = "Folder of the history (default: data/history).")
+    private Path folder = Path.of("data", "history");
+
+    @Option(
+            names = "--calendar",
+            paramLabel = "CALENDAR",
+            description = "Trading calendar, which gives daily bars their hours (default: continuous).")
+    private @Nullable String calendar;
+
+    @Override
+    public Integer call() throws IOException {
+        CommandLine command = Objects.requireNonNull(spec).commandLine();
+        HistoryFolder history = new HistoryFolder(folder);
+        try (HistoryImport target = new HistoryImport(history);
+                InputReport report = new InputReport(history.imported(), command);
+                Recording recording = input.read(calendar == null ? Map.of() : Map.of("calendar", calendar), report)) {
+            int code = report.conclude(recording.report());
+            recording.replay(tick -> target.add(
+                    recording.universe().byId(tick.instrument).orElseThrow(),
+                    tick.nanos / NANOS_PER_MICRO,
+                    tick.price,
+                    tick.size,
+                    tick.flags));
+            print(target.finish(), code == 0 ? "" : ", rejects in " + history.imported(), command.getOut());
+            return code;
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
+        } catch (SQLException failure) {
+            throw new IOException(failure.getMessage(), failure);
+        }
+    }
+
+    private void print(HistoryImport.Result result, String rejects, PrintWriter out) {
+        out.printf(
+                Locale.ROOT, "imported  %,d ticks and %,d bars into %s%s%n", result.ticks(), result.bars(), folder, rejects);
+        if (result.replaced() > 0) {
+            out.printf(Locale.ROOT, "replaced  %,d rows of earlier imports for the same times%n", result.replaced());
+        }
+        if (result.leftOut() > 0) {
+            out.printf(
+                    Locale.ROOT, "left out  %,d rows, since the history has ticks of their times%n", result.leftOut());
+        }
+        out.flush();
+    }
+}
