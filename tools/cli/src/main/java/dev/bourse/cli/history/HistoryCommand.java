@@ -8,4 +8,9 @@ import picocli.CommandLine.Command;
         description = "Imports files into the history, for queries in SQL.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = HistoryImportCommand.class)
-public final class HistoryCommand {}
+public final class HistoryCommand implements Runnable {
+    @Override
+    public void run() {
+        throw new IllegalArgumentException("history needs a command, allowed is import");
+    }
+}

@@ -81,6 +81,10 @@ final class HistoryImportCommand implements Callable<Integer> {
             out.printf(
                     Locale.ROOT, "left out  %,d rows, since the history has ticks of their times%n", result.leftOut());
         }
+        if (result.madeFine()) {
+            out.println("note      a price has more than 9 decimals, so prices now have 20 decimals in queries."
+                    + " Cast them to DOUBLE before you multiply them");
+        }
         out.flush();
     }
 }

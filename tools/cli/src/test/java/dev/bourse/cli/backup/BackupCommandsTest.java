@@ -56,6 +56,18 @@ class BackupCommandsTest {
     }
 
     @Test
+    void importedRowsAreRestoredWithoutThoseOfAnImportUnderWay() throws IOException {
+        write("old/history/imported/bars/2025-03.parquet", "bars");
+        write("old/history/imported/work.part/rows", "half");
+        backUp();
+
+        assertThat(run(new RestoreCommand(), "new")).isZero();
+
+        assertThat(folder.resolve("new/history/imported/bars/2025-03.parquet")).hasContent("bars");
+        assertThat(folder.resolve("new/history/imported/work.part")).doesNotExist();
+    }
+
+    @Test
     void aRestoreWritesNothingIfAStoreHasData() throws IOException {
         backUp();
         write("new/gateway/secret", "another");

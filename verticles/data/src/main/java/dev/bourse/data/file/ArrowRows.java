@@ -64,6 +64,9 @@ final class ArrowRows implements RowSource {
 
     private Footer readFooter(FileChannel channel) throws IOException {
         long tail = channel.size() - Integer.BYTES - MAGIC.length();
+        if (tail < MAGIC.length()) {
+            throw new IOException("the file is cut off");
+        }
         LittleEndianInput end = ArrowBatch.region(channel, tail, channel.size() - tail);
         long length = end.unsigned(Integer.BYTES);
         if (!MAGIC.equals(new String(end.bytes(MAGIC.length()), StandardCharsets.ISO_8859_1))) {
@@ -196,10 +199,14 @@ final class ArrowRows implements RowSource {
         try {
             return step.take();
         } catch (IOException | DateTimeException unreadable) {
-            throw new IOException("row " + (number + 1) + ": " + unreadable.getMessage(), unreadable);
+            throw new IOException(place() + unreadable.getMessage(), unreadable);
         } catch (RuntimeException damaged) {
-            throw new IOException("row " + (number + 1) + ": the file is damaged", damaged);
+            throw new IOException(place() + "the file is damaged", damaged);
         }
+    }
+
+    private String place() {
+        return number == 0 ? "" : "after row " + number + ": ";
     }
 
     @Override

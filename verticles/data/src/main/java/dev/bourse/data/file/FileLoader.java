@@ -62,8 +62,11 @@ final class FileLoader implements AutoCloseable {
         if (file.headText().isBlank()) {
             return List.of("the file is empty");
         }
-        Optional<String> messages = LobsterReader.messagesOf(file.ownName()).filter(file::hasNeighbour);
+        Optional<String> messages = LobsterReader.messagesOf(file.ownName());
         if (messages.isPresent()) {
+            if (!file.hasNeighbour(messages.get())) {
+                throw new IOException(file.name() + ": the file has no times, and needs " + messages.get() + " beside it");
+            }
             return List.of("left out, since it is read together with " + messages.get());
         }
         try {

@@ -37,7 +37,7 @@ public final class LobsterReader implements Closeable {
             Pattern.compile("\\d{1,5}(\\.\\d+)?[,;][1-7][,;]-?\\d+[,;]\\d+[,;]-?\\d+[,;]-?1([,;][A-Za-z]*)?");
     private static final Pattern HEADER =
             Pattern.compile("(?i)\\W*time\\W*[,;][^,;]*type\\W*[,;]\\W*order.?id.*|\\W*(ask|sell).*");
-    private static final Pattern NAME = Pattern.compile("(.*_)(message|orderbook)(_\\d+\\.[^/]*)");
+    private static final Pattern NAME = Pattern.compile("(.*_\\d{8}_\\d{8}_)(message|orderbook)(_\\d+\\.[^/]*)");
 
     private final Lines messages;
     private final @Nullable Lines book;

@@ -54,6 +54,8 @@ public final class HistoryImport implements AutoCloseable {
     private long ticks;
     private long replaced;
     private long leftOut;
+    private boolean fine;
+    private boolean madeFine;
 
     /**
      * What an import has done, in rows.
@@ -61,8 +63,9 @@ public final class HistoryImport implements AutoCloseable {
      * @param bars those of the files, and those computed from their trades
      * @param replaced of earlier imports
      * @param leftOut because the history has recorded their time, or has trades for the time of a bar
+     * @param madeFine whether it has brought the first imported price with more than nine decimals
      */
-    public record Result(long ticks, long bars, long replaced, long leftOut) {}
+    public record Result(long ticks, long bars, long replaced, long leftOut, boolean madeFine) {}
 
     /** A bar between its opening and its close. */
     private record OpenBar(long start, BigDecimal open, BigDecimal high, BigDecimal low) {
@@ -76,6 +79,7 @@ public final class HistoryImport implements AutoCloseable {
         this.history = history;
         history.requireColumns(HistoryTable.TICKS);
         this.lock = FolderLock.acquire(PrivateFiles.folder(history.imported()));
+        this.fine = history.hasFineImports();
         // Backups leave out names with this ending.
         this.work = history.imported().resolve("work.part");
         ParquetFiles.delete(work);
@@ -143,7 +147,7 @@ public final class HistoryImport implements AutoCloseable {
         for (String month : months) {
             bars += finishMonth(month);
         }
-        return new Result(ticks, bars, replaced, leftOut);
+        return new Result(ticks, bars, replaced, leftOut, madeFine);
     }
 
     private void finishDay() throws IOException, SQLException {
@@ -218,8 +222,10 @@ public final class HistoryImport implements AutoCloseable {
     }
 
     private void markFine() throws IOException {
-        if (!history.hasFineImports()) {
+        if (!fine) {
             PrivateFiles.replace(history.fineImports(), "");
+            fine = true;
+            madeFine = true;
         }
     }
 

@@ -8,6 +8,9 @@ import dev.bourse.history.confine.Confinement;
 import dev.bourse.history.confine.LauncherApplication;
 import dev.bourse.history.query.QueryProcess.User;
 import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.history.storage.HistoryImport;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
 import io.vertx.core.json.JsonObject;
@@ -178,6 +181,22 @@ class ConfinementIT {
             }
             assertThat(succeeded).containsExactly("read the table");
             assertThat(intruder.waitFor()).isZero();
+        }
+    }
+
+    @Test
+    @DisplayName("sees the rows that are imported while it runs")
+    void imported() throws Exception {
+        try (QueryProcess process = new QueryProcess(history(), 0, command -> command)) {
+            requireConfinement(process);
+
+            try (HistoryImport target = new HistoryImport(history())) {
+                target.add(new Instrument(0, "M&M 'B'", 2, 0, 1, 1, 0), 1_741_100_405_000_000L, 8_325, 2, TickFlags.BUY);
+                target.finish();
+            }
+
+            assertThat(rows(process, EVE, "SELECT count(*) FROM ticks JOIN bars USING (symbol)"))
+                    .isEqualTo("[[1]]");
         }
     }
 

@@ -1,0 +1,164 @@
+package dev.bourse.cli.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.history.query.CsvRows;
+import dev.bourse.history.query.HistoryDatabase;
+import dev.bourse.history.query.QueryLimits;
+import dev.bourse.history.record.RowBuilder;
+import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.history.storage.Journal;
+import dev.bourse.history.storage.ParquetFiles;
+import dev.bourse.history.table.HistoryTable;
+import dev.bourse.platform.file.FolderLock;
+import dev.bourse.platform.launch.CommandLines;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Imports into a history whose database stays open, as that of a running Bourse does. */
+final class HistoryImportCommandTest {
+    private static final QueryLimits LIMITS = new QueryLimits(Duration.ofMinutes(5), 256, 1, 1_000);
+    private static final String TRADES = "time,symbol,price,size,side\n";
+    private static final String BARS = "date,symbol,open,high,low,close,volume\n";
+    private static final String MORNING = TRADES + """
+        2025-03-04T15:00:01.000001Z,A,10,1,buy
+        2025-03-04T15:00:02Z,A,12,2,sell
+        2025-03-04T15:00:02Z,A,12,2,sell
+        """;
+
+    @TempDir
+    private Path folder;
+
+    private HistoryFolder history;
+    private HistoryDatabase database;
+    private String said = "";
+
+    @BeforeEach
+    void open() {
+        history = new HistoryFolder(folder.resolve("history"));
+        database = new HistoryDatabase(history);
+    }
+
+    @AfterEach
+    void close() {
+        database.close();
+    }
+
+    @Test
+    void tradesBecomeTicksAndBarsAndASecondImportDoesNotDoubleThem() throws IOException {
+        for (int run = 0; run < 2; run++) {
+            assertThat(load(MORNING)).as(said).isZero();
+
+            assertThat(query("SELECT time, price, aggressor FROM ticks ORDER BY sequence"))
+                    .containsExactly(
+                            "2025-03-04 15:00:01.000001,10,buy",
+                            "2025-03-04 15:00:02,12,sell",
+                            "2025-03-04 15:00:02,12,sell");
+            assertThat(query("FROM bars")).containsExactly("2025-03-04,2025-03-04 15:00,A,10,12,10,12,5,3,1,4,58");
+        }
+        assertThat(said).contains("imported  3 ticks and 1 bars", "replaced  3 rows");
+    }
+
+    @Test
+    void theNextPartOfARecordingIsAddedAndACorrectedPartReplacesItsTime() throws IOException {
+        String next = TRADES + "2025-03-04T15:00:02Z,A,13,10,buy\n2025-03-04T15:00:09Z,A,9,20,buy\n";
+        load(MORNING);
+        load(next);
+        load(next.replace(",13,10,", ",14,10,"));
+
+        assertThat(query("SELECT open, high, close, volume FROM bars")).containsExactly("10,14,9,35");
+    }
+
+    @Test
+    void quotesJoinTheTradesOfAnotherImport() throws IOException {
+        load(MORNING);
+        load("time,symbol,bid,ask\n2025-03-04T15:00:00Z,A,9,10\n2025-03-04T15:00:01.5Z,A,12,13\n");
+
+        assertThat(query("SELECT t.price, q.bid FROM ticks t ASOF JOIN quotes q"
+                        + " ON t.symbol = q.symbol AND t.sequence > q.sequence ORDER BY ALL"))
+                .containsExactly("10,9", "12,12", "12,12");
+    }
+
+    @Test
+    void aBarIsOneRowAndNoTradesAndGivesWayToANewerBarOrToTrades() throws IOException {
+        load(BARS + "2025-02-28,A,10,12,9,11,100\n2025-03-03,A,11,13,10,12,200\n2025-03-04,A,12,14,11,13,300\n");
+        assertThat(query("FROM ticks")).isEmpty();
+
+        load(MORNING);
+        load(BARS + "2025-03-03,A,11,13,10,12.5,250\n2025-03-04,A,12,14,11,13,300\n");
+
+        assertThat(said).contains("replaced  1 rows", "left out  1 rows");
+        assertThat(query("SELECT time, open, high, low, close, volume FROM bars ORDER BY time"))
+                .containsExactly(
+                        "2025-02-28 00:00,10,12,9,11,100",
+                        "2025-03-03 00:00,11,13,10,12.5,250",
+                        "2025-03-04 15:00,10,12,10,12,5");
+    }
+
+    @Test
+    void aRecordedMinuteStaysAndTheRetentionSparesWhatWasImported() throws IOException, SQLException {
+        try (Journal journal = Journal.open(history, HistoryTable.TICKS)) {
+            RowBuilder rows = new RowBuilder();
+            rows.row(Instant.parse("2025-03-04T15:00:30Z").toEpochMilli() * 1_000);
+            rows.put("A").put(1).put(11).put(7).skip().skip().skip().skip().end();
+            journal.append(rows.lines(), "1");
+
+            load(MORNING + "2025-03-04T15:01:00Z,A,0.000000000123,4,buy\n");
+
+            assertThat(said).contains("left out  3 rows", "20 decimals");
+            assertThat(query("SELECT close, volume FROM bars ORDER BY time")).containsExactly("11,7", "0.000000000123,4");
+            journal.roll();
+        }
+        ParquetFiles files = new ParquetFiles(history);
+        files.convert(LocalDate.parse("2027-01-01"));
+        files.deleteBefore(LocalDate.parse("2026-01-01"));
+
+        assertThat(query("SELECT price FROM ticks")).containsExactly("0.000000000123");
+    }
+
+    @Test
+    void aFileThatIsNotUnderstoodChangesNothingAndARejectedRowIsReported() throws IOException {
+        assertThat(load("a,b\n1,2\n")).isOne();
+        assertThat(query("FROM raw_ticks")).isEmpty();
+
+        assertThat(load(MORNING + "never,A,1,1,buy\n")).isEqualTo(3);
+        assertThat(history.imported().resolve("rejects.csv")).content().contains("never");
+    }
+
+    @Test
+    void onlyOneImportRunsAtATime() throws IOException {
+        try (FolderLock _ = FolderLock.acquire(Files.createDirectories(history.imported()))) {
+            assertThat(load(MORNING)).isOne();
+        }
+        assertThat(said).contains(history.imported().toString());
+    }
+
+    private int load(String table) throws IOException {
+        Path file = Files.writeString(folder.resolve("table.csv"), table);
+        StringWriter text = new StringWriter();
+        int code = CommandLines.of(new HistoryCommand())
+                .setOut(new PrintWriter(text))
+                .setErr(new PrintWriter(text))
+                .execute("import", file.toString(), "--folder", history.path().toString());
+        said = text.toString();
+        return code;
+    }
+
+    private List<String> query(String sql) throws IOException {
+        StringBuilder csv = new StringBuilder();
+        database.query(sql, LIMITS, new CsvRows(csv));
+        return csv.toString().lines().skip(1).toList();
+    }
+}
