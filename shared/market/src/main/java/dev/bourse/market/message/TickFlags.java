@@ -59,7 +59,9 @@ public final class TickFlags {
     /** The trade replaces one with the same time that was just cancelled, so it is never too late. */
     public static final int CORRECTION = 1 << 11;
 
-    /** The open, high, low or last quote of a bar of a file. It takes effect with the {@link #BAR_CLOSE} that follows. */
+    /**
+     * The open, high, low or last quote of a bar of a file. It takes effect with the {@link #BAR_CLOSE} that follows.
+     */
     public static final int BAR_PART = 1 << 12;
 
     /** The close and the volume of a bar of a file, in the bar's last millisecond. */

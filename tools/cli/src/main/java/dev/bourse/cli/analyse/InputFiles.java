@@ -138,7 +138,7 @@ public final class InputFiles {
             Path input = path.toAbsolutePath().normalize();
             boolean replaced = output.equals(input.getParent())
                     && String.valueOf(input.getFileName())
-                            .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet)");
+                            .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet|arrow)");
             if (replaced || output.startsWith(input)) {
                 throw new IllegalArgumentException(
                         "--out: '" + directory + "' is not allowed, allowed is a folder apart from " + path);

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the ticks of a recording and of its derived topics to the states, as the state group does. What ends at
- * the same time is closed for all instruments before the listener gets any of their states. Used by one thread.
+ * Applies the ticks of a recording and of its derived topics to the states, as the state group does. What ends at the
+ * same time is closed for all instruments before the listener gets any of their states. Used by one thread.
  */
 public final class StateReplay {
     /** Why a state refuses a tick of a file. */

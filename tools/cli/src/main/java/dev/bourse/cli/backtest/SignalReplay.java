@@ -136,7 +136,8 @@ final class SignalReplay implements StateReplay.Listener {
                 }
             }
             passSignals(signal -> signal.cause().time() <= time
-                    && cause.equals(new SignalCause(signal.instrument(), signal.cause().sequence())));
+                    && cause.equals(
+                            new SignalCause(signal.instrument(), signal.cause().sequence())));
         });
     }
 

@@ -73,7 +73,12 @@ final class HistoryImportCommand implements Callable<Integer> {
 
     private void print(HistoryImport.Result result, String rejects, PrintWriter out) {
         out.printf(
-                Locale.ROOT, "imported  %,d ticks and %,d bars into %s%s%n", result.ticks(), result.bars(), folder, rejects);
+                Locale.ROOT,
+                "imported  %,d ticks and %,d bars into %s%s%n",
+                result.ticks(),
+                result.bars(),
+                folder,
+                rejects);
         if (result.replaced() > 0) {
             out.printf(Locale.ROOT, "replaced  %,d rows of earlier imports for the same times%n", result.replaced());
         }

@@ -83,7 +83,8 @@ final class BacktestCasesIT {
         for (int row = 0; row < right.size(); row++) {
             JsonArray cells = right.getJsonArray(row);
             if (cells.getValue(0) != null) {
-                Instant time = Instant.ofEpochMilli(Long.parseLong(written.get(row).getFirst()));
+                Instant time =
+                        Instant.ofEpochMilli(Long.parseLong(written.get(row).getFirst()));
                 assertThat(time.toString()).as("%s %s", what, written).startsWith(cells.getString(0));
             }
             for (int cell = 1; cell < cells.size(); cell++) {

@@ -118,7 +118,8 @@ final class HistoryImportCommandTest {
             load(MORNING + "2025-03-04T15:01:00Z,A,0.000000000123,4,buy\n");
 
             assertThat(said).contains("left out  3 rows", "20 decimals");
-            assertThat(query("SELECT close, volume FROM bars ORDER BY time")).containsExactly("11,7", "0.000000000123,4");
+            assertThat(query("SELECT close, volume FROM bars ORDER BY time"))
+                    .containsExactly("11,7", "0.000000000123,4");
             journal.roll();
         }
         ParquetFiles files = new ParquetFiles(history);

@@ -77,7 +77,8 @@ public final class ReplayedEngines {
         int time = StateField.TIME.ordinal();
         // A close by time has the sequence of the last tick, so only its time tells their signals apart.
         boolean sameTime = size > 0
-                && states.stream().anyMatch(state -> state.record()[time] == records[(size - 1) * layout.stride() + time]);
+                && states.stream()
+                        .anyMatch(state -> state.record()[time] == records[(size - 1) * layout.stride() + time]);
         List<ClosedState> seen = states.stream()
                 .filter(state -> watched.contains(state.instrument().symbol()))
                 .toList();

@@ -57,7 +57,9 @@ interface ArrowCells {
         }
         Validity valid = new Validity(batch);
         LittleEndianInput places = batch.nextBuffer();
-        int bytes = coded.indexType() == null ? Integer.BYTES : bytesOf(coded.indexType().bitWidth(), Long.BYTES);
+        int bytes = coded.indexType() == null
+                ? Integer.BYTES
+                : bytesOf(coded.indexType().bitWidth(), Long.BYTES);
         List<String> values = dictionaries.getOrDefault(coded.id(), List.of());
         return () -> {
             long place = places.unsigned(bytes);
@@ -175,8 +177,10 @@ interface ArrowCells {
                 case Type.Date ->
                     ((Date) field.type(new Date())).unit() == DateUnit.DAY
                             ? new Fixed(4, days -> LocalDate.ofEpochDay(days).toString())
-                            : new Fixed(8, millis -> LocalDate.ofEpochDay(Math.floorDiv(millis, 86_400_000))
-                                    .toString());
+                            : new Fixed(
+                                    8,
+                                    millis -> LocalDate.ofEpochDay(Math.floorDiv(millis, 86_400_000))
+                                            .toString());
                 case Type.Time -> time((Time) field.type(new Time()));
                 case Type.Timestamp -> timestamp((Timestamp) field.type(new Timestamp()));
                 default ->

@@ -33,7 +33,11 @@ final class DbnMetadata {
     private long bytesLeft = 8;
 
     /** The symbol of a number from one day until before another, and the other symbols of that number. */
-    private record Mapping(long fromDay, long toDay, String symbol, @Nullable Mapping other) {}
+    private record Mapping(
+            long fromDay,
+            long toDay,
+            String symbol,
+            @Nullable Mapping other) {}
 
     /** Reads up to the first record. */
     DbnMetadata(InputStream input) throws IOException {

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 final class DbnRows implements RowSource {
     private static final List<String> TRADE =
             List.of("ts_event", "ts_recv", "symbol", "action", "side", "price", "size");
-    private static final List<String> TRADE_AND_QUOTE = List.of(
-            (String.join(" ", TRADE) + " bid_px_00 bid_sz_00 ask_px_00 ask_sz_00").split(" "));
+    private static final List<String> TRADE_AND_QUOTE =
+            List.of((String.join(" ", TRADE) + " bid_px_00 bid_sz_00 ask_px_00 ask_sz_00").split(" "));
     private static final List<String> QUOTE =
             List.of("ts_recv", "symbol", "bid_px_00", "bid_sz_00", "ask_px_00", "ask_sz_00");
     private static final List<String> BAR = List.of("ts_event", "symbol", "open", "high", "low", "close", "volume");

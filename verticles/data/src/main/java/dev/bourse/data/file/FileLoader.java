@@ -65,7 +65,8 @@ final class FileLoader implements AutoCloseable {
         Optional<String> messages = LobsterReader.messagesOf(file.ownName());
         if (messages.isPresent()) {
             if (!file.hasNeighbour(messages.get())) {
-                throw new IOException(file.name() + ": the file has no times, and needs " + messages.get() + " beside it");
+                throw new IOException(
+                        file.name() + ": the file has no times, and needs " + messages.get() + " beside it");
             }
             return List.of("left out, since it is read together with " + messages.get());
         }

@@ -49,13 +49,12 @@ final class LobsterRows implements RowSource {
     }
 
     private Row message(LobsterReader event) {
-        String type =
-                switch (event.type()) {
-                    case SUBMIT, CANCEL, DELETE -> "change";
-                    case EXECUTE, EXECUTE_HIDDEN -> "trade";
-                    case CROSS -> event.size() == 0 ? "status" : "trade";
-                    case HALT -> "status";
-                };
+        String type = switch (event.type()) {
+            case SUBMIT, CANCEL, DELETE -> "change";
+            case EXECUTE, EXECUTE_HIDDEN -> "trade";
+            case CROSS -> event.size() == 0 ? "status" : "trade";
+            case HALT -> "status";
+        };
         return cells.whole(midnight + event.nanoOfDay())
                 .text(type)
                 .text(event.type() == LobsterReader.Type.CROSS ? "" : event.isBuy() ? "sell" : "buy")
@@ -80,6 +79,7 @@ final class LobsterRows implements RowSource {
     @Override
     public String toString() {
         return "LOBSTER, " + day + ", "
-                + book.map(name -> "with the quotes of " + name).orElse("without quotes, since it has no orderbook file");
+                + book.map(name -> "with the quotes of " + name)
+                        .orElse("without quotes, since it has no orderbook file");
     }
 }

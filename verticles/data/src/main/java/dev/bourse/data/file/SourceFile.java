@@ -72,7 +72,8 @@ final class SourceFile {
         try (InputStream content = open()) {
             this.head = content.readNBytes(HEAD);
         } catch (IOException broken) {
-            throw new IOException(name + ": " + Objects.requireNonNullElse(broken.getMessage(), "the file is cut off"), broken);
+            throw new IOException(
+                    name + ": " + Objects.requireNonNullElse(broken.getMessage(), "the file is cut off"), broken);
         }
     }
 
@@ -124,7 +125,8 @@ final class SourceFile {
     }
 
     private static boolean isData(Path parent, String name, ReadListener listener) {
-        boolean data = new FileName(name).hasKnownExtension() && !NO_DATA.matcher(name).matches();
+        boolean data =
+                new FileName(name).hasKnownExtension() && !NO_DATA.matcher(name).matches();
         if (!data) {
             listener.understood(parent + "/" + name, List.of("left out, since the name is not that of a data file"));
         }

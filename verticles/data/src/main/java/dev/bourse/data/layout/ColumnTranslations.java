@@ -66,8 +66,8 @@ public final class ColumnTranslations {
 
     /** A unit in brackets at the end does not count either. */
     private static String key(String name) {
-        return ColumnRole.plain(Normalizer.normalize(name, Normalizer.Form.NFKD)
-                .replaceFirst("(?<=.)[(\\[][^(\\[]{1,8}[)\\]]$", ""));
+        return ColumnRole.plain(
+                Normalizer.normalize(name, Normalizer.Form.NFKD).replaceFirst("(?<=.)[(\\[][^(\\[]{1,8}[)\\]]$", ""));
     }
 
     private static Map<String, String> parse() {

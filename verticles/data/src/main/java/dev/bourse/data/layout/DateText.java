@@ -18,7 +18,8 @@ final class DateText {
     private static final Pattern YEAR_LAST = Pattern.compile("(?<d>\\d\\d?)[-/](?<m>\\d\\d?)[-/](?<y>\\d{4}|\\d\\d)");
     private static final List<Pattern> CLEAR_FORMS = Stream.of(
                     "(?<y>\\d{4})[-/.] ?(?<m>\\d\\d?)[-/.] ?(?<d>\\d\\d?)",
-                    // Chinese, Japanese and Korean, with the words for year, month and day as characters or as their bytes.
+                    // Chinese, Japanese and Korean, with the words for year, month and day as characters or as their
+                    // bytes.
                     "(?<y>\\d{4})<word> ?(?<m>\\d\\d?)<word> ?(?<d>\\d\\d?)<word>".replace("<word>", "\\P{ASCII}{1,3}"),
                     "(?<y>(19|20)\\d\\d)(?<m>\\d\\d)(?<d>\\d\\d)",
                     "(?<d>\\d\\d?)\\.(?<m>\\d\\d?)\\.(?<y>\\d{4}|\\d\\d)",

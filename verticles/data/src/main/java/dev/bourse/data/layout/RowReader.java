@@ -164,7 +164,9 @@ public final class RowReader {
             notes.accept("symbols lose the ^ in front, which stands for calculated instruments");
             return symbol(bytes, from + 1, to);
         }
-        if (to - from > 1 && bytes[from] == '\'' && (Csv.startsFormula(bytes[from + 1]) || Character.isDigit(bytes[from + 1]))) {
+        if (to - from > 1
+                && bytes[from] == '\''
+                && (Csv.startsFormula(bytes[from + 1]) || Character.isDigit(bytes[from + 1]))) {
             // The apostrophe is for spreadsheets, and no part of a symbol such as @ES or 000001.
             return symbol(bytes, from + 1, to);
         }

@@ -45,7 +45,8 @@ public final class TickerColumns {
             String ticker = tickerLine.get(column);
             if (field.isEmpty() || LEVELS.contains(ticker)) {
                 shared.add(column);
-                names.add(!LEVELS.contains(field) ? field : !LEVELS.contains(ticker) ? ticker : column == 0 ? index : "");
+                names.add(
+                        !LEVELS.contains(field) ? field : !LEVELS.contains(ticker) ? ticker : column == 0 ? index : "");
             } else {
                 unique &= tickers.computeIfAbsent(ticker, first -> new LinkedHashMap<>())
                                 .put(field, column)
@@ -91,8 +92,14 @@ public final class TickerColumns {
                     .map(form -> form.matcher(name))
                     .filter(Matcher::matches)
                     .findFirst();
-            first.add(pair.matches() ? pair.group(1) : joined.map(parts -> parts.group("field")).orElse(name));
-            second.add(pair.matches() ? pair.group(2) : joined.map(parts -> parts.group("ticker")).orElse(""));
+            first.add(
+                    pair.matches()
+                            ? pair.group(1)
+                            : joined.map(parts -> parts.group("field")).orElse(name));
+            second.add(
+                    pair.matches()
+                            ? pair.group(2)
+                            : joined.map(parts -> parts.group("ticker")).orElse(""));
         }
         TickerColumns columns = hasClose(first)
                 ? new TickerColumns(first, second, "", symbolGiven)

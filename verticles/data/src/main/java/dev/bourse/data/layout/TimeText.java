@@ -121,8 +121,8 @@ final class TimeText {
     }
 
     /**
-     * The time that was read last, as nanoseconds since 1970 on the file's clocks. A number or a time in UTC is moved to
-     * the file's zone, unless it is a midnight, which names its date.
+     * The time that was read last, as nanoseconds since 1970 on the file's clocks. A number or a time in UTC is moved
+     * to the file's zone, unless it is a midnight, which names its date.
      */
     long local(long nanos) {
         if (written != FileTick.NOT_LOCAL || nanos % (DAY_SECONDS * SECOND) == 0) {

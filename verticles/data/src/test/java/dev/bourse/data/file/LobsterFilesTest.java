@@ -46,8 +46,8 @@ final class LobsterFilesTest {
     @Test
     void anArchiveIsReadAsItWasDownloaded() throws IOException {
         Path archive = folder.resolve("sample.zip");
-        Map<String, String> entries = Map.of(
-                NAME + "message_1.csv", MESSAGES, NAME + "orderbook_1.csv", BOOK, "LOBSTER_ReadMe.txt", "Hello");
+        Map<String, String> entries =
+                Map.of(NAME + "message_1.csv", MESSAGES, NAME + "orderbook_1.csv", BOOK, "LOBSTER_ReadMe.txt", "Hello");
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
             for (Map.Entry<String, String> entry : entries.entrySet()) {
                 zip.putNextEntry(new ZipEntry("data/" + entry.getKey()));
@@ -60,9 +60,11 @@ final class LobsterFilesTest {
 
     @Test
     void messagesAloneGiveTheTradesAndMayHaveAHeader() throws IOException {
-        Path file = Files.writeString(folder.resolve("ACME.csv"), "Time,Type,OrderID,Size,Price,Direction\n" + MESSAGES);
+        Path file =
+                Files.writeString(folder.resolve("ACME.csv"), "Time,Type,OrderID,Size,Price,Direction\n" + MESSAGES);
 
-        assertThat(Reading.of("--date 2025-03-04", file).ticks).containsExactly(TICKS.get(2), TICKS.get(5), TICKS.get(6));
+        assertThat(Reading.of("--date 2025-03-04", file).ticks)
+                .containsExactly(TICKS.get(2), TICKS.get(5), TICKS.get(6));
         assertThatThrownBy(() -> Reading.of("", file)).hasMessageContaining("Set --date");
     }
 

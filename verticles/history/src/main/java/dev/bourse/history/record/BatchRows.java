@@ -95,7 +95,12 @@ public final class BatchRows {
             Instrument instrument = known.get(ticks.instrument(i));
             if (instrument != null && filter.isNew(instrument.symbol(), ticks.time(i))) {
                 addTick(
-                        instrument, ticks.time(i) * MICROS, ticks.sequence(i), ticks.price(i), ticks.size(i), ticks.flags(i));
+                        instrument,
+                        ticks.time(i) * MICROS,
+                        ticks.sequence(i),
+                        ticks.price(i),
+                        ticks.size(i),
+                        ticks.flags(i));
             }
         }
     }

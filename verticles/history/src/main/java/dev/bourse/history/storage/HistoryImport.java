@@ -157,7 +157,9 @@ public final class HistoryImport implements AutoCloseable {
         }
         String date = LocalDate.ofEpochDay(day).toString();
         loadRecordedMinutes("day = DATE '" + date + "'");
-        create("given", HistorySql.journals(HistoryTable.TICKS, List.of(tickText().toString()), true));
+        create(
+                "given",
+                HistorySql.journals(HistoryTable.TICKS, List.of(tickText().toString()), true));
         Files.delete(tickText());
         create(
                 "fresh",

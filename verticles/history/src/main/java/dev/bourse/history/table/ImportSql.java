@@ -10,8 +10,8 @@ public final class ImportSql {
     /** The prices of a bar. */
     private static final List<String> PRICES = List.of("open", "high", "low", "close");
 
-    private static final String OF_BARS = "day, time, symbol, open, high, low, close, volume, trades, buy_volume,"
-            + " sell_volume, turnover";
+    private static final String OF_BARS =
+            "day, time, symbol, open, high, low, close, volume, trades, buy_volume," + " sell_volume, turnover";
 
     /** Trades, quotes and splits often come in files of their own, so each replaces only its like. */
     private static final String FAMILY =

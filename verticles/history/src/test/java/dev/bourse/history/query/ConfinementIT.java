@@ -191,7 +191,8 @@ class ConfinementIT {
             requireConfinement(process);
 
             try (HistoryImport target = new HistoryImport(history())) {
-                target.add(new Instrument(0, "M&M 'B'", 2, 0, 1, 1, 0), 1_741_100_405_000_000L, 8_325, 2, TickFlags.BUY);
+                target.add(
+                        new Instrument(0, "M&M 'B'", 2, 0, 1, 1, 0), 1_741_100_405_000_000L, 8_325, 2, TickFlags.BUY);
                 target.finish();
             }
 
