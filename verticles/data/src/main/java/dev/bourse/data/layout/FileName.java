@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 public record FileName(String path) {
     private static final Pattern DATE =
             Pattern.compile("(?<!\\d)((?:19|20)\\d\\d)[-_]?(0[1-9]|1[0-2])[-_]?([0-3]\\d)(?!\\d)");
-    private static final Pattern EXTENSIONS = Pattern.compile(
-            "(?i)(\\.(csv|tsv|psv|txt|dat|json|jsonl|ndjson|parquet|pq"
- + "|feather|ftr|arrow|ipc|dbn|itch|gz|zst|xz|zip))+$");
+    private static final Pattern EXTENSIONS =
+            Pattern.compile("(?i)(\\.(csv|tsv|psv|txt|dat|json|jsonl|ndjson|parquet|pq"
+                    + "|feather|ftr|arrow|ipc|dbn|itch|gz|zst|xz|zip))+$");
     private static final Pattern PARTITION = Pattern.compile("(?i)/(?:symbol|ticker)=([^/]+)/");
 
     /** Capitals, or the number of an Asian stock that is no year or month. */

@@ -28,19 +28,19 @@ final class ForeignTablesTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
-        UTF-8          | 日期,开盘,收盘,最高,最低,成交量,成交额                   | 2025-03-14,10.1,10.3,10.5,10,700,7210
-        GBK            | 日期,股票代码,收盘价,最高价,最低价,开盘价,成交量(股) | 2025-03-14,x600000,10.3,10.5,10,10.1,700
-        Big5           | 日期,成交股數,成交金額,開盤價,最高價,最低價,收盤價       | 2025/03/14,700,7210,10.1,10.5,10,10.3
-        Shift_JIS      | 日付,始値,高値,安値,終値,出来高                          | 2025年3月14日,10.1,10.5,10,10.3,700
-        EUC-KR         | 날짜,종가,시가,고가,저가,거래량                          | 2025년 03월 14일,10.3,10.1,10.5,10,700
-        UTF-16         | 일자,시가,고가,저가,현재가,거래량                        | 2025- 03- 14,10.1,10.5,10,10.3,0.7K
-        windows-1252   | Datum;Eröffnung;Hoch;Tief;Schlusskurs;Stücke;Volumen     | 14.03.2025;10,1 €;10,5;10;10,3;700;7210
-        x-UTF-16LE-BOM | Datum;Zuletzt;Eröffn.;Hoch;Tief;Vol.;+/- %               | 14.03.2025;10,3;10,1;10,5;10;700;1%
-        windows-1252   | Date;Ouverture;Plus Haut;Plus Bas;Clôture;Volume         | 14/03/2025;10,1;10,5;10;10,3;700
-        UTF-8          | Fecha;Último;Apertura;Máximo;Mínimo;Volumen              | 14.03.2025;10,3;10,1;10,5;10;700
-        windows-1252   | DATA;ABERTURA;MÁXIMA;MINIMA;FECHAMENTO;QUANTIDADE        | 14/03/2025;10,1;10,5;10;10,3;700
-        UTF-8          | Data;Apertura;Massimo;Minimo;Chiusura;Volumi             | 14/03/2025;10,1;10,5;10;10,3;700
-        windows-1251   | Дата;Цена;Откр.;Макс.;Мин.;Объем                         | 14.03.2025;10,3;10,1;10,5;10;700
+        UTF-8 | 日期,开盘,收盘,最高,最低,成交量,成交额 | 2025-03-14,10.1,10.3,10.5,10,700,7210
+        GBK | 日期,股票代码,收盘价,最高价,最低价,开盘价,成交量(股) | 2025-03-14,x600000,10.3,10.5,10,10.1,700
+        Big5 | 日期,成交股數,成交金額,開盤價,最高價,最低價,收盤價 | 2025/03/14,700,7210,10.1,10.5,10,10.3
+        Shift_JIS | 日付,始値,高値,安値,終値,出来高 | 2025年3月14日,10.1,10.5,10,10.3,700
+        EUC-KR | 날짜,종가,시가,고가,저가,거래량 | 2025년 03월 14일,10.3,10.1,10.5,10,700
+        UTF-16 | 일자,시가,고가,저가,현재가,거래량 | 2025- 03- 14,10.1,10.5,10,10.3,0.7K
+        windows-1252 | Datum;Eröffnung;Hoch;Tief;Schlusskurs;Stücke;Volumen | 14.03.2025;10,1 €;10,5;10;10,3;700;7210
+        x-UTF-16LE-BOM | Datum;Zuletzt;Eröffn.;Hoch;Tief;Vol.;+/- % | 14.03.2025;10,3;10,1;10,5;10;700;1%
+        windows-1252 | Date;Ouverture;Plus Haut;Plus Bas;Clôture;Volume | 14/03/2025;10,1;10,5;10;10,3;700
+        UTF-8 | Fecha;Último;Apertura;Máximo;Mínimo;Volumen | 14.03.2025;10,3;10,1;10,5;10;700
+        windows-1252 | DATA;ABERTURA;MÁXIMA;MINIMA;FECHAMENTO;QUANTIDADE | 14/03/2025;10,1;10,5;10;10,3;700
+        UTF-8 | Data;Apertura;Massimo;Minimo;Chiusura;Volumi | 14/03/2025;10,1;10,5;10;10,3;700
+        windows-1251 | Дата;Цена;Откр.;Макс.;Мин.;Объем | 14.03.2025;10,3;10,1;10,5;10;700
         """)
     void columnsAreFoundInOtherLanguagesAndTheirEncodings(String encoding, String header, String row)
             throws IOException {
