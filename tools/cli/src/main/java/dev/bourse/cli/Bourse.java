@@ -10,6 +10,7 @@ import dev.bourse.cli.backup.VerifyCommand;
 import dev.bourse.cli.cluster.RunsGroups;
 import dev.bourse.cli.configure.ConfigCommand;
 import dev.bourse.cli.develop.Develop;
+import dev.bourse.cli.history.HistoryCommand;
 import dev.bourse.cli.inspect.InspectCommand;
 import dev.bourse.cli.report.ReportCommand;
 import dev.bourse.cli.simulate.SimulateCommand;
@@ -66,6 +67,7 @@ public final class Bourse implements Runnable {
                             EngineCommand.class,
                             TradeCommand.class,
                             SqlCommand.class,
+                            HistoryCommand.class,
                             ReportCommand.class)),
             new Section(
                     "Work with files",

@@ -25,8 +25,8 @@ public final class InputFiles {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Files or folders with trades, quotes or bars: CSV, JSON, Parquet or ITCH 5.0, also"
-                    + " in gz, zst or zip.")
+            description = "Files or folders with trades, quotes or bars: CSV, JSON, Parquet, Feather, DBN,"
+                    + " LOBSTER or ITCH 5.0, also in gz, zst, xz or zip.")
     private List<Path> paths = List.of();
 
     @Option(
@@ -145,7 +145,7 @@ public final class InputFiles {
             Path input = path.toAbsolutePath().normalize();
             boolean replaced = output.equals(input.getParent())
                     && String.valueOf(input.getFileName())
-                            .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet)");
+                            .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet|arrow)");
             if (replaced || output.startsWith(input)) {
                 throw new IllegalArgumentException(
                         "--out: '" + directory + "' is not allowed, allowed is a folder apart from " + path);

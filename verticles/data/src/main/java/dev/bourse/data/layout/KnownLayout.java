@@ -53,7 +53,6 @@ record KnownLayout(String name, Pattern sign, String columns, ZoneId zone, Optio
             of("Sierra Chart bars", SIERRA + ".*", "close=6"),
             named("yfinance days", "Date Close Dividends", ""),
             named("MetaTrader bars", "<TICKVOL> <VOL>", "size=<TICKVOL>"),
-            of("yfinance", ".*\\|Price,.*\\|Ticker,.*", "time=1"),
             of("CryptoDataDownload", "(?i).*\\|unix,date,symbol,open,high,low,close,volume usd.*", "size=9"),
             of("CryptoDataDownload", "(?i).*\\|unix,date,symbol,open,high,low,close,volume .*", "size=8"),
             of(
