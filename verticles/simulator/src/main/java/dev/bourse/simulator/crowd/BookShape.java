@@ -9,7 +9,7 @@ package dev.bourse.simulator.crowd;
  */
 record BookShape(double unit, double depth) {
     static BookShape of(CrowdStock stock, CrowdMix mix) {
-        double depth = 6.0 * stock.orderSize() * StrictMath.pow(stock.activity(), 0.3) * mix.depth();
+        double depth = 10.0 * stock.orderSize() * StrictMath.pow(stock.activity(), 0.3) * mix.depth();
         return new BookShape(4.5e-4 * stock.beta(), depth);
     }
 

@@ -17,7 +17,7 @@ public record DayShape(long start, long open, long close, long end) {
     static final double MIDDAY = 0.7;
 
     /** The pace at the opening, which is the highest. */
-    static final double PEAK = 3.3;
+    static final double PEAK = 3.6;
 
     /** The pace at which values move while the market is closed. */
     static final double NIGHT = 0.03;

@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
 /** What all stocks share: the pace of the day, and the random walks of the market and of its sectors. */
 final class Economy {
     /** The deviation of the market's change in a minute. */
-    static final double MARKET_VOLATILITY = 2.2e-4;
+    static final double MARKET_VOLATILITY = 2e-4;
 
     /** The same for a sector, beside that of the market. */
-    static final double SECTOR_VOLATILITY = 2.8e-4;
+    static final double SECTOR_VOLATILITY = 2.5e-4;
 
     private static final long STEP = TimeUnit.SECONDS.toMicros(1);
     private static final long NIGHT_STEP = TimeUnit.MINUTES.toMicros(1);

@@ -60,7 +60,7 @@ final class MarketMakers {
         this.shape = shape;
         this.dice = dice;
         this.halfSpread = halfSpread;
-        maxQuote = MAX_QUOTE_IN_ORDERS * Math.max(stock.orderSize(), shape.depth() / 6);
+        maxQuote = MAX_QUOTE_IN_ORDERS * Math.max(stock.orderSize(), shape.depth() / 10);
         inventoryLimit = (double) LIMIT_IN_ORDERS * stock.orderSize();
         bids = new Ladders(1, stock.levels(), byOrder);
         asks = new Ladders(-1, stock.levels(), byOrder);

@@ -7,10 +7,13 @@ import java.util.List;
 /** Invents the news about one company, one sector or the whole market. Good and bad news are equally likely. */
 final class NewsDesk extends Agenda.Actor {
     /** The usual moves of values, as shares of them. */
-    private static final double SMALLEST = 12e-4;
+    private static final double SMALLEST = 19e-4;
 
-    private static final double LARGEST = 30e-4;
-    private static final double PROVOKED_ORDERS = 6;
+    private static final double LARGEST = 36e-4;
+    /** Once the details have been read, the value moves again by this share of the first move, in either direction. */
+    private static final double SECOND_THOUGHT = 0.3;
+
+    private static final double PROVOKED_ORDERS = 10;
     private static final double HOUR = 3_600;
 
     private record Wording(List<String> good, List<String> bad) {}
@@ -42,6 +45,11 @@ final class NewsDesk extends Agenda.Actor {
     private final Dice dice;
     private final double rate;
     private final double size;
+    private long looked;
+    /** The time until the next headline, in the usual time between two. It passes with the pace of the day. */
+    private double untilNext;
+
+    private double secondThought;
 
     private NewsDesk(
             String subject, Wording wording, List<StockCrowd> stocks, Economy economy, Dice dice, double perHour) {
@@ -51,12 +59,13 @@ final class NewsDesk extends Agenda.Actor {
         this.economy = economy;
         this.dice = dice;
         this.rate = perHour / HOUR;
-        this.size = wording.equals(COMPANY) ? 1 : 0.6;
+        this.size = wording.equals(COMPANY) ? 1 : 0.5;
+        untilNext = dice.uniform();
     }
 
     static NewsDesk ofCompany(StockCrowd crowd, Economy economy, CrowdMix mix) {
         CrowdStock stock = crowd.stock;
-        double perHour = 2.5 * Math.sqrt(Math.min(1, stock.activity())) * mix.news();
+        double perHour = 2.0 * Math.sqrt(Math.min(1, stock.activity())) * mix.news();
         Dice dice = economy.dice("news of stock " + stock.symbol());
         return new NewsDesk(stock.name(), COMPANY, List.of(crowd), economy, dice, perHour);
     }
@@ -71,24 +80,38 @@ final class NewsDesk extends Agenda.Actor {
         return new NewsDesk("The economy", MARKET, stocks, economy, economy.dice("news"), 0.3 * mix.news());
     }
 
-    /** The next chance of news. It is drawn for the busiest time, and taken as often as the time is busy. */
+    /** When it looks again whether there is news. */
     long after(long now) {
-        return now + dice.delay(rate * DayShape.PEAK * economy.speed());
+        looked = now;
+        return now + (long) (dice.between(30e6, 90e6) / economy.speed());
     }
 
     @Override
     long act(long now, FlowCommands commands) {
         economy.advanceTo(now);
-        if (dice.uniform() * DayShape.PEAK <= economy.pace()) {
-            int sign = dice.sign(0);
-            double share = sign * size * dice.between(SMALLEST, LARGEST);
-            stocks.forEach(each -> each.shock(now, commands, share * each.stock.beta(), size * PROVOKED_ORDERS));
-            List<String> texts = sign > 0 ? wording.good() : wording.bad();
-            List<String> symbols = wording.equals(MARKET)
-                    ? List.of()
-                    : stocks.stream().map(each -> each.stock.symbol()).toList();
-            commands.publish(new Headline(now, symbols, subject + " " + texts.get(dice.below(texts.size()))));
+        if (secondThought != 0) {
+            move(now, commands, secondThought);
+            secondThought = 0;
+            return after(now);
         }
-        return after(now);
+        untilNext -= rate * economy.pace() * economy.speed() * (now - looked) / 1e6;
+        if (untilNext > 0) {
+            return after(now);
+        }
+        untilNext = dice.between(0, 2);
+        int sign = dice.sign(0);
+        double share = size * dice.between(SMALLEST, LARGEST);
+        move(now, commands, sign * share);
+        List<String> texts = sign > 0 ? wording.good() : wording.bad();
+        List<String> symbols = wording.equals(MARKET)
+                ? List.of()
+                : stocks.stream().map(each -> each.stock.symbol()).toList();
+        commands.publish(new Headline(now, symbols, subject + " " + texts.get(dice.below(texts.size()))));
+        secondThought = dice.sign(0) * SECOND_THOUGHT * share;
+        return now + (long) (dice.between(7e6, 13e6) / economy.speed());
+    }
+
+    private void move(long now, FlowCommands commands, double share) {
+        stocks.forEach(each -> each.shock(now, commands, share * each.stock.beta(), size * PROVOKED_ORDERS));
     }
 }

@@ -15,7 +15,7 @@ final class StockCrowd extends Agenda.Actor {
     /** How often they look at their orders for each aggressive order, and how many they then change. */
     private static final double LOOKS = 2;
 
-    private static final int CHANGES = 3;
+    private static final int CHANGES = 5;
     private static final double MIN_LOOKS_PER_SECOND = 0.1;
     /** A night moves a stock on its own as much as so many minutes of trading. */
     private static final double NIGHT_MINUTES = 30;

@@ -14,10 +14,11 @@ final class Takers {
     /** The orders that an order provokes on average. */
     private static final double PROVOKED = 0.6;
 
-    private static final double PROVOKED_SECONDS = 1.5;
+    private static final int PROVOKED_AT_ONCE = 3;
+    private static final double PROVOKED_SECONDS = 2;
     private static final int MAX_PROVOKED = 200;
     /** The share of a stock's variance that comes from the surprises of orders. */
-    private static final double VARIANCE_SHARE = 0.45;
+    private static final double VARIANCE_SHARE = 0.25;
     /** The mean size, in the most common one. */
     static final double MEAN_SIZE = 2;
 
@@ -95,7 +96,7 @@ final class Takers {
         if (dice.uniform() * (ownAccord(economy) + provokedRate(economy)) > ownAccord(economy)) {
             provoked--;
         }
-        provoke((dice.uniform() < PROVOKED / 2 ? 1 : 0) + (dice.uniform() < PROVOKED / 2 ? 1 : 0));
+        provoke(dice.uniform() < PROVOKED / PROVOKED_AT_ONCE ? PROVOKED_AT_ONCE : 0);
         // The makers get rid of their inventory through those who have no opinion.
         double ofLarge = forced != 0 ? forced : partsLeft > 0 ? largeSide : 0.8 * makers.load();
         double ofNoise = Math.clamp(HERDING * lastSide + 0.4 * makers.load() + 0.5 * imbalance(), -1, 1);
