@@ -11,7 +11,7 @@ final class NewsDesk extends Agenda.Actor {
 
     private static final double LARGEST = 36e-4;
     /** Once the details have been read, the value moves again by this share of the first move, in either direction. */
-    private static final double SECOND_THOUGHT = 0.3;
+    private static final double SECOND_THOUGHT = 0.4;
 
     private static final double PROVOKED_ORDERS = 10;
     private static final double HOUR = 3_600;
