@@ -2,6 +2,7 @@ package dev.bourse.cli.simulate;
 
 import dev.bourse.cli.analyse.ResultFolder;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.simulator.SimulatedExchange;
@@ -9,6 +10,7 @@ import dev.bourse.simulator.crowd.ScenarioEvent;
 import dev.bourse.simulator.facts.InstrumentFacts;
 import dev.bourse.simulator.facts.MarketFacts;
 import dev.bourse.simulator.facts.StylizedFact;
+import dev.bourse.simulator.replay.ReplayFlow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -22,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +32,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code bourse simulate}: lets a crowd trade on the core of the exchange, in virtual time. */
+/** {@code bourse simulate}: lets a crowd or a recording trade on the core of the exchange, in virtual time. */
 @Command(
         name = "simulate",
         description = {
@@ -54,8 +57,15 @@ public final class SimulateCommand implements Callable<Integer> {
     @Mixin
     private final CrowdOptions crowd = new CrowdOptions();
 
+    @Mixin
+    private final RecordingOptions recorded = new RecordingOptions();
+
     @Override
     public Integer call() throws IOException {
+        if (recorded.isGiven()) {
+            replay();
+            return 0;
+        }
         TradingCalendar calendar = calendar();
         long end = crowd.end(calendar);
         SimulatedExchange exchange = crowd.exchange(calendar, crowd.seed());
@@ -70,8 +80,30 @@ public final class SimulateCommand implements Callable<Integer> {
         if (later > 0) {
             report.add(line("Not played", later + " of the scenario's events, which need more --days"));
         }
-        run(exchange, calendar, end, report);
+        run(exchange, calendar, end, report, List::of);
         return 0;
+    }
+
+    private void replay() throws IOException {
+        List<String> misplaced = new ArrayList<>(crowd.given());
+        misplaced.remove("--symbols");
+        if (calendarName != null) {
+            misplaced.add("--calendar");
+        }
+        if (!misplaced.isEmpty()) {
+            throw new IllegalArgumentException(String.join(", ", misplaced)
+                    + ": not allowed with --replay, since a recording has its own orders and times");
+        }
+        try (MarketRecording recording = recorded.open(crowd.symbols())) {
+            List<String> report = new ArrayList<>();
+            recording.notes().forEach(note -> report.add(line(report.isEmpty() ? "Recording" : "", note)));
+            report.add(line("From", Instant.EPOCH.plus(recording.firstTime(), ChronoUnit.MICROS)));
+            report.add(line("To", Instant.EPOCH.plus(recording.lastTime(), ChronoUnit.MICROS)));
+            ReplayFlow flow = new ReplayFlow(recording);
+            var exchange = new SimulatedExchange(flow, recording.calendar(), recording.firstTime(), 0);
+            Supplier<List<String>> score = () -> List.of(line("Replay", flow.score().sentence()));
+            run(exchange, recording.calendar(), recording.lastTime(), report, score);
+        }
     }
 
     private TradingCalendar calendar() {
@@ -83,8 +115,8 @@ public final class SimulateCommand implements Callable<Integer> {
         return calendar;
     }
 
-    /** Runs a market up to a time, and writes its files. The report has its first lines. */
-    private void run(SimulatedExchange exchange, TradingCalendar calendar, long end, List<String> report)
+    /** Runs a market up to a time, and writes its files. The report has its first lines, and gets the outcome. */
+    private void run(SimulatedExchange exchange, TradingCalendar calendar, long end, List<String> report, Supplier<List<String>> outcome)
             throws IOException {
         try (ResultFolder results = new ResultFolder(directory)) {
             MarketFacts facts = MarketFacts.of(exchange, calendar);
@@ -99,6 +131,7 @@ public final class SimulateCommand implements Callable<Integer> {
                 report.add(line("Trades", files.trades()));
                 report.add(line("Headlines", files.headlines()));
             }
+            report.addAll(outcome.get());
             int busiest = facts.busiest();
             describe(exchange.instruments().get(busiest).symbol(), facts.get(busiest), report);
             Files.writeString(results.unfinished().resolve(REPORT), String.join("\n", report) + "\n");

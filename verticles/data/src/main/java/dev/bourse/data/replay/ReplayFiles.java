@@ -44,6 +44,8 @@ public final class ReplayFiles {
     private final BinanceEvents binance;
     private final Map<String, BitstampEvents> bitstamp = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
+    private boolean needsDate;
+    private boolean needsSymbol;
 
     private ReplayFiles(Set<String> symbols, FileOptions options, SpooledRecording recording) {
         this.options = options;
@@ -84,6 +86,12 @@ public final class ReplayFiles {
         };
         for (Path path : paths) {
             SourceFile.forEach(path, options.maxRatio(), listener, this::readFile);
+        }
+        if (options.hints().date().isPresent() && !needsDate) {
+            throw new IOException("--date is for ITCH and LOBSTER. The times of this recording have their dates");
+        }
+        if (options.hints().symbol().isPresent() && !needsSymbol) {
+            throw new IOException("--symbol is for Bitstamp and LOBSTER. Choose from this recording with --symbols");
         }
         notes.addAll(market.notes());
         recording.finish(market.books(), notes);
@@ -152,7 +160,7 @@ public final class ReplayFiles {
     }
 
     private String readBitstamp(SourceFile file, InputStream content) throws IOException {
-        String symbol = options.hints().symbol().orElse(BitstampEvents.symbolOf(file.name()));
+        String symbol = symbolOr(BitstampEvents.symbolOf(file.name()));
         if (!market.wants(symbol)) {
             return "left out, since it has " + symbol;
         }
@@ -163,7 +171,7 @@ public final class ReplayFiles {
 
     private String readLobster(SourceFile file, InputStream messages) throws IOException {
         String name = file.ownName();
-        String symbol = options.hints().symbol().orElse(name.split("[_.]", -1)[0].toUpperCase(Locale.ROOT));
+        String symbol = symbolOr(name.split("[_.]", -1)[0].toUpperCase(Locale.ROOT));
         Optional<String> bookName = LobsterReader.bookOf(name).filter(file::hasNeighbour);
         if (!market.wants(symbol)) {
             return "left out, since it has " + symbol;
@@ -175,7 +183,13 @@ public final class ReplayFiles {
         }
     }
 
+    private String symbolOr(String fromName) {
+        needsSymbol = true;
+        return options.hints().symbol().orElse(fromName);
+    }
+
     private long midnight(SourceFile file) throws IOException {
+        needsDate = true;
         LocalDate date = options.hints()
                 .date()
                 .or(() -> monthFirst(file.name()))

@@ -1,0 +1,64 @@
+package dev.bourse.cli.simulate;
+
+import dev.bourse.data.file.FileOptions;
+import dev.bourse.data.replay.ReplayFiles;
+import dev.bourse.market.replay.MarketRecording;
+import dev.bourse.platform.config.Settings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of a command that say which recording trades. A wrong one is an IllegalArgumentException. */
+final class RecordingOptions {
+    @Option(
+            names = "--replay",
+            paramLabel = "FILE",
+            arity = "1..*",
+            description = "Plays a recording in place of the crowd: ITCH, LOBSTER, DBN, Bitstamp or Binance.")
+    private List<Path> files = List.of();
+
+    @Option(
+            names = "--date",
+            paramLabel = "YYYY-MM-DD",
+            description = "Date of a recording of ITCH or LOBSTER (default: from the file's name).")
+    private @Nullable String date;
+
+    @Option(
+            names = "--symbol",
+            paramLabel = "SYMBOL",
+            description = "Symbol of a recording of Bitstamp or LOBSTER (default: from the file's name).")
+    private @Nullable String symbol;
+
+    @Option(
+            names = "--max-ratio",
+            paramLabel = "N",
+            description = "How many times its size a compressed recording may unpack to (default: 200).")
+    private @Nullable String maxRatio;
+
+    /** Whether there is a recording. */
+    boolean isGiven() {
+        if (files.isEmpty() && (date != null || symbol != null || maxRatio != null)) {
+            throw new IllegalArgumentException("--date, --symbol and --max-ratio are allowed only with --replay");
+        }
+        return !files.isEmpty();
+    }
+
+    /** Reads and checks the files. */
+    MarketRecording open(List<String> symbols) throws IOException {
+        Map<String, String> given = new HashMap<>();
+        given.compute(FileOptions.PREFIX + "date", (_, _) -> date);
+        given.compute(FileOptions.PREFIX + "symbol", (_, _) -> symbol);
+        given.compute(FileOptions.PREFIX + "max-ratio", (_, _) -> maxRatio);
+        Settings settings = Settings.of(given);
+        FileOptions options = FileOptions.from(settings);
+        if (!settings.faults().isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", settings.faults()).replace(FileOptions.PREFIX, "--"));
+        }
+        return ReplayFiles.open(files, Set.copyOf(symbols), options);
+    }
+}
