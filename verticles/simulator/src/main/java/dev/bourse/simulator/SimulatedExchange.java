@@ -24,8 +24,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The core of the exchange with an order flow, in virtual time. Time moves only when the caller says so, and jumps
- * from one action to the next. The same flow and the same calls give the same outputs. Used by one thread.
+ * The core of the exchange with an order flow, in virtual time. Time moves only when the caller says so, and jumps from
+ * one action to the next. The same flow and the same calls give the same outputs. Used by one thread.
  *
  * <p>Instrument {@code i} of the flow has the number {@code i + 1}. The core charges no fees here, counts money in
  * ticks times lots, and gives every account more than it can spend. What a trader can afford is a matter of its broker.
@@ -64,7 +64,8 @@ public final class SimulatedExchange implements FlowCommands {
         plan();
         send(writer.tick(0));
         decoders = new OutputDecoder[0];
-        List<FlowStart.Listed> listed = IntStream.rangeClosed(1, flow.instruments().size())
+        List<FlowStart.Listed> listed = IntStream.rangeClosed(
+                        1, flow.instruments().size())
                 .mapToObj(id -> new FlowStart.Listed(
                         id,
                         flow.instruments().get(id - 1).referencePrice(),

@@ -3,8 +3,8 @@ package dev.bourse.market.replay;
 import java.util.List;
 
 /**
- * A change of a recorded book. Prices are ticks, and sizes are lots. The orders in the book never cross. In
- * a recording by level, each level is one order.
+ * A change of a recorded book. Prices are ticks, and sizes are lots. The orders in the book never cross. In a recording
+ * by level, each level is one order.
  */
 public sealed interface BookEvent {
     /** Microseconds since 1970. */

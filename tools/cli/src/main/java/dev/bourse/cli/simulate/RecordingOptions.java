@@ -57,7 +57,8 @@ final class RecordingOptions {
         Settings settings = Settings.of(given);
         FileOptions options = FileOptions.from(settings);
         if (!settings.faults().isEmpty()) {
-            throw new IllegalArgumentException(String.join("\n", settings.faults()).replace(FileOptions.PREFIX, "--"));
+            throw new IllegalArgumentException(
+                    String.join("\n", settings.faults()).replace(FileOptions.PREFIX, "--"));
         }
         return ReplayFiles.open(files, Set.copyOf(symbols), options);
     }

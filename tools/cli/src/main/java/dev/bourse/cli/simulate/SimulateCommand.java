@@ -101,7 +101,8 @@ public final class SimulateCommand implements Callable<Integer> {
             report.add(line("To", Instant.EPOCH.plus(recording.lastTime(), ChronoUnit.MICROS)));
             ReplayFlow flow = new ReplayFlow(recording);
             var exchange = new SimulatedExchange(flow, recording.calendar(), recording.firstTime(), 0);
-            Supplier<List<String>> score = () -> List.of(line("Replay", flow.score().sentence()));
+            Supplier<List<String>> score =
+                    () -> List.of(line("Replay", flow.score().sentence()));
             run(exchange, recording.calendar(), recording.lastTime(), report, score);
         }
     }
@@ -116,7 +117,12 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     /** Runs a market up to a time, and writes its files. The report has its first lines, and gets the outcome. */
-    private void run(SimulatedExchange exchange, TradingCalendar calendar, long end, List<String> report, Supplier<List<String>> outcome)
+    private void run(
+            SimulatedExchange exchange,
+            TradingCalendar calendar,
+            long end,
+            List<String> report,
+            Supplier<List<String>> outcome)
             throws IOException {
         try (ResultFolder results = new ResultFolder(directory)) {
             MarketFacts facts = MarketFacts.of(exchange, calendar);

@@ -118,7 +118,8 @@ class RealRecordingsTest {
                     apply(book, update.getJsonArray("a"), 1);
                     exchange.runUntil(update.getLong("E") * 1_000);
                     // A fault would last, and each comparison takes a millisecond.
-                    assertThat(update.getLong("u") % 10 != 0 || levels(exchange, 1, 1).equals(book))
+                    assertThat(update.getLong("u") % 10 != 0
+                                    || levels(exchange, 1, 1).equals(book))
                             .as("after the update %d", update.getLong("u"))
                             .isTrue();
                 }
@@ -186,9 +187,15 @@ class RealRecordingsTest {
             order[1] -= less;
             book.compute(order[0], (_, size) -> size == less ? null : size - less);
             orders.compute(message.getLong(11), (_, _) -> order[1] == 0 ? null : order);
-            added = type == 'U' ? new long[] {Long.signum(order[0]) * (long) message.getInt(31), message.getInt(27)} : null;
+            added = type == 'U'
+                    ? new long[] {Long.signum(order[0]) * (long) message.getInt(31), message.getInt(27)}
+                    : null;
         } else if ((type == 'A' || type == 'F')
-                && StandardCharsets.UTF_8.decode(message.slice(24, 8)).toString().strip().equals(symbol)) {
+                && StandardCharsets.UTF_8
+                        .decode(message.slice(24, 8))
+                        .toString()
+                        .strip()
+                        .equals(symbol)) {
             added = new long[] {(message.get(19) == 'B' ? -1L : 1L) * message.getInt(32), message.getInt(20)};
         }
         if (added != null) {

@@ -44,6 +44,7 @@ public final class SourceFile {
     /** Receives a file, which may exist only during the call. */
     @FunctionalInterface
     public interface Visitor {
+        /** Reads the file. */
         void visit(SourceFile file) throws IOException;
     }
 

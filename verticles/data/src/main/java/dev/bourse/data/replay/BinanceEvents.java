@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class BinanceEvents {
     private static final Pattern BEGINNING = Pattern.compile(
             "(?m)^(\\d+ )?\\{.*(\"e\": ?\"(depthUpdate|trade|aggTrade)\"|\"lastUpdateId\"|@bookTicker\")");
-    private static final Pattern CURRENCY = Pattern.compile(".+?(FDUSD|USDT|USDC|TUSD|BUSD|BTC|ETH|BNB|EUR|TRY|BRL|JPY)");
+    private static final Pattern CURRENCY =
+            Pattern.compile(".+?(FDUSD|USDT|USDC|TUSD|BUSD|BTC|ETH|BNB|EUR|TRY|BRL|JPY)");
     private static final long WAIT_MILLIS = 10_000;
     private static final int MAX_WAITING_BYTES = 16 << 20;
     private static final int DECIMALS = 8;
@@ -229,8 +230,8 @@ final class BinanceEvents {
         }
         feed.lastTrade = id;
         if (!data.get("m").is(true) && !data.get("m").is(false)) {
-            throw new IllegalArgumentException(
-                    "the field m is '%.40s', allowed are true and false".formatted(data.get("m").text()));
+            throw new IllegalArgumentException("the field m is '%.40s', allowed are true and false"
+                    .formatted(data.get("m").text()));
         }
         if (feed.book == null || feed.gap != null) {
             market.omit(Omission.NO_SNAPSHOT);

@@ -48,7 +48,9 @@ final class DbnEvents {
         boolean hasBook = false;
         while (dbn.next()) {
             DbnReader.Kind kind = dbn.kind();
-            if (kind == DbnReader.Kind.ORDER || kind == DbnReader.Kind.BEST_LEVEL || kind == DbnReader.Kind.TEN_LEVELS) {
+            if (kind == DbnReader.Kind.ORDER
+                    || kind == DbnReader.Kind.BEST_LEVEL
+                    || kind == DbnReader.Kind.TEN_LEVELS) {
                 hasBook = true;
                 try {
                     apply();

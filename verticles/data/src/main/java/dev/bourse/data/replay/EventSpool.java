@@ -52,10 +52,15 @@ final class EventSpool implements AutoCloseable {
         room(EVENT_BYTES).putLong(event.time()).putShort((short) event.instrument());
         switch (event) {
             case BookEvent.Resting order ->
-                put((order.buy() ? BUY : 0) | (PLACES.indexOf(order.place()) << PLACE_SHIFT), order.id(), order.price(), order.size());
+                put(
+                        (order.buy() ? BUY : 0) | (PLACES.indexOf(order.place()) << PLACE_SHIFT),
+                        order.id(),
+                        order.price(),
+                        order.size());
             case BookEvent.Taking taker -> {
                 put((taker.buy() ? BUY : 0) | TAKING, taker.fills().size(), taker.limit(), taker.size());
-                taker.fills().forEach(fill -> room(FILL_BYTES).putLong(fill.id()).putLong(fill.size()));
+                taker.fills()
+                        .forEach(fill -> room(FILL_BYTES).putLong(fill.id()).putLong(fill.size()));
             }
         }
     }

@@ -36,7 +36,8 @@ public final class ReplayFiles {
             "ITCH 5.0, LOBSTER, DBN, the order events of Bitstamp, and the messages of Binance";
 
     /** NASDAQ names its files as 01302019.NASDAQ_ITCH50. */
-    private static final Pattern MONTH_FIRST = Pattern.compile("(?<!\\d)(0[1-9]|1[0-2])([0-3]\\d)(20\\d\\d)\\.\\w+ITCH");
+    private static final Pattern MONTH_FIRST =
+            Pattern.compile("(?<!\\d)(0[1-9]|1[0-2])([0-3]\\d)(20\\d\\d)\\.\\w+ITCH");
 
     private final FileOptions options;
     private final SpooledRecording recording;
@@ -206,6 +207,8 @@ public final class ReplayFiles {
             return Optional.empty();
         }
         YearMonth month = YearMonth.of(Integer.parseInt(date.group(3)), Integer.parseInt(date.group(1)));
-        return Optional.of(Integer.parseInt(date.group(2))).filter(month::isValidDay).map(month::atDay);
+        return Optional.of(Integer.parseInt(date.group(2)))
+                .filter(month::isValidDay)
+                .map(month::atDay);
     }
 }

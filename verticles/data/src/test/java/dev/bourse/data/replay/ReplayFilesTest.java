@@ -223,7 +223,10 @@ class ReplayFilesTest {
                 .putInt(0)
                 .putShort((short) 0)
                 .putInt(1_000_000_000)
-                .put(type == 'S' ? new byte[1] : ByteBuffer.allocate(8).putLong(reference).array());
+                .put(
+                        type == 'S'
+                                ? new byte[1]
+                                : ByteBuffer.allocate(8).putLong(reference).array());
     }
 
     private static byte[] offer(long reference, String stock, int shares, int price) {
@@ -319,6 +322,7 @@ class ReplayFilesTest {
                         "buy 4 to 100: 4 of #1",
                         "#2 ask 0 at 101 kept",
                         "#1 ask 7 at 100 last");
-        assertRefused(file("twice", dbnHeader(), mbo("AA", 1, 9, 1, 0), mbo("AA", 1, 9, 1, 0)), ", record 2: the order");
+        assertRefused(
+                file("twice", dbnHeader(), mbo("AA", 1, 9, 1, 0), mbo("AA", 1, 9, 1, 0)), ", record 2: the order");
     }
 }

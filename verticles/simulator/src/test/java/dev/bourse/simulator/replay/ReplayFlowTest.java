@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,8 @@ class ReplayFlowTest {
         private final Queue<Map.Entry<Long, byte[]>> onTheWay = new ArrayDeque<>();
         private final OrderFlow flow;
         private final long delay;
-        private SimulatedExchange exchange;
+        private Consumer<byte[]> exchange = _ -> {};
+        private long time;
 
         SlowLine(OrderFlow flow, long delay) {
             this.flow = flow;
@@ -119,15 +121,18 @@ class ReplayFlowTest {
 
         @Override
         public long nextTime() {
-            return Math.min(flow.nextTime(), onTheWay.isEmpty() ? NEVER : onTheWay.peek().getKey());
+            return Math.min(
+                    flow.nextTime(),
+                    onTheWay.isEmpty() ? NEVER : onTheWay.peek().getKey());
         }
 
         @Override
         public void act(long now, FlowCommands commands) {
+            time = now;
             if (flow.nextTime() <= now) {
                 flow.act(now, delay == 0 ? commands : this);
             } else {
-                exchange.send(onTheWay.remove().getValue());
+                exchange.accept(onTheWay.remove().getValue());
             }
         }
 
@@ -139,7 +144,7 @@ class ReplayFlowTest {
         @Override
         public void send(int length) {
             if (delay != NEVER) {
-                onTheWay.add(Map.entry(exchange.now() + delay, Arrays.copyOf(buffer.byteArray(), length)));
+                onTheWay.add(Map.entry(time + delay, Arrays.copyOf(buffer.byteArray(), length)));
             }
         }
 
@@ -160,7 +165,7 @@ class ReplayFlowTest {
             this.flow = flow;
             SlowLine line = new SlowLine(flow, delay);
             exchange = new SimulatedExchange(line, new Events(List.of()).calendar(), START, 1);
-            line.exchange = exchange;
+            line.exchange = exchange::send;
             exchange.observe(flow);
             exchange.observe(this);
         }
@@ -317,7 +322,9 @@ class ReplayFlowTest {
             market.after(0).rest(Side.SELL, 99, 4);
 
             assertThat(market.after(1).ownFills).containsExactly("4 at 99");
-            assertThat(market.asks()).as("the recording has no further event of it").isEmpty();
+            assertThat(market.asks())
+                    .as("the recording has no further event of it")
+                    .isEmpty();
         }
 
         @Test
@@ -346,8 +353,7 @@ class ReplayFlowTest {
 
         @Test
         void anUpdateOfALevelDoesNotBringBackWhatWasTaken() {
-            Market market =
-                    play(ask(0, 1, 100, 10), ask(1, 1, 100, 12), ask(2, 1, 100, 4), ask(3, 1, 100, 9));
+            Market market = play(ask(0, 1, 100, 10), ask(1, 1, 100, 12), ask(2, 1, 100, 4), ask(3, 1, 100, 9));
             market.after(0).take(100, 10);
 
             assertThat(market.after(1).asks()).isEqualTo(Map.of(100L, 2L));
