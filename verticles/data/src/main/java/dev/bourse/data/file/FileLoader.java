@@ -9,6 +9,7 @@ import dev.bourse.data.layout.ReadHints;
 import dev.bourse.data.layout.Row;
 import dev.bourse.data.layout.RowReader;
 import dev.bourse.data.layout.Survey;
+import dev.bourse.data.layout.TickerColumns;
 import dev.bourse.data.record.LocalInstruments;
 import dev.bourse.data.record.RecordCounters;
 import dev.bourse.data.record.RecordVerdict;
@@ -61,6 +62,14 @@ final class FileLoader implements AutoCloseable {
         if (file.headText().isBlank()) {
             return List.of("the file is empty");
         }
+        Optional<String> messages = LobsterReader.messagesOf(file.ownName());
+        if (messages.isPresent()) {
+            if (!file.hasNeighbour(messages.get())) {
+                throw new IOException(
+                        file.name() + ": the file has no times, and needs " + messages.get() + " beside it");
+            }
+            return List.of("left out, since it is read together with " + messages.get());
+        }
         try {
             Optional<TickFormat> format =
                     TickFormat.detect(file.head()).filter(own -> hints.columns().isEmpty());
@@ -75,13 +84,50 @@ final class FileLoader implements AutoCloseable {
 
     private RowSource rowsOf(SourceFile file) throws IOException, SQLException {
         if (file.beginsWith("PAR1")) {
-            return DuckDbRows.parquet(database(), file);
+            DuckDbRows parquet = DuckDbRows.parquet(database(), file);
+            return byTicker(parquet, parquet.names());
+        }
+        if (file.beginsWith(ArrowRows.MAGIC)) {
+            ArrowRows feather = new ArrowRows(file);
+            return byTicker(feather, feather.names());
+        }
+        if (file.beginsWith("FEA1")) {
+            throw new IOException("the file has version 1 of Feather, allowed is 2. Write it again with pandas");
+        }
+        if (DbnReader.begins(file.head())) {
+            return new DbnRows(file);
         }
         String head = file.headText();
+        if (hints.columns().isEmpty() && LobsterReader.begins(head)) {
+            return new LobsterRows(file, dateOf(file), hints.zone().orElse(TickFormat.NEW_YORK));
+        }
         if (JsonRowSource.isJson(head)) {
             return new JsonRowSource(file);
         }
         CsvDialect dialect = CsvDialect.of(head);
+        List<List<String>> first = dialect.firstLines(head, 3);
+        if (first.size() == 3) {
+            // pandas puts the name of the index into a line of its own.
+            boolean index = String.join("", first.get(2)).equals(first.get(2).getFirst());
+            Optional<TickerColumns> tickers = TickerColumns.ofHeader(
+                    first.get(0),
+                    first.get(1),
+                    index ? first.get(2).getFirst() : "",
+                    hints.symbol().isPresent());
+            if (tickers.isPresent()) {
+                return new TickerRows(csv(file, dialect.withHeader(index ? 3 : 2, first.get(0))), tickers.get());
+            }
+        }
+        return byTicker(csv(file, dialect), dialect.names());
+    }
+
+    private RowSource byTicker(RowSource table, List<String> names) {
+        return TickerColumns.ofNames(names, hints.symbol().isPresent())
+                .<RowSource>map(columns -> new TickerRows(table, columns))
+                .orElse(table);
+    }
+
+    private RowSource csv(SourceFile file, CsvDialect dialect) throws IOException {
         return dialect.aligned()
                 ? DuckDbRows.csv(database(), file, dialect)
                 : new PlainCsvRows(
@@ -122,11 +168,15 @@ final class FileLoader implements AutoCloseable {
         return true;
     }
 
-    private List<String> loadRecords(SourceFile file, TickFormat format) throws IOException {
-        LocalDate date = hints.date()
+    private LocalDate dateOf(SourceFile file) {
+        return hints.date()
                 .or(file.fileName()::date)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "the file has times of day only. Set --date, or put the date into its name as yyyymmdd"));
+    }
+
+    private List<String> loadRecords(SourceFile file, TickFormat format) throws IOException {
+        LocalDate date = dateOf(file);
         ZoneId zone = hints.zone().orElse(TickFormat.NEW_YORK);
         ledger.begin(file.name(), false);
         overlaps.begin(file.name(), new FileContent(FileContent.TRADES, false));
