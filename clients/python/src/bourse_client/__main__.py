@@ -16,7 +16,7 @@ from types import FrameType
 from .client import Bourse, Problem
 from .live import trade
 from .simulation import Run, SimulationError
-from .strategy import load
+from .strategy import Desk, load
 
 
 def main() -> None:
@@ -32,7 +32,10 @@ def main() -> None:
     parser.add_argument("--child", action="store_true", help=argparse.SUPPRESS)  # The program `bourse` has started it.
     parser.add_argument("--socket", help=argparse.SUPPRESS)  # `bourse backtest` offers its market there,
     parser.add_argument("--seed", type=int, help=argparse.SUPPRESS)  # and seeds the strategy's own chance.
+    parser.add_argument("--quiet", action="store_true", help="do not print rejected orders")
     arguments = parser.parse_args()
+    if arguments.quiet:
+        Desk.warnings = 0
     parameters = {name: value for name, _, value in (each.partition("=") for each in arguments.param)}
     if arguments.child:
         threading.Thread(target=_end_with_parent, args=[bool(arguments.socket)], daemon=True).start()

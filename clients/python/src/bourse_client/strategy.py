@@ -35,7 +35,6 @@ NEVER = 2**63 - 1
 _PRICES = ("price", "stopPrice", "stopLimitPrice", "trailingDistance", "takeProfitPrice", "stopLossPrice",
            "stopLossLimitPrice")
 _QUANTITIES = ("quantity", "displayQuantity", "minimumQuantity")
-_WARNINGS = 10
 _SHORTEST_TIMER = 0.001
 
 
@@ -269,6 +268,8 @@ class Strategy:
 class Desk:
     """What a strategy knows of its account and its timers. A market passes its events through it."""
 
+    warnings = 10  # So many rejections are printed.
+
     def __init__(self, strategy: Strategy, market: Market, time: int, instruments: Iterable[Json],
                  prefix: str = "") -> None:
         self.strategy, self.market, self.time = strategy, market, time
@@ -412,8 +413,8 @@ class Desk:
             self.orders.pop(event.order, None)
         if event.event.endswith("rejected") and event.reason != "before-the-start":
             self.rejected += 1
-            if self.rejected <= _WARNINGS:
-                more = " Further ones are not printed." if self.rejected == _WARNINGS else ""
+            if self.rejected <= self.warnings:
+                more = " Further ones are not printed." if self.rejected == self.warnings else ""
                 print(f"{self.strategy.now:%Y-%m-%d %H:%M:%S} order {event.order} in {event.symbol} {event.event}:"
                       f" {event.reason}{more}", file=sys.stderr)
         return event

@@ -31,6 +31,24 @@ class TutorialsIT {
             .map(program -> ":" + program.getParent())
             .reduce(System.getenv("PATH"), String::concat);
 
+    /** Does by REST what the tutorial does on the page, and runs its command until the strategy has bought. */
+    private static final String TRADE_ON_THE_PAGE = """
+            API=http://localhost:8080/v1
+            TOKEN=$(curl -s -X POST $API/demo | jq -r .accessToken)
+            call() { curl -s -H "Authorization: Bearer $TOKEN" -H 'Content-Type: application/json' "$@"; }
+            KEY=$(call $API/keys -d '{"label":"revert","scopes":["read","trade"]}')
+            export BOURSE_KEY=$(jq -r .key <<< "$KEY") BOURSE_SECRET=$(jq -r .secret <<< "$KEY")
+            %s --url http://localhost:8080 &
+            for _ in $(seq 1000); do
+              call $API/positions | jq -e '.positions[0].boughtQuantity // "0" | . != "0"' && echo has bought && break
+              kill -0 $!
+              sleep 0.2
+            done
+            kill $!
+            wait $! || true
+            echo "open orders: $(call $API/orders | jq '.orders | length')"
+            """;
+
     @TempDir
     static Path folder;
 
@@ -81,10 +99,12 @@ class TutorialsIT {
 
     @Test
     void aQuantGetsTheSignalsAndTheResultsThatThePageNames() throws Exception {
-        String[] shown = {"1772462006000,ACME,104,stretch,1,CHEAP,0.0000,99.64,", "4,282.28", "11,006.88"};
+        String[] shown = {"1772462006000,ACME,104,stretch,1,CHEAP,0.0000,99.64,", "4,282.28", "11,006.88", "119.73"};
 
         assertThat(follow("start/quant.md", "jq", "python3")).containsSubsequence(shown);
         assertThat(Command.ROOT.resolve("docs/start/quant.md")).content().containsSubsequence(shown);
+        assertThat(shell(TRADE_ON_THE_PAGE.formatted(DocumentExamples.of("start/quant.md", "sh").getFirst().strip()), folder, market))
+                .containsSubsequence("Revert trades at", "has bought", "open orders: 0");
     }
 
     @Test

@@ -112,7 +112,7 @@ final class StrategyAgainstSocket {
 
     private void echo() throws IOException {
         try (PythonPackage python = new PythonPackage("python3")) {
-            new StrategyProcess(python, file, Duration.ofMinutes(1)).run(Map.of(), 0, link -> {
+            new StrategyProcess(python, file, Duration.ofMinutes(1), true).run(Map.of(), 0, link -> {
                 StrategyRequest.read(link);
                 link.write("{\"time\":0,\"seed\":0,\"instruments\":[]}");
                 while (link.read().isEmpty()) {

@@ -27,7 +27,7 @@ record PythonBacktest(BacktestReport report, AnalysisOptions analysis, List<Stri
     /** Runs the strategy of a file for each case. */
     void run(Path file, List<PythonSweep.Case> cases, SweepOptions options) throws IOException {
         try (PythonPackage python = new PythonPackage(options.interpreter())) {
-            StrategyProcess process = new StrategyProcess(python, file, options.timeout());
+            StrategyProcess process = new StrategyProcess(python, file, options.timeout(), cases.size() > 1);
             if (cases.size() == 1) {
                 PythonSweep.Case only = cases.getFirst();
                 String title = (file.getFileName() + " " + only.text()).strip();

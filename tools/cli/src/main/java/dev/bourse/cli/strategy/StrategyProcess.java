@@ -25,6 +25,7 @@ public final class StrategyProcess {
     private final PythonPackage python;
     private final Path file;
     private final Duration limit;
+    private final boolean quiet;
 
     /** What is done with a strategy that has connected. */
     @FunctionalInterface
@@ -33,8 +34,12 @@ public final class StrategyProcess {
         T with(StrategyLink link) throws IOException;
     }
 
-    /** @param limit how long the strategy may take to start, and for each answer */
-    public StrategyProcess(PythonPackage python, Path file, Duration limit) {
+    /**
+     * @param limit how long the strategy may take to start, and for each answer
+     * @param quiet whether rejected orders are only counted, and not printed
+     */
+    public StrategyProcess(PythonPackage python, Path file, Duration limit, boolean quiet) {
+        this.quiet = quiet;
         this.python = python;
         this.file = file;
         this.limit = limit;
@@ -49,6 +54,9 @@ public final class StrategyProcess {
     public <T> T run(Map<String, String> parameters, long seed, Work<T> work) throws IOException {
         Path address = Files.createTempDirectory(python.folder(), "").resolve("s");
         List<String> arguments = new ArrayList<>(List.of("--socket=" + address, "--seed=" + seed));
+        if (quiet) {
+            arguments.add("--quiet");
+        }
         parameters.forEach((name, value) -> arguments.add("--param=" + name + "=" + value));
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.bind(UnixDomainSocketAddress.of(address));
