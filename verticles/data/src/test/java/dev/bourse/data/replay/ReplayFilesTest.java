@@ -187,12 +187,12 @@ class ReplayFilesTest {
 
     @Test
     void theOrderbookFileOfLobsterSuppliesWhatTheMessagesLack() throws IOException {
-        file("ACME_2012-06-21_1_2_orderbook_1.csv", """
+        file("ACME_2012-06-21_34200000_57600000_orderbook_1.csv", """
                 1010000,50,990000,10
                 1010000,30,990000,10
                 1010000,30,980000,70
                 """);
-        Path messages = file("ACME_2012-06-21_1_2_message_1.csv", """
+        Path messages = file("ACME_2012-06-21_34200000_57600000_message_1.csv", """
                 34200.1,1,7,10,990000,1
                 34200.2,4,3,20,1010000,-1
                 34200.3,3,7,10,990000,1
