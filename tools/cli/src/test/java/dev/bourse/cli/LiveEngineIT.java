@@ -30,14 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A program that is stored in a running system gets what it names, without a setting or a restart. */
 class LiveEngineIT {
-    private static final String PROGRAM = """
-        from rules import side
-        INPUTS = %s
-        CLASSES = ["UP", "DOWN"]
-        def classify(state):
-            return side(state)
-        """;
-
     @TempDir
     Path folder;
 
@@ -87,7 +79,13 @@ class LiveEngineIT {
     }
 
     private void put(EmbeddedRedis redis, String inputs, String rules) throws IOException {
-        Path program = Files.writeString(folder.resolve("trend.py"), PROGRAM.formatted(inputs));
+        Path program = Files.writeString(folder.resolve("trend.py"), """
+            from rules import side
+            INPUTS = %s
+            CLASSES = ["UP", "DOWN"]
+            def classify(state):
+                return side(state)
+            """.formatted(inputs));
         Path neighbour = Files.writeString(folder.resolve("rules.py"), rules);
         engine(redis, "put trend " + program);
         Files.delete(neighbour);

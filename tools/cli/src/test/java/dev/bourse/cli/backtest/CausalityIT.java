@@ -48,7 +48,7 @@ final class CausalityIT {
     static Path folder;
 
     /** What the rows of a market are, and the two sizes of bars that the engine reads. */
-    private enum Market {
+    enum Market {
         DAYS(Duration.ofDays(1), "1d", "1w"),
         MINUTES(Duration.ofMinutes(1), "1m", "5m"),
         TRADES(Duration.ofSeconds(20), "1m", "5m");

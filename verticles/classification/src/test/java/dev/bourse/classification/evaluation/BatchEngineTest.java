@@ -84,8 +84,8 @@ class BatchEngineTest {
                 new ModelEvaluator("sum", new SumModel(List.of("last", "lastt")), () -> INSTRUMENTS, NEW_YORK);
         assertThatThrownBy(() -> engine.evaluate(request(engine)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("the input 'lastt' is not allowed, allowed are phase and the columns of the"
-                        + " states, sequence, time, last,");
+                .hasMessageStartingWith("the input 'lastt' is not allowed, allowed are phase, an indicator")
+                .hasMessageContaining("the columns of the states, sequence, time, last,");
     }
 
     /** Its class is ABOVE if the last price is above that of the index while the market is open, else BELOW. */
