@@ -60,7 +60,7 @@ export function signInButtons(isHeader = false): TemplateResult {
     type="button"
     class="button primary"
     data-testid=${isHeader ? 'try-out' : nothing}
-    title="Try it with 100,000 USD of play money"
+    title="Try it with 100,000 of play money"
     @click=${signInAsDemo}
   >
     Try it

@@ -43,7 +43,9 @@ final class LiveMarket implements AutoCloseable {
         for (String group : List.of("web", "gateway", "fix", "marketdata", "history", "reporting")) {
             values.put(group + ".port", "0");
         }
-        values.put("participants.stocks", "10");
+        if (!further.containsKey("participants.replay")) {
+            values.putIfAbsent("participants.stocks", "10");
+        }
         settings = Settings.of(values);
         groups.forEach(group -> group.check(settings));
         if (!settings.faults().isEmpty()) {

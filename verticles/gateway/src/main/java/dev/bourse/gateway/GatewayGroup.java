@@ -13,7 +13,7 @@ import dev.bourse.gateway.link.SequencerLink;
 import dev.bourse.gateway.market.MarketDefinition;
 import dev.bourse.gateway.market.MarketUpdate;
 import dev.bourse.gateway.users.FirstPassword;
-import dev.bourse.gateway.users.InternalUsers;
+import dev.bourse.gateway.users.SimulatedAccounts;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
@@ -195,12 +195,9 @@ public final class GatewayGroup implements Group {
         return Optional.ofNullable(endpoint);
     }
 
-    /** The credentials with which a program in this process signs its requests. Each program has its own user. */
-    public Future<InternalUsers.Credentials> credentials(String program, Role role) {
-        GatewayServer deployed = server;
-        return deployed == null
-                ? Future.failedFuture(new IllegalStateException("the gateway is not deployed"))
-                : deployed.credentials(program, role);
+    /** The accounts of simulated traders, once the gateway is deployed. Use them on the context of the parts. */
+    public SimulatedAccounts simulatedAccounts() {
+        return Objects.requireNonNull(server, "the gateway is not deployed").simulatedAccounts();
     }
 
     /** The sessions that ended after the one with the given number, for services in this process. */

@@ -34,7 +34,7 @@ import dev.bourse.gateway.routing.RoutingFeature;
 import dev.bourse.gateway.storage.GatewayDatabase;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.gateway.trading.TradingFeature;
-import dev.bourse.gateway.users.InternalUsers;
+import dev.bourse.gateway.users.SimulatedAccounts;
 import dev.bourse.gateway.users.RandomIds;
 import dev.bourse.gateway.users.UsersFeature;
 import dev.bourse.gateway.users.identity.Users;
@@ -132,12 +132,8 @@ public final class GatewayServer extends VerticleBase {
         context.runOnContext(called -> parts().admission().rates().change(limits));
     }
 
-    /** The credentials of a program in this process. Thread-safe. */
-    Future<InternalUsers.Credentials> credentials(String program, Role role) {
-        Promise<InternalUsers.Credentials> promise = Promise.promise();
-        context.runOnContext(called ->
-                Objects.requireNonNull(users).credentials(program, role).onComplete(promise));
-        return promise.future();
+    SimulatedAccounts simulatedAccounts() {
+        return Objects.requireNonNull(users).simulatedAccounts();
     }
 
     /** Applies the assets and instruments of a market file. Thread-safe. */

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** One switch decides between a simulated and a real market, and no other setting gets around it. */
 class MarketSettingsTest {
     private static final String TOKYO = "zone Asia/Tokyo\ndays monday-friday\nsession 09:00-15:30\n";
+    private static final String OFFER = "34200.0,1,1,100,1000100,-1\n";
 
     @TempDir
     private Path folder;
@@ -52,6 +53,52 @@ class MarketSettingsTest {
         """)
     void aRealMarketRefuses(String setting, String fault) throws IOException {
         assertThat(withFile("calendar: us-equities", setting).faults()).anyMatch(found -> found.startsWith(fault));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --participants.seed=7     | participants.seed: is not allowed, because a recording is played
+        --participants.stocks=7   | participants.stocks: is not allowed, because a recording is played
+        --participants.symbols=NO | participants.replay:
+        --calendar=us-equities    | calendar: allowed with a recording is continuous
+        --trading.enabled=false   | participants.replay: is not allowed, because trading.enabled is false
+        --market.simulated=false  | participants.replay: is not allowed, because a real market runs no simulators
+        """)
+    void aRecordingRefuses(String setting, String fault) throws IOException {
+        assertThat(replay(OFFER, setting).faults()).anyMatch(found -> found.startsWith(fault));
+    }
+
+    @Test
+    void aDamagedRecordingOrScenarioIsAFaultWithItsLine() throws IOException {
+        Path scenario = Files.writeString(folder.resolve("bad.yaml"), "# A comment\nweather: fine\n");
+
+        assertThat(replay(OFFER).faults()).isEmpty();
+        assertThat(replay(OFFER + "34201.0,1,2,many,1000000,1\n").faults())
+                .singleElement()
+                .asString()
+                .contains("participants.replay: ", "line 2");
+        assertThat(settings(List.of("--participants.scenario=" + scenario)).faults())
+                .anyMatch(fault -> fault.startsWith("participants.scenario: ") && fault.contains("bad.yaml:2"));
+    }
+
+    @Test
+    void aFolderServesEitherTheCrowdOrOneRecording() throws IOException {
+        Path exchange = Files.createDirectory(folder.resolve("exchange"));
+        Files.writeString(exchange.resolve("simulation-start"), "2026-03-02T15:00:00Z");
+        assertThat(replay(OFFER).faults()).singleElement().asString().contains("must not be mixed into it");
+
+        Files.writeString(exchange.resolve("simulation-recording"), "BTCUSD");
+        for (Settings other : List.of(replay(OFFER), settings(List.of("--exchange.directory=" + exchange)))) {
+            assertThat(other.faults()).singleElement().asString().contains("belongs to the recording of BTCUSD");
+        }
+    }
+
+    private Settings replay(String messages, String... more) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(more));
+        arguments.add("--exchange.directory=" + folder.resolve("exchange"));
+        arguments.add("--participants.replay="
+                + Files.writeString(folder.resolve("ACME_2012-06-21_34200000_57600000_message_1.csv"), messages));
+        return settings(arguments);
     }
 
     @Test

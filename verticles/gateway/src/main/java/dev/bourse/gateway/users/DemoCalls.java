@@ -7,8 +7,13 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Asset;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.users.identity.User;
+import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
@@ -21,13 +26,16 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Creates a user with a verified account, play money, a limit for short sales and a destination, for people who try the
  * exchange on their own machine. It makes the same calls as a trader and an operator, so the audit log has them, too.
+ * The simulated traders get their accounts in the same way.
  */
-final class DemoCalls {
-    private static final String MONEY = "100000.00";
+final class DemoCalls implements SimulatedAccounts {
+    private static final String MONEY = "100000";
     private static final String SHORT_LIMIT = "200000";
     private static final String PREFIX = "demo-";
     private static final double PER_SECOND = 0.2;
@@ -35,6 +43,7 @@ final class DemoCalls {
     private static final long REVIEW_MILLIS = 5_000;
     private static final int REMEMBERED = 100;
     private static final Principal OPERATOR = Principal.ofSession("~demo", Role.OPERATOR, "demo");
+    private static final Address HERE = Address.parse("127.0.0.1");
     private static final Map<String, Object> PASSPORT =
             Map.of("type", "passport", "country", "CH", "fileName", "demo.pdf", "bytes", "1", "sha256", "0".repeat(64));
     private static final Map<String, Object> BANK_ACCOUNT =
@@ -77,63 +86,115 @@ final class DemoCalls {
         if (gateway.exchange().isCurrent()) {
             gateway.users().all().stream()
                     .filter(user -> user.name().startsWith(PREFIX))
-                    .flatMap(user ->
-                            user
-                                    .claim()
-                                    .flatMap(claim -> gateway.exchange().model().account(claim.account()))
-                                    .stream())
+                    .flatMap(user -> account(user).stream())
                     .filter(account ->
                             account.collaterals().isEmpty() && !account.isClosed() && account.kyc() == Kyc.VERIFIED)
                     .forEach(account -> allowShortSales(account.id()));
         }
     }
 
+    /** Dollars, or the currencies of the instruments in a market without them. */
+    private List<Asset> currencies() {
+        ReadModel model = gateway.exchange().model();
+        return model.asset("USD")
+                .map(List::of)
+                .orElseGet(() -> model.instruments().stream()
+                        .map(ListedInstrument::quote)
+                        .distinct()
+                        .toList());
+    }
+
     private Future<?> allowShortSales(int account) {
         ExchangeService exchange = gateway.exchange();
-        return exchange.model()
-                .asset("USD")
+        return Future.all(currencies().stream()
                 .filter(money -> exchange.model().version() >= 3)
                 .map(money -> exchange.submit(exchange.commands()
                         .setShortLimit(account, money.id(), money.step().count("maxShortValue", SHORT_LIMIT))))
-                .orElseGet(Future::succeededFuture);
+                .toList());
     }
 
     private Future<Reply> begin(Request request) {
-        if (!gateway.simulated() || !request.address().isLoopback()) {
+        Address address = request.address();
+        if (!gateway.simulated() || !address.isLoopback()) {
             throw Problem.of(ErrorCode.DEMO_CLOSED);
         }
-        rateLimit.admit(request.address().counted(), clock.monotonicNanos());
+        if (currencies().isEmpty()) {
+            throw Problem.of(ErrorCode.UNKNOWN_ASSET, "The market has no currency yet");
+        }
+        rateLimit.admit(address.counted(), clock.monotonicNanos());
         String name = PREFIX + Integer.toHexString(random.nextInt());
         Principal trader = Principal.ofSession(name, Role.TRADER, name);
         return changes.create(User.created(name, Role.TRADER, clock.millis(), passwords.unmatchable(), true))
-                .compose(created -> call(
-                        Call.OPEN_ACCOUNT,
-                        request,
-                        trader,
-                        Map.of(),
-                        Map.of("legalName", "Demo Trader", "documents", List.of(PASSPORT))))
-                .map(opened -> String.valueOf(opened.body().getInteger("account")))
-                .compose(account -> call(
-                                Call.VERIFY,
-                                request,
-                                OPERATOR,
-                                Map.of("account", account),
-                                Map.of("decision", "verified"))
-                        .compose(verified -> call(
-                                Call.DEPOSIT,
-                                request,
-                                OPERATOR,
-                                Map.of(),
-                                Map.of("account", account, "asset", "USD", "amount", MONEY, "reference", "1")))
-                        .compose(paid -> allowShortSales(Integer.parseInt(account))))
-                .compose(paid -> call(Call.ADD_DESTINATION, request, trader, Map.of(), BANK_ACCOUNT))
+                .compose(created -> open(trader, "Demo Trader", address))
+                .compose(account -> verify(account, address)
+                        .compose(verified -> pay(account, address))
+                        .compose(paid -> allowShortSales(account)))
+                .compose(paid -> call(Call.ADD_DESTINATION, address, trader, Map.of(), BANK_ACCOUNT))
                 .map(added -> Reply.created(identity.begin(name)));
     }
 
+    private Future<?> pay(int account, Address address) {
+        List<Asset> currencies = currencies();
+        return Future.all(IntStream.range(0, currencies.size())
+                .mapToObj(index -> Map.<String, Object>of(
+                        "account", String.valueOf(account),
+                        "asset", currencies.get(index).symbol(),
+                        "amount", MONEY,
+                        "reference", String.valueOf(index + 1)))
+                .map(deposit -> call(Call.DEPOSIT, address, OPERATOR, Map.of(), deposit))
+                .toList());
+    }
+
+    @Override
+    public Future<Integer> open(String program) {
+        if (!gateway.simulated()) {
+            return Future.failedFuture(Problem.of(ErrorCode.DEMO_CLOSED));
+        }
+        String name = Users.INTERNAL_PREFIX + program;
+        Future<Void> created = gateway.users().user(name).isPresent()
+                ? Future.succeededFuture()
+                : changes.create(User.created(name, Role.TRADER, clock.millis(), passwords.unmatchable(), false));
+        return created.compose(done -> gateway.users()
+                        .user(name)
+                        .flatMap(this::account)
+                        .map(account -> Future.succeededFuture(account.id()))
+                        .orElseGet(() -> open(Principal.ofSession(name, Role.TRADER, name), "Simulated Trader", HERE)))
+                .compose(account -> gateway.exchange()
+                                .model()
+                                .account(account)
+                                .filter(found -> found.kyc() == Kyc.VERIFIED)
+                                .isPresent()
+                        ? Future.succeededFuture(account)
+                        : verify(account, HERE).map(account));
+    }
+
+    @Override
+    public List<Account> all() {
+        return gateway.users().all().stream()
+                .filter(user -> InternalUsers.isInternal(user.name()))
+                .flatMap(user -> account(user).stream())
+                .toList();
+    }
+
+    private Optional<Account> account(User user) {
+        return user.claim().flatMap(claim -> gateway.exchange().model().account(claim.account()));
+    }
+
+    private Future<Integer> open(Principal trader, String legalName, Address address) {
+        Map<String, Object> application = Map.of("legalName", legalName, "documents", List.of(PASSPORT));
+        return call(Call.OPEN_ACCOUNT, address, trader, Map.of(), application)
+                .map(opened -> opened.body().getInteger("account"));
+    }
+
+    private Future<Reply> verify(int account, Address address) {
+        Map<String, Object> parameters = Map.of("account", String.valueOf(account));
+        return call(Call.VERIFY, address, OPERATOR, parameters, Map.of("decision", "verified"));
+    }
+
     private Future<Reply> call(
-            Call call, Request request, Principal principal, Map<String, Object> parameters, Map<String, Object> body) {
+            Call call, Address address, Principal principal, Map<String, Object> parameters, Map<String, Object> body) {
         // The contract replaces texts by numbers in the maps that it checks.
         Fields query = new Fields(new HashMap<>(parameters));
-        return calls.answer(call, new Request(principal, request.address(), query, new Fields(new HashMap<>(body))));
+        return calls.answer(call, new Request(principal, address, query, new Fields(new HashMap<>(body))));
     }
 }

@@ -23,6 +23,8 @@ import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +48,7 @@ public final class UsersFeature implements Feature {
     private final Codes codes;
     private final SecondFactors factors;
     private final UserCalls userCalls;
-    private final InternalUsers programs;
+    private @Nullable DemoCalls demo;
 
     /** @param secret signs sessions and derives the secrets of keys */
     public UsersFeature(
@@ -83,7 +85,6 @@ public final class UsersFeature implements Feature {
         });
         factors = new SecondFactors(users, changes, codes, gateway.clock());
         userCalls = new UserCalls(users, changes, sessions, passwords, random, gateway.clock(), options.maxUsers());
-        programs = new InternalUsers(users, changes, passwords, signatures, random, gateway.clock());
         telemetry.gauge("gateway.sessions", "sessions that have not ended", sessions::size);
         telemetry.gauge("gateway.sessions.reused", "refresh tokens that were used twice", sessions::reused);
         telemetry.gauge("gateway.nonces", "nonces of signed requests in memory", signatures::remembered);
@@ -100,7 +101,8 @@ public final class UsersFeature implements Feature {
         identity.addTo(calls);
         new SecondFactorCalls(users, changes, codes, factors, identity, clock).addTo(calls);
         userCalls.addTo(calls);
-        new DemoCalls(gateway, calls, changes, passwords, identity, random).addTo();
+        demo = new DemoCalls(gateway, calls, changes, passwords, identity, random);
+        demo.addTo();
         new KeyCalls(users, changes, signatures, random, clock, gateway.exchange()).addTo(calls);
         new PreferenceCalls(database.preferences(), users, clock).addTo(calls);
         gateway.vertx().setPeriodic(CLEANUP_INTERVAL_MILLIS, timer -> deleteUnverified());
@@ -164,9 +166,9 @@ public final class UsersFeature implements Feature {
         return userCalls.createMember(body, membership);
     }
 
-    /** The credentials of a program in this process. */
-    public Future<InternalUsers.Credentials> credentials(String program, Role role) {
-        return programs.credentials(program, role);
+    /** The accounts of simulated traders, once the calls are added. */
+    public SimulatedAccounts simulatedAccounts() {
+        return Objects.requireNonNull(demo);
     }
 
     /** The sessions that ended after the one with the given number. */

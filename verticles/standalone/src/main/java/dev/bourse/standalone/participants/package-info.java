@@ -1,6 +1,6 @@
 /**
- * Simulated participants that trade the listed stocks: market makers, trend followers and noise traders. They use the
- * gateway's REST and WebSocket like any other client. Prices and executions flow in, and orders flow out.
+ * Runs the other traders of a simulated market by the wall clock: the crowd, or a recording. It lists their instruments
+ * and pays for their accounts. The outputs of the exchange flow in, and commands and news flow out.
  */
 @NullMarked
 package dev.bourse.standalone.participants;

@@ -22,6 +22,7 @@ import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.reporting.ReportingGroup;
 import dev.bourse.standalone.participants.ParticipantsGroup;
+import dev.bourse.standalone.participants.ParticipantsOptions;
 import dev.bourse.standalone.services.SimulatedServicesGroup;
 import dev.bourse.web.WebGroup;
 import dev.bourse.web.proxy.Simulation;
@@ -107,6 +108,11 @@ public final class TradingGroup implements Group {
         stages(market).forEach(stage -> stage.check(settings));
         if (!market.simulated()) {
             simulatorKeys().forEach(key -> settings.refuse(key, "because a real market runs no simulators"));
+        } else if (isEnabled(settings)) {
+            participants.checkFolder(settings);
+        } else {
+            List.of(ParticipantsOptions.REPLAY, ParticipantsOptions.SCENARIO)
+                    .forEach(key -> settings.refuse(key, "because trading.enabled is false"));
         }
         if (ownNode && settings.integer("exchange.members", 1, 1, 9) != 1) {
             settings.fault("exchange.members", "must be 1, because this process runs the exchange's only node");

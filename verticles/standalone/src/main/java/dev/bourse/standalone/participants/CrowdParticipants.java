@@ -1,0 +1,94 @@
+package dev.bourse.standalone.participants;
+
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.simulator.FlowInstrument;
+import dev.bourse.simulator.OrderFlow;
+import dev.bourse.simulator.crowd.Crowd;
+import dev.bourse.simulator.crowd.CrowdPast;
+import dev.bourse.simulator.crowd.CrowdScenario;
+import dev.bourse.web.proxy.Simulation;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The crowd, with its companies and its invented past. It lives by the machine's time, so that it keeps the hours of
+ * the calendar. Without a given seed, each crowd draws a secret one that is stored nowhere.
+ */
+final class CrowdParticipants implements Participants, Simulation {
+    private final CrowdScenario scenario;
+    private final OptionalLong seed;
+    private final long origin;
+    private final CrowdPast past;
+    private final List<Company> companies;
+    private final List<FlowInstrument> instruments;
+    private Crowd crowd;
+
+    /** @param firstStart when this exchange was first started. The past ends there, and events count from there */
+    CrowdParticipants(CrowdScenario scenario, OptionalLong seed, TradingCalendar calendar, Instant firstStart) {
+        this.scenario = scenario;
+        this.seed = seed;
+        origin = ChronoUnit.MICROS.between(Instant.EPOCH, firstStart);
+        // Everybody can read the past, so it must tell nothing about the secret seed.
+        past = new CrowdPast(scenario, seed.orElse(origin), calendar, firstStart);
+        companies = scenario.stocks().stream()
+                .map(stock -> new Company(stock.symbol(), stock.name(), stock.sector()))
+                .toList();
+        crowd = newCrowd();
+        instruments = crowd.instruments();
+    }
+
+    private Crowd newCrowd() {
+        return new Crowd(scenario, seed.orElseGet(() -> new SecureRandom().nextLong()), origin);
+    }
+
+    @Override
+    public String name() {
+        return "crowd";
+    }
+
+    @Override
+    public List<FlowInstrument> instruments() {
+        return instruments;
+    }
+
+    @Override
+    public int accounts() {
+        return crowd.accounts();
+    }
+
+    @Override
+    public Optional<OrderFlow> join(FlowMarket.Entry entry) {
+        crowd = newCrowd();
+        crowd.join(entry.start());
+        entry.grids().forEach(crowd::useTicks);
+        return Optional.of(crowd);
+    }
+
+    @Override
+    public long advance(long time, long wall, long elapsed, double speed) {
+        crowd.speed(speed);
+        // If somebody sets the clock back, the crowd does not wait for it.
+        return Math.max(wall, time + elapsed);
+    }
+
+    @Override
+    public boolean followsAdjustments() {
+        return true;
+    }
+
+    @Override
+    public List<Company> companies() {
+        return companies;
+    }
+
+    @Override
+    public List<Bar> past(String symbol, BarSize period, Optional<Bar> next, long before, int limit) {
+        return past.bars(symbol, period, next, before, limit);
+    }
+}

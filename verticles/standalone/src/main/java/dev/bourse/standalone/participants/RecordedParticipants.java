@@ -1,0 +1,92 @@
+package dev.bourse.standalone.participants;
+
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.replay.MarketRecording;
+import dev.bourse.simulator.FlowInstrument;
+import dev.bourse.simulator.OrderFlow;
+import dev.bourse.simulator.replay.ReplayFlow;
+import dev.bourse.web.proxy.Simulation;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A recording, which each flow plays from its beginning. Its time waits whenever the exchange or the machine does, so
+ * that no event is skipped and none comes in a rush. It has no invented past.
+ */
+final class RecordedParticipants implements Participants, Simulation {
+    private static final Logger LOG = LoggerFactory.getLogger(RecordedParticipants.class);
+    /** How much a flow may have to catch up, in microseconds of the machine. */
+    private static final long MAX_LAG = TimeUnit.SECONDS.toMicros(1);
+
+    private final MarketRecording recording;
+    private final List<FlowInstrument> instruments;
+    private ReplayFlow flow;
+    private boolean over;
+
+    RecordedParticipants(MarketRecording recording) {
+        this.recording = recording;
+        flow = ReplayFlow.fromJoining(recording, 1);
+        instruments = flow.instruments();
+    }
+
+    @Override
+    public String name() {
+        return "recording";
+    }
+
+    @Override
+    public List<FlowInstrument> instruments() {
+        return instruments;
+    }
+
+    @Override
+    public int accounts() {
+        return flow.accounts();
+    }
+
+    @Override
+    public Optional<OrderFlow> join(FlowMarket.Entry entry) {
+        if (!entry.adjusted().isEmpty()) {
+            LOG.warn(
+                    "the recording is not played any more, because a split, a dividend or another tick size has made"
+                            + " its prices wrong in {}. Play it in a new folder",
+                    entry.adjusted());
+            return Optional.empty();
+        }
+        over = false;
+        flow = ReplayFlow.fromJoining(recording, 1);
+        flow.join(entry.start());
+        return Optional.of(flow);
+    }
+
+    @Override
+    public long advance(long time, long wall, long elapsed, double speed) {
+        if (flow.isOver() && !over) {
+            over = true;
+            LOG.info("the recording has ended, and its last book stays. {}", flow.score().sentence());
+        }
+        long next = time + Math.round(Math.min(elapsed, MAX_LAG) * speed);
+        return Math.min(next - Math.round(MAX_LAG * speed), flow.nextTime()) + Math.round(MAX_LAG * speed);
+    }
+
+    @Override
+    public boolean followsAdjustments() {
+        return false;
+    }
+
+    @Override
+    public List<Company> companies() {
+        return instruments.stream()
+                .map(instrument -> new Company(instrument.symbol(), "Recording of " + instrument.symbol(), "Recorded"))
+                .toList();
+    }
+
+    @Override
+    public List<Bar> past(String symbol, BarSize period, Optional<Bar> next, long before, int limit) {
+        return List.of();
+    }
+}

@@ -1,0 +1,55 @@
+package dev.bourse.standalone.participants;
+
+import dev.bourse.platform.file.PrivateFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What a simulated market notes beside its journal: when it was first started, and which recording it plays. Listings
+ * and trades stay for good, so a folder serves either the crowd or one recording. Methods block.
+ */
+record SimulationFolder(Path folder) {
+    /** Says why this folder cannot serve a recording, or the crowd if there is none. */
+    Optional<String> refusal(Optional<String> recording) {
+        Optional<String> earlier = read("simulation-recording");
+        if (earlier.equals(recording) || (earlier.isEmpty() && read("simulation-start").isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of("the market in " + folder + " belongs to "
+                + earlier.map(text -> "the recording of " + text + ". Give that one with --replay, or start")
+                        .orElse("the simulated traders, and a recording must not be mixed into it. Start")
+                + " in another working folder");
+    }
+
+    /** Notes a start, and returns the time of the first one. */
+    Instant begin(Optional<String> recording, Instant now) {
+        Optional<Instant> first = read("simulation-start").map(Instant::parse);
+        if (first.isEmpty()) {
+            recording.ifPresent(text -> write("simulation-recording", text));
+            write("simulation-start", now.toString());
+        }
+        return first.orElse(now);
+    }
+
+    private Optional<String> read(String name) {
+        Path file = folder.resolve(name);
+        try {
+            return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
+        } catch (IOException failure) {
+            throw new UncheckedIOException("cannot read " + file, failure);
+        }
+    }
+
+    private void write(String name, String text) {
+        try {
+            Files.createDirectories(folder);
+            PrivateFiles.replace(folder.resolve(name), text);
+        } catch (IOException failure) {
+            throw new UncheckedIOException("cannot write " + folder.resolve(name), failure);
+        }
+    }
+}
