@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** One switch decides between a simulated and a real market, and no other setting gets around it. */
 class MarketSettingsTest {
     private static final String TOKYO = "zone Asia/Tokyo\ndays monday-friday\nsession 09:00-15:30\n";
-    private static final String OFFER = "34200.0,1,1,100,1000100,-1\n";
+    private static final String OFFER = "id,timestamp,exchange_timestamp,price,volume,action,direction\n"
+            + "1,1777689383000,1777689383000,70000.0,0.5,created,ask\n";
 
     @TempDir
     private Path folder;
@@ -73,10 +74,10 @@ class MarketSettingsTest {
         Path scenario = Files.writeString(folder.resolve("bad.yaml"), "# A comment\nweather: fine\n");
 
         assertThat(replay(OFFER).faults()).isEmpty();
-        assertThat(replay(OFFER + "34201.0,1,2,many,1000000,1\n").faults())
+        assertThat(replay(OFFER + "2,1777689384000,1777689384000,70000.0,many,created,ask\n").faults())
                 .singleElement()
                 .asString()
-                .contains("participants.replay: ", "line 2");
+                .contains("participants.replay: ", "line 3");
         assertThat(settings(List.of("--participants.scenario=" + scenario)).faults())
                 .anyMatch(fault -> fault.startsWith("participants.scenario: ") && fault.contains("bad.yaml:2"));
     }
@@ -87,9 +88,9 @@ class MarketSettingsTest {
         Files.writeString(exchange.resolve("simulation-start"), "2026-03-02T15:00:00Z");
         assertThat(replay(OFFER).faults()).singleElement().asString().contains("must not be mixed into it");
 
-        Files.writeString(exchange.resolve("simulation-recording"), "BTCUSD");
+        Files.writeString(exchange.resolve("simulation-recording"), "ACME");
         for (Settings other : List.of(replay(OFFER), settings(List.of("--exchange.directory=" + exchange)))) {
-            assertThat(other.faults()).singleElement().asString().contains("belongs to the recording of BTCUSD");
+            assertThat(other.faults()).singleElement().asString().contains("belongs to the recording of ACME");
         }
     }
 
@@ -97,7 +98,7 @@ class MarketSettingsTest {
         List<String> arguments = new ArrayList<>(List.of(more));
         arguments.add("--exchange.directory=" + folder.resolve("exchange"));
         arguments.add("--participants.replay="
-                + Files.writeString(folder.resolve("ACME_2012-06-21_34200000_57600000_message_1.csv"), messages));
+                + Files.writeString(folder.resolve("orders.csv"), messages));
         return settings(arguments);
     }
 

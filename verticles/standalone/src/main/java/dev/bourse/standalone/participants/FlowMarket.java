@@ -15,11 +15,12 @@ interface FlowMarket {
      *
      * @param output the number of the last output before that moment
      * @param grids the allowed prices by the number of the instrument
+     * @param divisors the tick divisors of the instruments whose ticks have become finer
      * @param adjusted the symbols whose prices no longer count as they did at the listing
      * @param resting the orders of others that are in the books
      */
     record Entry(
-            FlowStart start, long output, Map<Integer, TickTable> grids, Set<String> adjusted, List<Resting> resting) {}
+            FlowStart start, long output, Map<Integer, TickTable> grids, Map<Integer, Integer> divisors, Set<String> adjusted, List<Resting> resting) {}
 
     /** The visible part of an order, in ticks and lots. */
     record Resting(int instrument, long id, boolean buy, long price, long lots) {}

@@ -116,6 +116,7 @@ final class GatewayMarket implements FlowMarket {
         ReadModel model = exchange.model();
         List<FlowStart.Listed> found = new ArrayList<>();
         Map<Integer, TickTable> grids = new HashMap<>();
+        Map<Integer, Integer> divisors = new HashMap<>();
         Set<String> adjusted = new HashSet<>();
         List<Resting> resting = new ArrayList<>();
         for (FlowInstrument wanted : participants.instruments()) {
@@ -123,6 +124,9 @@ final class GatewayMarket implements FlowMarket {
             int id = instrument.id();
             found.add(new FlowStart.Listed(id, MarketSetup.price(instrument), instrument.phase()));
             grids.put(id, instrument.grid());
+            if (instrument.ticks().isRefined()) {
+                divisors.put(id, instrument.tickDivisor());
+            }
             if (!instrument.countsInTickSize() || model.actions().outdates(0, instrument, true)) {
                 adjusted.add(wanted.symbol());
             }
@@ -136,7 +140,7 @@ final class GatewayMarket implements FlowMarket {
             }
         }
         FlowStart start = new FlowStart(node.clock().micros(), calendar, found, accounts);
-        return new Entry(start, model.applied(), grids, adjusted, resting);
+        return new Entry(start, model.applied(), grids, divisors, adjusted, resting);
     }
 
     private void copy(long number, DirectBuffer buffer, int offset, int length) {

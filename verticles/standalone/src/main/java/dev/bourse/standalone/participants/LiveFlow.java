@@ -4,6 +4,8 @@ import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
+import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderRestedEncoder;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.protocol.Side;
@@ -154,6 +156,7 @@ final class LiveFlow {
         private final OrderFlow flow;
         private final FlowMarket.Entry entry;
         private final Inbox inbox;
+        private final FinerTicks ticks;
         private final OutputDecoder toFlow;
         private final OutputDecoder toVisit;
         private final long began = monotonicMicros();
@@ -168,6 +171,7 @@ final class LiveFlow {
             this.entry = entry;
             this.inbox = inbox;
             time = entry.start().time();
+            ticks = new FinerTicks(entry.divisors());
             toFlow = new OutputDecoder(flow);
             toVisit = new OutputDecoder(this);
             showBooks();
@@ -264,7 +268,7 @@ final class LiveFlow {
 
         @Override
         public void send(int length) {
-            commands.add(Arrays.copyOf(bytes, length));
+            commands.add(ticks.named(Arrays.copyOf(bytes, length)));
         }
 
         @Override
@@ -276,7 +280,22 @@ final class LiveFlow {
         public void onExecuted(ExecutedDecoder event) {
             if (entry.start().accounts().contains(event.accountId())) {
                 executions.increment();
+                if (event.remaining() == 0) {
+                    ticks.ended(event.orderId());
+                }
             }
+        }
+
+        @Override
+        public void onOrderAccepted(OrderAcceptedDecoder event) {
+            if (entry.start().accounts().contains(event.accountId())) {
+                ticks.accepted(event.orderId(), event.instrumentId());
+            }
+        }
+
+        @Override
+        public void onOrderCancelled(OrderCancelledDecoder event) {
+            ticks.ended(event.orderId());
         }
 
         @Override
@@ -294,6 +313,9 @@ final class LiveFlow {
 
         @Override
         public void onTicksSet(TicksSetDecoder event) {
+            if (event.factor() > 1) {
+                ticks.refined(event.instrumentId(), event.tickDivisor());
+            }
             adjusted(event.instrumentId());
         }
 

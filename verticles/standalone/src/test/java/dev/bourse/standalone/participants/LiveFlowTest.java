@@ -11,6 +11,8 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.market.calendar.TradingCalendar;
@@ -152,6 +154,19 @@ class LiveFlowTest {
         assertThat(market.trades).isNotEmpty().allMatch(price -> Math.abs(price - PRICE / 2) < PRICE / 40);
     }
 
+    @Test
+    void theCrowdPlacesAndMovesItsOrdersInFinerTicks() throws InterruptedException {
+        LiveFlow flow = start(crowd(), 1);
+        run(flow, 10 * SECOND);
+
+        market.apply(market.writer.setTicks(0, STOCK, 100, TickTable.EVERY_TICK));
+        market.trades.clear();
+        run(flow, 60 * SECOND);
+
+        assertThat(market.trades).isNotEmpty().allMatch(price -> Math.abs(price - 100 * PRICE) < 5 * PRICE);
+        assertThat(market.rejections).isSubsetOf(RejectReason.UNKNOWN_ORDER);
+    }
+
     private static Participants crowd() {
         return new CrowdParticipants(CrowdScenario.standard(1), OptionalLong.of(7), ALWAYS, START);
     }
@@ -216,6 +231,7 @@ class LiveFlowTest {
         private final OutputDecoder decoder = new OutputDecoder(this);
         private final List<Long> rested = new ArrayList<>();
         private final List<Long> trades = new ArrayList<>();
+        private final List<RejectReason> rejections = new ArrayList<>();
         private List<Integer> accounts = List.of();
         private Set<String> adjusted = Set.of();
         private Consumer<byte[]> reader = output -> {};
@@ -262,7 +278,7 @@ class LiveFlowTest {
             reader = outputs;
             var listed = new FlowStart.Listed(STOCK, PRICE, Phase.CONTINUOUS);
             FlowStart start = new FlowStart(now, ALWAYS, List.of(listed), accounts);
-            return new Entry(start, number(), Map.of(STOCK, TickTable.EVERY_TICK), adjusted, List.of());
+            return new Entry(start, number(), Map.of(STOCK, TickTable.EVERY_TICK), Map.of(), adjusted, List.of());
         }
 
         @Override
@@ -283,6 +299,11 @@ class LiveFlowTest {
 
         @Override
         public void publish(Headline headline) {}
+
+        @Override
+        public void onRejected(RejectedDecoder event) {
+            rejections.add(event.reason());
+        }
 
         @Override
         public void onOrderRested(OrderRestedDecoder event) {
