@@ -69,6 +69,14 @@ final class GatewayMarket implements FlowMarket {
         exchange = parts.exchange();
     }
 
+    /** Whether the exchange has an instrument that is not the flow's. */
+    boolean hasOtherInstruments() {
+        return ask(() -> exchange.synchronise()
+                .map(current -> exchange.model().instruments().stream()
+                        .anyMatch(found -> participants.instruments().stream()
+                                .noneMatch(own -> found.isNamed(own.symbol())))));
+    }
+
     /** Lists the instruments that are missing. */
     void list() {
         if (!listed) {

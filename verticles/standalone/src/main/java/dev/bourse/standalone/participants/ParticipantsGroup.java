@@ -143,13 +143,19 @@ public final class ParticipantsGroup implements Group {
     public Future<?> deploy(Node node, Settings settings) {
         ParticipantsOptions options = ParticipantsOptions.from(settings);
         TradingCalendar calendar = CalendarOptions.from(settings).calendar();
-        Instant start =
-                folder(settings).begin(title(), Instant.ofEpochMilli(node.clock().millis()));
+        SimulationFolder folder = folder(settings);
+        Instant now = Instant.ofEpochMilli(node.clock().millis());
         MarketRecording read = recording;
         if (read != null) {
+            RecordedParticipants recorded = new RecordedParticipants(read);
+            if (folder.isNew() && new GatewayMarket(node, gateway, recorded, calendar).hasOtherInstruments()) {
+                throw new StartFailure(ParticipantsOptions.REPLAY + ": " + folder.taken(Optional.empty()));
+            }
+            folder.begin(title(), now);
             read.notes().forEach(note -> LOG.info("{}", note));
-            return begin(node, settings, new RecordedParticipants(read), calendar);
+            return begin(node, settings, recorded, calendar);
         }
+        Instant start = folder.begin(Optional.empty(), now);
         CrowdScenario checked = Objects.requireNonNull(scenario, "the settings were not checked");
         return begin(node, settings, new CrowdParticipants(checked, options.seed(), calendar, start), calendar);
     }

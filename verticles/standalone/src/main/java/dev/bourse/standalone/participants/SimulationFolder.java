@@ -16,13 +16,23 @@ record SimulationFolder(Path folder) {
     /** Says why this folder cannot serve a recording, or the crowd if there is none. */
     Optional<String> refusal(Optional<String> recording) {
         Optional<String> earlier = read("simulation-recording");
-        if (earlier.equals(recording) || (earlier.isEmpty() && read("simulation-start").isEmpty())) {
+        if (earlier.equals(recording) || (earlier.isEmpty() && isNew())) {
             return Optional.empty();
         }
-        return Optional.of("the market in " + folder + " belongs to "
+        return Optional.of(taken(earlier));
+    }
+
+    /** Whether it has no notes. It can still have a market, if that was restored from a backup. */
+    boolean isNew() {
+        return read("simulation-start").isEmpty();
+    }
+
+    /** Says that the folder belongs to a recording, or to the crowd if there is none. */
+    String taken(Optional<String> earlier) {
+        return "the market in " + folder + " belongs to "
                 + earlier.map(text -> "the recording of " + text + ". Give that one with --replay, or start")
                         .orElse("the simulated traders, and a recording must not be mixed into it. Start")
-                + " in another working folder");
+                + " in another working folder";
     }
 
     /** Notes a start, and returns the time of the first one. */
