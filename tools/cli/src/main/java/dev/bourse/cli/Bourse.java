@@ -1,6 +1,5 @@
 package dev.bourse.cli;
 
-import dev.bourse.cli.strategy.TradeCommand;
 import dev.bourse.classification.registry.EngineCommand;
 import dev.bourse.cli.analyse.AnalyseCommand;
 import dev.bourse.cli.backtest.BacktestCommand;
@@ -17,6 +16,7 @@ import dev.bourse.cli.simulate.SimulateCommand;
 import dev.bourse.cli.start.RunCommand;
 import dev.bourse.cli.start.StartCommand;
 import dev.bourse.cli.status.StatusCommand;
+import dev.bourse.cli.strategy.TradeCommand;
 import dev.bourse.exchange.commandfile.MatchTool;
 import dev.bourse.exchange.replay.JournalTool;
 import dev.bourse.exchange.replay.ReplayTool;

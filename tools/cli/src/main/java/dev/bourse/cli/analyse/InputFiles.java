@@ -1,12 +1,12 @@
 package dev.bourse.cli.analyse;
 
-import dev.bourse.data.replay.ReplayFiles;
-import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.data.file.FileOptions;
 import dev.bourse.data.file.ReadListener;
 import dev.bourse.data.file.Recording;
 import dev.bourse.data.record.LocalInstruments;
+import dev.bourse.data.replay.ReplayFiles;
 import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.platform.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,15 +1,10 @@
 package dev.bourse.cli.backtest;
 
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.IModelTransformer;
-import dev.bourse.cli.simulate.CrowdOptions;
-import java.util.stream.Stream;
-import java.util.LinkedHashMap;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.InputFiles;
 import dev.bourse.cli.analyse.NamedEngines;
 import dev.bourse.cli.analyse.ResultFolder;
+import dev.bourse.cli.simulate.CrowdOptions;
 import dev.bourse.simulation.backtest.Backtest;
 import dev.bourse.simulation.backtest.BacktestTerms;
 import dev.bourse.simulation.backtest.TradingStrategy;
@@ -17,16 +12,21 @@ import dev.bourse.tables.TableFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -99,7 +99,8 @@ public final class BacktestCommand implements Callable<Integer> {
         public CommandSpec transform(CommandSpec command) {
             PositionalParamSpec files = command.positionalParameters().getFirst();
             return command.remove(files)
-                    .addPositional(files.toBuilder().arity("0..*").required(false).build());
+                    .addPositional(
+                            files.toBuilder().arity("0..*").required(false).build());
         }
     }
 
@@ -138,7 +139,12 @@ public final class BacktestCommand implements Callable<Integer> {
         refuse(files, List.of("--replay"), "together with files");
         refuse(!isCrowd(), OF_CROWD, "with files or --replay, since it describes the crowd");
         refuse(!files, List.of("--slippage-bps"), "without files, since the order book has the real slippage");
-        refuse(!files, namesOf("input").filter(name -> isCrowd() || !OF_RECORDINGS.contains(name)).toList(), "without files");
+        refuse(
+                !files,
+                namesOf("input")
+                        .filter(name -> isCrowd() || !OF_RECORDINGS.contains(name))
+                        .toList(),
+                "without files");
         refuse(strategy != null || isPython(), OF_BUILT_IN, "with --strategy, which decides what to trade");
         refuse(!isPython(), namesOf("sweep").toList(), "without a strategy in Python");
         refuse(!isPython() && !isCrowd(), List.of("--seed"), "here, since nothing is left to chance");
@@ -174,7 +180,13 @@ public final class BacktestCommand implements Callable<Integer> {
             Map<String, String> terms = trading.describe();
             terms.putAll(account.describe());
             terms.putAll(new TreeMap<>(analysis.settings()));
-            var report = new BacktestReport(setup, results, directory, formats, terms, spec().commandLine().getOut());
+            var report = new BacktestReport(
+                    setup,
+                    results,
+                    directory,
+                    formats,
+                    terms,
+                    spec().commandLine().getOut());
             var python = new PythonBacktest(report, analysis, engines, crowd.symbols());
             if (sweep.socket().isPresent()) {
                 python.serve(sweep.socket().get(), seed);

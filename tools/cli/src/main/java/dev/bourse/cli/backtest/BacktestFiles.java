@@ -1,10 +1,10 @@
 package dev.bourse.cli.backtest;
 
-import dev.bourse.simulation.backtest.report.ReportPage;
 import dev.bourse.market.message.Signal;
 import dev.bourse.simulation.backtest.BacktestListener;
 import dev.bourse.simulation.backtest.BacktestResult;
 import dev.bourse.simulation.backtest.Measure;
+import dev.bourse.simulation.backtest.report.ReportPage;
 import dev.bourse.tables.Column;
 import dev.bourse.tables.TableFormat;
 import dev.bourse.tables.TableWriter;

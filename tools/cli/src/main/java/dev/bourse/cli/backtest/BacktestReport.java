@@ -37,12 +37,17 @@ record BacktestReport(
      * @param trader describes the trader by name, after the run
      */
     boolean run(
-            String title, long seed, NamedEngines engines, BacktestRun.Traders traders, Supplier<Map<String, String>> trader)
+            String title,
+            long seed,
+            NamedEngines engines,
+            BacktestRun.Traders traders,
+            Supplier<Map<String, String>> trader)
             throws IOException {
         ReportPage page = new ReportPage();
         BacktestResult result;
         try (BacktestFiles files = new BacktestFiles(results.unfinished(), formats, page)) {
-            Optional<BacktestResult> finished = new BacktestRun(setup, seed, engines, Optional.of(files), traders).run();
+            Optional<BacktestResult> finished =
+                    new BacktestRun(setup, seed, engines, Optional.of(files), traders).run();
             if (finished.isEmpty()) {
                 return false;
             }
@@ -55,7 +60,11 @@ record BacktestReport(
         described.putAll(setup.market().describe(seed));
         Files.writeString(
                 results.unfinished().resolve(PAGE),
-                page.html("Backtest of " + title, described, result, setup.terms().calendar().zone()));
+                page.html(
+                        "Backtest of " + title,
+                        described,
+                        result,
+                        setup.terms().calendar().zone()));
         results.publish();
         out.println();
         described.forEach((name, text) -> out.printf(LINE, name, text));
@@ -75,6 +84,8 @@ record BacktestReport(
         sweep.write(results.unfinished(), formats);
         results.publish();
         sweep.print(out);
-        out.printf("All runs are in %s. A single run also writes charts.%n", directory.resolve("sweep." + formats.iterator().next()));
+        out.printf(
+                "All runs are in %s. A single run also writes charts.%n",
+                directory.resolve("sweep." + formats.iterator().next()));
     }
 }

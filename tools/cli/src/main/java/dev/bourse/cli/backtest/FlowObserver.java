@@ -1,10 +1,6 @@
 package dev.bourse.cli.backtest;
 
-import dev.bourse.market.message.TickFlags;
 import dev.bourse.cli.strategy.BacktestTrader;
-import java.math.BigDecimal;
-import java.util.ArrayList;
-import java.util.List;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
@@ -12,11 +8,15 @@ import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OutputObserver;
 import dev.bourse.simulator.SimulatedExchange;
+import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 
 /** Tells a trader of the trades and books of a simulated exchange. */
 final class FlowObserver extends OutputObserver {
@@ -115,7 +115,8 @@ final class FlowObserver extends OutputObserver {
             boolean bids = update(book, Side.BUY, levels[0], levels[1]);
             if (update(book, Side.SELL, levels[2], levels[3]) || bids) {
                 FlowInstrument of = instrument(id);
-                trader.book(of.symbol(), exchange.now(), side(of, levels[0], levels[1]), side(of, levels[2], levels[3]));
+                trader.book(
+                        of.symbol(), exchange.now(), side(of, levels[0], levels[1]), side(of, levels[2], levels[3]));
             }
         }
         touched.clear();

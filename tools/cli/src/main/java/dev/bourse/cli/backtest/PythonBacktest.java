@@ -35,7 +35,9 @@ record PythonBacktest(BacktestReport report, AnalysisOptions analysis, List<Stri
                 return;
             }
             PythonSweep sweep = new PythonSweep(cases);
-            sweep.run(options.jobs(), one -> process.run(one.parameters(), one.seed(), link -> measured(link, one.seed())));
+            sweep.run(
+                    options.jobs(),
+                    one -> process.run(one.parameters(), one.seed(), link -> measured(link, one.seed())));
             report.write(sweep);
         }
     }
@@ -60,7 +62,8 @@ record PythonBacktest(BacktestReport report, AnalysisOptions analysis, List<Stri
         StrategyRequest request = StrategyRequest.read(link).following(symbols);
         long seed = request.seed().orElse(usualSeed);
         try (NamedEngines loaded = engines(request)) {
-            boolean finished = report.run(title, seed, loaded, traders(link, request, seed), () -> Map.of("Strategy", title));
+            boolean finished =
+                    report.run(title, seed, loaded, traders(link, request, seed), () -> Map.of("Strategy", title));
             if (finished) {
                 link.write(DONE);
             }
@@ -71,7 +74,8 @@ record PythonBacktest(BacktestReport report, AnalysisOptions analysis, List<Stri
     private BacktestResult measured(StrategyLink link, long seed) throws IOException {
         StrategyRequest request = StrategyRequest.read(link).following(symbols);
         try (NamedEngines loaded = engines(request)) {
-            BacktestResult result = new BacktestRun(report.setup(), seed, loaded, Optional.empty(), traders(link, request, seed))
+            BacktestResult result = new BacktestRun(
+                            report.setup(), seed, loaded, Optional.empty(), traders(link, request, seed))
                     .run()
                     .orElseThrow();
             link.write(DONE);
@@ -80,7 +84,8 @@ record PythonBacktest(BacktestReport report, AnalysisOptions analysis, List<Stri
     }
 
     private BacktestRun.Traders traders(StrategyLink link, StrategyRequest request, long seed) {
-        return broker -> new StrategyDialogue(link, request, broker, report.setup().terms().calendar(), seed);
+        return broker -> new StrategyDialogue(
+                link, request, broker, report.setup().terms().calendar(), seed);
     }
 
     /** Without named engines, a strategy hears those that a running Bourse has by default. */

@@ -23,7 +23,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
-/** Runs a strategy with each combination of parameters and seeds. The results do not depend on the number of threads. */
+/**
+ * Runs a strategy with each combination of parameters and seeds. The results do not depend on the number of threads.
+ */
 final class PythonSweep {
     private static final int SHOWN = 10;
 
@@ -65,7 +67,8 @@ final class PythonSweep {
                 throw new IllegalStateException("the run of " + failed + " has failed", cause);
             }
             throw new IOException(
-                    ("with the seed " + failed.seed() + " " + failed.text()).strip() + ": " + cause.getMessage(), cause);
+                    ("with the seed " + failed.seed() + " " + failed.text()).strip() + ": " + cause.getMessage(),
+                    cause);
         }
     }
 
@@ -115,7 +118,8 @@ final class PythonSweep {
         String line = "%14s %15s %5s  %s%n";
         out.printf("%n" + line, "Mean profit", "Standard error", "Runs", "Parameters");
         profits.entrySet().stream()
-                .sorted(Comparator.comparingDouble(each -> -summary(each.getValue()).getAverage()))
+                .sorted(Comparator.comparingDouble(
+                        each -> -summary(each.getValue()).getAverage()))
                 .limit(SHOWN)
                 .forEach(each -> out.printf(
                         line,

@@ -1,14 +1,11 @@
 package dev.bourse.cli.backtest;
 
-import dev.bourse.simulation.backtest.Broker;
-import dev.bourse.cli.strategy.BarPrices;
-import dev.bourse.cli.strategy.BacktestTrader;
-import java.util.HashMap;
-import java.util.Map;
 import dev.bourse.classification.evaluation.ReplayedEngines;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.NamedEngines;
 import dev.bourse.cli.analyse.StateReplay;
+import dev.bourse.cli.strategy.BacktestTrader;
+import dev.bourse.cli.strategy.BarPrices;
 import dev.bourse.data.file.Recording;
 import dev.bourse.data.layout.FileTick;
 import dev.bourse.market.instrument.Instrument;
@@ -17,6 +14,7 @@ import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.partition.Partitions;
+import dev.bourse.simulation.backtest.Broker;
 import dev.bourse.simulation.backtest.ClosedBar;
 import dev.bourse.simulation.backtest.FileMarket;
 import java.io.IOException;
@@ -24,7 +22,9 @@ import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -104,7 +104,9 @@ final class SignalReplay implements StateReplay.Listener {
         });
     }
 
-    /** @param reports whether the recording hears of the ticks that are refused, which only one of its readers may say */
+    /**
+     * @param reports whether the recording hears of the ticks that are refused, which only one of its readers may say
+     */
     void run(boolean reports) throws IOException {
         try {
             recording.replay(tick -> apply(tick, reports));
@@ -236,13 +238,21 @@ final class SignalReplay implements StateReplay.Listener {
         } else if (TickFlags.isTrade(flags) && TickFlags.setsLast(flags) && trader.follows(symbol)) {
             boolean hasSide = TickFlags.isBuy(flags) || TickFlags.isSell(flags);
             trader.trade(
-                    symbol, time * MICROS, price(of, price), size(of, size), hasSide ? TickFlags.aggressor(flags) : null);
+                    symbol,
+                    time * MICROS,
+                    price(of, price),
+                    size(of, size),
+                    hasSide ? TickFlags.aggressor(flags) : null);
         } else if (TickFlags.isQuote(flags) && trader.depth() > 0 && trader.follows(symbol)) {
-            List<BigDecimal> level = (flags & TickFlags.EMPTY) == 0 ? List.of(price(of, price), size(of, size)) : List.of();
+            List<BigDecimal> level =
+                    (flags & TickFlags.EMPTY) == 0 ? List.of(price(of, price), size(of, size)) : List.of();
             (TickFlags.kind(flags) == TickFlags.BID ? bids : asks).put(symbol, level);
             if ((flags & TickFlags.ASK_FOLLOWS) == 0) {
                 trader.book(
-                        symbol, time * MICROS, bids.getOrDefault(symbol, List.of()), asks.getOrDefault(symbol, List.of()));
+                        symbol,
+                        time * MICROS,
+                        bids.getOrDefault(symbol, List.of()),
+                        asks.getOrDefault(symbol, List.of()));
             }
         }
     }

@@ -74,7 +74,9 @@ final class SweepOptions {
         List<Long> allSeeds = seeds == null ? List.of(seed) : seeds(seeds);
         for (Map.Entry<String, String> parameter : parameters.entrySet()) {
             String name = parameter.getKey();
-            if (name.equals("seed") || Arrays.stream(Measure.values()).anyMatch(each -> each.column().equals(name))) {
+            if (name.equals("seed")
+                    || Arrays.stream(Measure.values())
+                            .anyMatch(each -> each.column().equals(name))) {
                 throw refused("--param", name, "a name that is not seed, and not that of a measure");
             }
             List<String> values = values("--param " + name, parameter.getValue());
@@ -98,7 +100,9 @@ final class SweepOptions {
 
     private static List<Long> seeds(String text) {
         List<String> values = values("--seeds", text);
-        if (!values.stream().allMatch(value -> value.matches("-?\\d{1,19}") && new BigDecimal(value).toBigInteger().bitLength() < Long.SIZE)) {
+        if (!values.stream()
+                .allMatch(value -> value.matches("-?\\d{1,19}")
+                        && new BigDecimal(value).toBigInteger().bitLength() < Long.SIZE)) {
             throw refused("--seeds", text, "a list or a range of whole numbers, such as 3,7 or 1..100");
         }
         return values.stream().map(Long::valueOf).distinct().toList();
@@ -117,7 +121,9 @@ final class SweepOptions {
             BigDecimal last = new BigDecimal(range.group(2));
             BigDecimal step = range.group(3) == null ? BigDecimal.ONE : new BigDecimal(range.group(3));
             BigDecimal room = step.multiply(BigDecimal.valueOf((long) MAX_RUNS - values.size()));
-            if (step.signum() <= 0 || last.compareTo(first) < 0 || last.subtract(first).compareTo(room) >= 0) {
+            if (step.signum() <= 0
+                    || last.compareTo(first) < 0
+                    || last.subtract(first).compareTo(room) >= 0) {
                 throw refused(option, part, "a rising range of at most " + MAX_RUNS + " values");
             }
             for (BigDecimal value = first; value.compareTo(last) <= 0; value = value.add(step)) {

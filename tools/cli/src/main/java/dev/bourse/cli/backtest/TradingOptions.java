@@ -105,7 +105,8 @@ final class TradingOptions {
      * @param invested how many times the equity all positions together are worth
      * @throws IllegalArgumentException if the options do not fit them
      */
-    TradingStrategy strategy(@Nullable Path jar, List<String> classes, int instruments, BigDecimal invested) throws IOException {
+    TradingStrategy strategy(@Nullable Path jar, List<String> classes, int instruments, BigDecimal invested)
+            throws IOException {
         if (jar != null) {
             try {
                 return load(jar);

@@ -10,6 +10,11 @@ public record BarPrices(BigDecimal open, BigDecimal high, BigDecimal low, BigDec
 
     void write(StrategyEvents events, String symbol, long start, long end) {
         events.begin("bar").text(symbol).whole(start).whole(end);
-        events.number(open).number(high).number(low).number(close).number(volume).end();
+        events.number(open)
+                .number(high)
+                .number(low)
+                .number(close)
+                .number(volume)
+                .end();
     }
 }

@@ -55,7 +55,8 @@ public final class PythonPackage implements AutoCloseable {
         try {
             return ChildProcess.withoutLog(python);
         } catch (IOException missing) {
-            throw new IOException("--python: '" + interpreter + "' cannot be started, name Python 3.9 or newer", missing);
+            throw new IOException(
+                    "--python: '" + interpreter + "' cannot be started, name Python 3.9 or newer", missing);
         }
     }
 

@@ -46,7 +46,8 @@ public final class StrategyDialogue implements BacktestTrader {
     }
 
     /** @throws IllegalArgumentException if the strategy follows a symbol that the market does not have */
-    public StrategyDialogue(StrategyLink link, StrategyRequest request, Broker broker, TradingCalendar calendar, long seed) {
+    public StrategyDialogue(
+            StrategyLink link, StrategyRequest request, Broker broker, TradingCalendar calendar, long seed) {
         this.seed = seed;
         this.link = link;
         this.request = request;

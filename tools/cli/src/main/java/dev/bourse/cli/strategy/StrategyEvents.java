@@ -1,9 +1,9 @@
 package dev.bourse.cli.strategy;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.vertx.core.json.Json;
 import java.math.BigDecimal;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the events of a moment as the JSON of one line. Each event is an array that begins with its kind. */

@@ -61,7 +61,8 @@ public final class StrategyLink implements AutoCloseable {
         int length = 0;
         for (byte next = nextByte(); next != '\n'; next = nextByte()) {
             if (length == LONGEST_LINE) {
-                throw new IllegalArgumentException("the strategy has sent more than " + (LONGEST_LINE >> 20) + " MB at once");
+                throw new IllegalArgumentException(
+                        "the strategy has sent more than " + (LONGEST_LINE >> 20) + " MB at once");
             }
             line = length < line.length ? line : Arrays.copyOf(line, 2 * length);
             line[length++] = next;

@@ -3,13 +3,13 @@ package dev.bourse.cli.strategy;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.Side;
 import dev.bourse.gateway.model.OrderSteps;
 import dev.bourse.gateway.model.Step;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
 import dev.bourse.gateway.order.Rejections;
-import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.exchange.protocol.Side;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.simulation.backtest.BacktestListener.Fill;
@@ -76,9 +76,11 @@ final class StrategyOrders {
             for (OrderField money : List.of(OrderField.AMOUNT, OrderField.FUNDS)) {
                 // Every value of a trade is a multiple of this step, so the rest could buy nothing.
                 BigDecimal step = instrument.step(money).size();
-                body.computeIfPresent(money.word(), (field, value) -> Step.number(field, value)
-                        .divide(step, 0, RoundingMode.DOWN)
-                        .multiply(step));
+                body.computeIfPresent(
+                        money.word(),
+                        (field, value) -> Step.number(field, value)
+                                .divide(step, 0, RoundingMode.DOWN)
+                                .multiply(step));
             }
             NewOrder order = OrderReader.read(new Fields(body), instrument, 0);
             BigDecimal owned = broker.account().position(instrument.id());

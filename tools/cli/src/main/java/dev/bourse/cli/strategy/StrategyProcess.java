@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of the strategy in a file. Each run has a new process, so that it cannot depend on the run before. A
- * strategy that fails or hangs prints its own traceback.
+ * One run of the strategy in a file. Each run has a new process, so that it cannot depend on the run before. A strategy
+ * that fails or hangs prints its own traceback.
  */
 public final class StrategyProcess {
     private static final long WATCH_MILLIS = 100;
