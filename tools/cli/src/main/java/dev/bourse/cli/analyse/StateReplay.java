@@ -35,6 +35,7 @@ public final class StateReplay {
     private static final String REFUSAL = "a cancel finds no trade, or a value leaves the range of 64 bits";
 
     private static final long EPOCH = 1;
+    private static final long MINUTE = 60_000;
 
     private final Partitions partitions;
     private final StateLayout layout;
@@ -58,6 +59,7 @@ public final class StateReplay {
     /** No bar with indicators ends before this time. */
     private long nextBarEnd = Long.MAX_VALUE;
 
+    private long newestTime;
     private long estimates;
 
     /** Follows a replay. */
@@ -145,6 +147,7 @@ public final class StateReplay {
      */
     public boolean apply(FileTick tick, Recording recording) {
         long time = tick.millis();
+        newestTime = time;
         closeUntil(time);
         if (TickFlags.opensBar(tick.flags)) {
             return true;
@@ -266,13 +269,11 @@ public final class StateReplay {
     }
 
     /**
-     * Closes the last bars of the files and the last interval of the derived topics. Returns the topics that never had
-     * a value, each with the reason.
+     * Lets the last minute and the last interval of the derived topics end, as the file feed does. Returns the topics
+     * that never had a value, each with the reason.
      */
     public Map<String, String> finish() {
-        if (closingEnd != Long.MAX_VALUE) {
-            closeUntil(closingEnd);
-        }
+        closeUntil((newestTime / MINUTE + 1) * MINUTE);
         if (derived.nextClose() != Long.MAX_VALUE) {
             closeUntil(derived.nextClose());
         }

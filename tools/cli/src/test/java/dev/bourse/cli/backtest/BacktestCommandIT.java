@@ -132,6 +132,8 @@ class BacktestCommandIT {
             INPUTS = ["bars_2_1m", "maximum_3"]
             def classify(state):
                 bars = state.bars_2_1m
+                if bars.close[-1] == 13:  # the end of the file has closed the last minute
+                    return "UP", 0
                 assert {name: list(bars[name]) for name in bars.keys()} == {
                     "time": [1772445600000, 1772445660000], "open": [10.1, 20], "high": [11, 20], "low": [9, 20],
                     "close": [9.5, 20], "volume": [10, 1]}
@@ -141,7 +143,7 @@ class BacktestCommandIT {
 
         Path out = run(new AnalyseCommand(), file, "--engines " + engine);
 
-        assertThat(columns(out, "signals", 5, 6)).containsExactly("UP,5.5000", "DOWN,10.0000");
+        assertThat(columns(out, "signals", 5, 6)).containsExactly("UP,5.5000", "DOWN,10.0000", "UP,0.0000");
     }
 
     @Test

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * quotes allocate nothing once the rings have grown. Used by one thread.
  */
 public final class InstrumentState {
+    /** A derived topic that has no value so long after an interval has not changed in it. */
+    public static final long TOPIC_MILLIS = 2_000;
+
     /** The year 10000. */
     private static final long END_OF_TIME = 253_402_300_800_000L;
 
@@ -171,9 +174,16 @@ public final class InstrumentState {
         return hasTicks();
     }
 
-    /** Notes how far the newest tick was behind the watermark when it came, as those of a delayed feed are. */
+    /**
+     * Notes how far the newest tick was behind the watermark when it came, as those of a delayed feed are. The ticks of
+     * a derived topic always follow the watermark, so its bar waits a fixed time for the last one.
+     */
     public void arrivedAt(long watermark) {
-        delay = Math.max(newestTime, watermark) - newestTime;
+        if (Instrument.isDerived(instrument.symbol())) {
+            delay = newestTime + 1 >= bars.nextClose() ? 0 : TOPIC_MILLIS;
+        } else {
+            delay = Math.max(newestTime, watermark) - newestTime;
+        }
     }
 
     /** By so many milliseconds the time of this instrument follows the watermark. */

@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The states of one partition's instruments. Used by one thread, except for {@link #counts()}. */
 public final class StatePartition {
-    /** A derived topic that has no value so long after an interval has not changed in it. */
-    private static final long TOPIC_MILLIS = 2_000;
-
     private final int partition;
     private final Partitions partitions;
     private final StateRules rules;
@@ -296,7 +293,7 @@ public final class StatePartition {
             return true;
         }
         if (Instrument.isDerived(state.instrument().symbol()) && closes.endsInterval(end)) {
-            return state.newestTime() >= end - 1 || applied >= end + TOPIC_MILLIS;
+            return state.newestTime() >= end - 1 || applied >= end + InstrumentState.TOPIC_MILLIS;
         }
         return (applied >= end && state.bars().nextClose() > end)
                 || state.newestTime() >= end

@@ -71,6 +71,16 @@ class BarClosesTest {
     }
 
     @Test
+    void theBarOfADerivedTopicWaitsForItsLastValue() {
+        partition.remove(B);
+        partition.add(new Instrument(B, "^B", 0, 0, 1, 1, 0));
+        apply(59_100, new Tick(B, 58_999, 10));
+
+        assertThat(apply(60_100)).isEmpty();
+        assertThat(apply(60_200, new Tick(B, 59_999, 11))).endsWith("B closes at 59999: 11, 11");
+    }
+
+    @Test
     void aBarOfAFileGivesOneStateWithItsClose() {
         int part = TickFlags.BAR_PART | TickFlags.NO_VOLUME;
 
