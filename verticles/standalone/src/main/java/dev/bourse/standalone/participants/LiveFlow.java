@@ -85,10 +85,12 @@ final class LiveFlow {
     }
 
     /** Runs until the thread is interrupted, or the participants cannot trade any more. */
-    void run() {
+    void run(Runnable afterEachRound) {
         try {
-            while (!ended) {
-                TimeUnit.MICROSECONDS.sleep(round());
+            while (!ended && !Thread.currentThread().isInterrupted()) {
+                long pause = round();
+                afterEachRound.run();
+                TimeUnit.MICROSECONDS.sleep(pause);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

@@ -32,15 +32,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the crowd or a recording on a thread of its own. The standard stocks are listed in the background, so the
- * process does not wait for them. Those of a file are listed first, because the exchange may refuse them.
- */
+/** Runs the crowd or a recording on a thread of its own. Other groups can start while it lists their instruments. */
 public final class ParticipantsGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(ParticipantsGroup.class);
     private static final int NAMED_SYMBOLS = 5;
 
     private final GatewayGroup gateway;
+    private final Promise<Void> entered = Promise.promise();
     private final Promise<Void> ended = Promise.promise();
     private volatile @Nullable CrowdScenario scenario;
     private volatile @Nullable MarketRecording recording;
@@ -168,29 +166,36 @@ public final class ParticipantsGroup implements Group {
         flow.speed(speed(options.rate()).doubleValue());
         settings.follow(
                 ParticipantsOptions::rate, rate -> flow.speed(speed(rate).doubleValue()));
-        boolean ofFile = recording != null || options.scenario().isPresent();
-        if (options.rate() > 0 || ofFile) {
+        boolean lists = options.rate() > 0 || recording != null || options.scenario().isPresent();
+        if (lists) {
             simulation = participants;
             int count = participants.instruments().size();
             announcement = title().map(title -> "The recording of " + title + " is played")
                             .orElse("A simulated crowd trades " + count + (count == 1 ? " stock" : " stocks"))
                     + " at speed " + speed(options.rate()).toPlainString() + " (--speed)";
         }
-        Promise<Void> listed = Promise.promise();
-        thread = Thread.ofPlatform().daemon().name("participants").start(() -> {
+        thread = Thread.ofPlatform().daemon().name(name()).start(() -> {
             try {
-                if (ofFile) {
+                if (lists) {
                     market.list();
                 }
-                listed.complete();
-                flow.run();
+                flow.run(entered::tryComplete);
             } catch (RuntimeException failure) {
-                listed.tryFail(failure);
+                entered.tryFail(failure);
             } finally {
+                entered.tryComplete();
                 ended.complete();
             }
         });
-        return listed.future();
+        return Future.succeededFuture();
+    }
+
+    /**
+     * Completes when the instruments are listed and the participants have tried their first orders, or at once if the
+     * group is not deployed. Fails if the exchange refuses the instruments.
+     */
+    public Future<Void> entered() {
+        return thread == null ? Future.succeededFuture() : entered.future();
     }
 
     private static BigDecimal speed(int rate) {

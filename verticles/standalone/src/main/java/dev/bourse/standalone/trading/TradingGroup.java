@@ -146,7 +146,7 @@ public final class TradingGroup implements Group {
             }
             done = done.compose(before -> gateway.declared());
         }
-        return done.<Void>mapEmpty().onComplete(started);
+        return done.<Void>mapEmpty().onComplete(started).compose(all -> participants.entered());
     }
 
     private long firstNeededOutput() {
