@@ -23,8 +23,8 @@ public final class InputFiles {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Files or folders with trades, quotes or bars: CSV, JSON, Parquet or ITCH 5.0, also"
-                    + " in gz, zst or zip.")
+            description = "Files or folders with trades, quotes or bars: CSV, JSON, Parquet, Feather, DBN,"
+                    + " LOBSTER or ITCH 5.0, also in gz, zst, xz or zip.")
     private List<Path> paths = List.of();
 
     @Option(
@@ -60,6 +60,18 @@ public final class InputFiles {
 
     @Option(names = "--decimal-mark", paramLabel = "point|comma", description = "Character before the decimals.")
     private @Nullable String decimalMark;
+
+    @Option(
+            names = "--bar-length",
+            paramLabel = "TIME",
+            description = "Length of the bars in the files, such as 5m or 1d (default: from their spacing).")
+    private @Nullable String barLength;
+
+    @Option(
+            names = "--bar-time",
+            paramLabel = "start|end",
+            description = "Whether the time of a bar is its start or its end (default: start).")
+    private @Nullable String barTime;
 
     @Option(
             names = "--price-decimals",
@@ -98,6 +110,8 @@ public final class InputFiles {
         put(all, "time-unit", timeUnit);
         put(all, "date-order", dateOrder);
         put(all, "decimal-mark", decimalMark);
+        put(all, "bar-length", barLength);
+        put(all, "bar-time", barTime);
         put(all, "price-decimals", priceDecimals);
         put(all, "size-decimals", sizeDecimals);
         put(all, "max-ratio", maxRatio);
@@ -124,7 +138,7 @@ public final class InputFiles {
             Path input = path.toAbsolutePath().normalize();
             boolean replaced = output.equals(input.getParent())
                     && String.valueOf(input.getFileName())
-                            .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet)");
+                            .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet|arrow)");
             if (replaced || output.startsWith(input)) {
                 throw new IllegalArgumentException(
                         "--out: '" + directory + "' is not allowed, allowed is a folder apart from " + path);

@@ -49,7 +49,7 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names, b
         return table.map(found -> new CsvDialect(separator, quote, found.skipped, found.names, aligned))
                 .orElseThrow(() -> new IllegalArgumentException(
                         "the format is unknown, known are CSV, JSON, Parquet, Feather, DBN, LOBSTER and ITCH 5.0,"
- + " also in gz, zst, xz and zip"));
+                                + " also in gz, zst, xz and zip"));
     }
 
     /**
@@ -128,6 +128,19 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names, b
         }
         cells.add(cell.toString().strip());
         return cells;
+    }
+
+    /** The cells of the first lines of a text. */
+    List<List<String>> firstLines(String head, int count) {
+        return head.lines()
+                .limit(count)
+                .map(line -> split(line, separator, quote))
+                .toList();
+    }
+
+    /** This dialect with a header of several lines. */
+    CsvDialect withHeader(int lines, List<String> firstLine) {
+        return new CsvDialect(separator, quote, lines, firstLine, false);
     }
 
     /** Whether a quote that is not closed has made further rows a part of this one. */
