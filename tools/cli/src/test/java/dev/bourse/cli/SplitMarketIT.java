@@ -34,7 +34,8 @@ class SplitMarketIT {
                 folder,
                 FreePorts.firstOf(NodePorts.OF_A_NODE),
                 "--participants.stocks=1",
-                "--participants.rate=100",
+                "--participants.rate=1000",
+                "--participants.seed=1",
                 "--marketdata.max-requests=1000000");
         try {
             page = market.page();
