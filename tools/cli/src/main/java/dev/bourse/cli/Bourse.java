@@ -9,11 +9,14 @@ import dev.bourse.cli.backup.VerifyCommand;
 import dev.bourse.cli.cluster.RunsGroups;
 import dev.bourse.cli.configure.ConfigCommand;
 import dev.bourse.cli.develop.Develop;
+import dev.bourse.cli.history.HistoryCommand;
 import dev.bourse.cli.inspect.InspectCommand;
 import dev.bourse.cli.report.ReportCommand;
+import dev.bourse.cli.simulate.SimulateCommand;
 import dev.bourse.cli.start.RunCommand;
 import dev.bourse.cli.start.StartCommand;
 import dev.bourse.cli.status.StatusCommand;
+import dev.bourse.cli.strategy.TradeCommand;
 import dev.bourse.exchange.commandfile.MatchTool;
 import dev.bourse.exchange.replay.JournalTool;
 import dev.bourse.exchange.replay.ReplayTool;
@@ -62,13 +65,16 @@ public final class Bourse implements Runnable {
                             StatusCommand.class,
                             MulticastCommand.class,
                             EngineCommand.class,
+                            TradeCommand.class,
                             SqlCommand.class,
+                            HistoryCommand.class,
                             ReportCommand.class)),
             new Section(
                     "Work with files",
                     List.of(
                             AnalyseCommand.class,
                             BacktestCommand.class,
+                            SimulateCommand.class,
                             MatchTool.class,
                             JournalTool.class,
                             ReplayTool.class,

@@ -4,7 +4,9 @@ import dev.bourse.data.file.FileOptions;
 import dev.bourse.data.file.ReadListener;
 import dev.bourse.data.file.Recording;
 import dev.bourse.data.record.LocalInstruments;
+import dev.bourse.data.replay.ReplayFiles;
 import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.platform.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,8 +25,8 @@ public final class InputFiles {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Files or folders with trades, quotes or bars: CSV, JSON, Parquet or ITCH 5.0, also"
-                    + " in gz, zst or zip.")
+            description = "Files or folders with trades, quotes or bars: CSV, JSON, Parquet, Feather, DBN,"
+                    + " LOBSTER or ITCH 5.0, also in gz, zst, xz or zip.")
     private List<Path> paths = List.of();
 
     @Option(
@@ -100,6 +102,11 @@ public final class InputFiles {
         return Recording.read(paths, options(settings), new LocalInstruments(Universe.EMPTY, true), listener);
     }
 
+    /** Reads recordings of order books, with the same options. No symbols mean all. */
+    public MarketRecording replay(List<Path> recordings, List<String> symbols) throws IOException {
+        return ReplayFiles.open(recordings, Set.copyOf(symbols), options(Map.of()));
+    }
+
     private FileOptions options(Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.keySet().retainAll(Set.of("calendar"));
@@ -138,7 +145,7 @@ public final class InputFiles {
             Path input = path.toAbsolutePath().normalize();
             boolean replaced = output.equals(input.getParent())
                     && String.valueOf(input.getFileName())
-                            .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet)");
+                            .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet|arrow)");
             if (replaced || output.startsWith(input)) {
                 throw new IllegalArgumentException(
                         "--out: '" + directory + "' is not allowed, allowed is a folder apart from " + path);

@@ -35,6 +35,7 @@ public final class StateReplay {
     private static final String REFUSAL = "a cancel finds no trade, or a value leaves the range of 64 bits";
 
     private static final long EPOCH = 1;
+    private static final long MINUTE = 60_000;
 
     private final Partitions partitions;
     private final StateLayout layout;
@@ -58,6 +59,7 @@ public final class StateReplay {
     /** No bar with indicators ends before this time. */
     private long nextBarEnd = Long.MAX_VALUE;
 
+    private long newestTime;
     private long estimates;
 
     /** Follows a replay. */
@@ -144,7 +146,17 @@ public final class StateReplay {
      * that there and returns false.
      */
     public boolean apply(FileTick tick, Recording recording) {
+        boolean applied = apply(tick);
+        if (!applied) {
+            recording.drop(tick, RecordVerdict.NOT_APPLIED, REFUSAL);
+        }
+        return applied;
+    }
+
+    /** As {@link #apply(FileTick, Recording)}, for a further reader of a recording, which reports nothing. */
+    public boolean apply(FileTick tick) {
         long time = tick.millis();
+        newestTime = time;
         closeUntil(time);
         if (TickFlags.opensBar(tick.flags)) {
             return true;
@@ -157,15 +169,11 @@ public final class StateReplay {
         if (TickFlags.closesBar(tick.flags)) {
             closingEnd = time + 1;
         }
-        boolean applied = tick(tick.instrument, time, tick.price, tick.size, tick.flags);
-        if (!applied) {
-            recording.drop(tick, RecordVerdict.NOT_APPLIED, REFUSAL);
-        }
-        return applied;
+        return tick(tick.instrument, time, tick.price, tick.size, tick.flags);
     }
 
     /** Goes through the moments at which something ends: bars of the files, intervals of topics, bars of ticks. */
-    private void closeUntil(long time) {
+    public void closeUntil(long time) {
         for (long end = nextClose(); end <= time; end = nextClose()) {
             closingEnd = end;
             if (derived.nextClose() == end) {
@@ -179,7 +187,8 @@ public final class StateReplay {
         }
     }
 
-    private long nextClose() {
+    /** The next time for {@link #closeUntil} in milliseconds, or the largest long. */
+    public long nextClose() {
         return Math.min(closingEnd, Math.min(derived.nextClose(), nextBarEnd));
     }
 
@@ -266,13 +275,11 @@ public final class StateReplay {
     }
 
     /**
-     * Closes the last bars of the files and the last interval of the derived topics. Returns the topics that never had
-     * a value, each with the reason.
+     * Lets the last minute and the last interval of the derived topics end, as the file feed does. Returns the topics
+     * that never had a value, each with the reason.
      */
     public Map<String, String> finish() {
-        if (closingEnd != Long.MAX_VALUE) {
-            closeUntil(closingEnd);
-        }
+        closeUntil((newestTime / MINUTE + 1) * MINUTE);
         if (derived.nextClose() != Long.MAX_VALUE) {
             closeUntil(derived.nextClose());
         }

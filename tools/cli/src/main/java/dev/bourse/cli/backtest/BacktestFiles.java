@@ -4,6 +4,7 @@ import dev.bourse.market.message.Signal;
 import dev.bourse.simulation.backtest.BacktestListener;
 import dev.bourse.simulation.backtest.BacktestResult;
 import dev.bourse.simulation.backtest.Measure;
+import dev.bourse.simulation.backtest.report.ReportPage;
 import dev.bourse.tables.Column;
 import dev.bourse.tables.TableFormat;
 import dev.bourse.tables.TableWriter;
@@ -54,17 +55,21 @@ final class BacktestFiles implements BacktestListener, AutoCloseable {
 
     private final Path directory;
     private final Set<TableFormat> formats;
-    private final BacktestListener page;
+    private final ReportPage page;
     private final List<TableWriter> open = new ArrayList<>();
     private final List<TableWriter> trades;
     private final List<TableWriter> equity;
 
-    BacktestFiles(Path directory, Set<TableFormat> formats, BacktestListener page) throws IOException {
+    BacktestFiles(Path directory, Set<TableFormat> formats, ReportPage page) throws IOException {
         this.directory = directory;
         this.formats = formats;
         this.page = page;
         this.trades = create("trades", TRADES);
         this.equity = create("equity", EQUITY);
+    }
+
+    ReportPage page() {
+        return page;
     }
 
     @Override

@@ -1,0 +1,117 @@
+package dev.bourse.simulator.crowd;
+
+import dev.bourse.simulator.FlowCommands;
+import dev.bourse.simulator.Headline;
+import java.util.List;
+
+/** Invents the news about one company, one sector or the whole market. Good and bad news are equally likely. */
+final class NewsDesk extends Agenda.Actor {
+    /** The usual moves of values, as shares of them. */
+    private static final double SMALLEST = 19e-4;
+
+    private static final double LARGEST = 36e-4;
+    /** Once the details have been read, the value moves again by this share of the first move, in either direction. */
+    private static final double SECOND_THOUGHT = 0.4;
+
+    private static final double PROVOKED_ORDERS = 10;
+    private static final double HOUR = 3_600;
+
+    private record Wording(List<String> good, List<String> bad) {}
+
+    private static final Wording COMPANY = new Wording(
+            List.of(
+                    "wins a five-year supply contract",
+                    "announces a share buyback",
+                    "is upgraded by analysts",
+                    "raises its outlook for the year",
+                    "gets approval for a new product"),
+            List.of(
+                    "loses a large customer",
+                    "delays a product launch",
+                    "is downgraded by analysts",
+                    "lowers its outlook for the year",
+                    "is sued over a patent"));
+    private static final Wording SECTOR = new Wording(
+            List.of("orders rise across the sector", "costs fall across the sector"),
+            List.of("orders fall across the sector", "the sector faces stricter rules"));
+    private static final Wording MARKET = new Wording(
+            List.of("grows faster than expected", "sees inflation ease"),
+            List.of("grows slower than expected", "sees inflation rise"));
+
+    private final String subject;
+    private final Wording wording;
+    private final List<StockCrowd> stocks;
+    private final Economy economy;
+    private final Dice dice;
+    private final double rate;
+    private final double size;
+    private long looked;
+    /** The time until the next headline, in the usual time between two. It passes with the pace of the day. */
+    private double untilNext;
+
+    private double secondThought;
+
+    private NewsDesk(
+            String subject, Wording wording, List<StockCrowd> stocks, Economy economy, Dice dice, double perHour) {
+        this.subject = subject;
+        this.wording = wording;
+        this.stocks = stocks;
+        this.economy = economy;
+        this.dice = dice;
+        this.rate = perHour / HOUR;
+        this.size = wording.equals(COMPANY) ? 1 : 0.5;
+        untilNext = dice.uniform();
+    }
+
+    static NewsDesk ofCompany(StockCrowd crowd, Economy economy, CrowdMix mix) {
+        CrowdStock stock = crowd.stock;
+        double perHour = 2.0 * Math.sqrt(Math.min(1, stock.activity())) * mix.news();
+        Dice dice = economy.dice("news of stock " + stock.symbol());
+        return new NewsDesk(stock.name(), COMPANY, List.of(crowd), economy, dice, perHour);
+    }
+
+    static NewsDesk ofSector(List<StockCrowd> stocks, Economy economy, CrowdMix mix) {
+        String sector = stocks.getFirst().stock.sector();
+        Dice dice = economy.dice("news of sector " + sector);
+        return new NewsDesk(sector + ":", SECTOR, stocks, economy, dice, 0.3 * mix.news());
+    }
+
+    static NewsDesk ofMarket(List<StockCrowd> stocks, Economy economy, CrowdMix mix) {
+        return new NewsDesk("The economy", MARKET, stocks, economy, economy.dice("news"), 0.3 * mix.news());
+    }
+
+    /** When it looks again whether there is news. */
+    long after(long now) {
+        looked = now;
+        return now + (long) (dice.between(30e6, 90e6) / economy.speed());
+    }
+
+    @Override
+    long act(long now, FlowCommands commands) {
+        economy.advanceTo(now);
+        if (secondThought != 0) {
+            move(now, commands, secondThought);
+            secondThought = 0;
+            return after(now);
+        }
+        untilNext -= rate * economy.pace() * economy.speed() * (now - looked) / 1e6;
+        if (untilNext > 0) {
+            return after(now);
+        }
+        untilNext = dice.between(0, 2);
+        int sign = dice.sign(0);
+        double share = size * dice.between(SMALLEST, LARGEST);
+        move(now, commands, sign * share);
+        List<String> texts = sign > 0 ? wording.good() : wording.bad();
+        List<String> symbols = wording.equals(MARKET)
+                ? List.of()
+                : stocks.stream().map(each -> each.stock.symbol()).toList();
+        commands.publish(new Headline(now, symbols, subject + " " + texts.get(dice.below(texts.size()))));
+        secondThought = dice.sign(0) * SECOND_THOUGHT * share;
+        return now + (long) (dice.between(7e6, 13e6) / economy.speed());
+    }
+
+    private void move(long now, FlowCommands commands, double share) {
+        stocks.forEach(each -> each.shock(now, commands, share * each.stock.beta(), size * PROVOKED_ORDERS));
+    }
+}
