@@ -16,6 +16,7 @@ import dev.bourse.bench.pipeline.PipelineBench;
 import dev.bourse.bench.pipeline.ScaleBench;
 import dev.bourse.bench.reporting.ReportingBench;
 import dev.bourse.bench.sequencer.SequencerBench;
+import dev.bourse.bench.simulate.SimulateBench;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.launch.CommandLines;
 import java.io.IOException;
@@ -50,6 +51,7 @@ import picocli.CommandLine.Unmatched;
             EngineBench.class,
             HistoryBench.Start.class,
             AnalyseBench.class,
+            SimulateBench.class,
             ScaleBench.class,
             Benchmarks.Jmh.class
         })

@@ -34,6 +34,9 @@ public final class SimulatedExchange implements FlowCommands {
     private static final int MONEY = 1;
     private static final int EXPECTED_ORDERS = 1 << 12;
     private static final int MAX_ORDERS = 4_000_000;
+    /** The accounts together get this fraction of what the core can count, which leaves room for a split. */
+    private static final int ROOM = 4;
+
     private static final long PLAN_EVERY = TimeUnit.DAYS.toMicros(7);
 
     private final ExchangeCore core = new ExchangeCore(EXPECTED_ORDERS);
@@ -43,6 +46,7 @@ public final class SimulatedExchange implements FlowCommands {
     private final OutputConsumer outputs = this::distribute;
     private final List<Consumer<Headline>> readers = new ArrayList<>();
     private final OrderFlow flow;
+    private final CommandTap journal;
     private final SchedulePlanner planner;
     private OutputDecoder[] decoders = {};
     private long now;
@@ -56,6 +60,12 @@ public final class SimulatedExchange implements FlowCommands {
      * @throws IllegalArgumentException if the core refuses an instrument of the flow
      */
     public SimulatedExchange(OrderFlow flow, TradingCalendar calendar, long start, long seed) {
+        this(flow, calendar, start, seed, (command, length, time) -> {});
+    }
+
+    /** The same with a journal, from which another core can reach the same state. */
+    public SimulatedExchange(OrderFlow flow, TradingCalendar calendar, long start, long seed, CommandTap journal) {
+        this.journal = journal;
         this.flow = flow;
         this.planner = new SchedulePlanner(calendar);
         this.now = start;
@@ -97,7 +107,7 @@ public final class SimulatedExchange implements FlowCommands {
             send(writer.openAccount(0, account));
             send(writer.changeKyc(0, account, Kyc.VERIFIED));
             for (int asset = MONEY; asset <= MONEY + instruments.size(); asset++) {
-                send(writer.deposit(0, account, asset, Money.MAX / ownAccount(), asset));
+                send(writer.deposit(0, account, asset, Money.MAX / ROOM / ownAccount(), asset));
             }
         }
     }
@@ -188,6 +198,7 @@ public final class SimulatedExchange implements FlowCommands {
 
     @Override
     public void send(int length) {
+        journal.accept(buffer, length, now);
         core.apply(buffer, 0, length, now, outputs);
     }
 

@@ -41,6 +41,8 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
     private static final int MAX_ALIASES = 200_000;
 
     private static final int MAX_CHARACTERS = 32 << 20;
+    /** Aliases may give a file this many values, and four more for each of its characters. */
+    private static final int FREE_VALUES = 100_000;
 
     /**
      * A value of the file.
@@ -97,6 +99,7 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
                 faults.accept(file.at(1) + "the file has no sections, allowed are " + allowed);
                 return Optional.empty();
             }
+            requireBounded(root, 0, new int[] {FREE_VALUES + 4 * text.length()});
             file.fields(root, 1, faults).forEach((section, entry) -> {
                 if (allowed.contains(section)) {
                     file.sections.put(section, entry);
@@ -113,6 +116,18 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
             faults.accept(file.at(1) + "this is not YAML: " + invalid.getMessage());
         }
         return Optional.empty();
+    }
+
+    /** Aliases of aliases multiply, so a few lines can stand for more values than any memory holds. */
+    private static void requireBounded(Node node, int depth, int[] allowed) {
+        if (--allowed[0] < 0) {
+            throw new YAMLException("it has too many values through aliases of aliases");
+        }
+        if (depth < MAX_DEPTH && node instanceof SequenceNode list) {
+            list.getValue().forEach(item -> requireBounded(item, depth + 1, allowed));
+        } else if (depth < MAX_DEPTH && node instanceof MappingNode mapping) {
+            mapping.getValue().forEach(field -> requireBounded(field.getValueNode(), depth + 1, allowed));
+        }
     }
 
     /** The beginning of a message about a line, such as {@code "market.yaml:12: "}. */

@@ -106,7 +106,8 @@ public final class CrowdOptions {
 
     /** The start of the first trading day, in microseconds since 1970. */
     public long start(TradingCalendar calendar) {
-        return DayShape.next(calendar, DayShape.micros(calendar.bounds(firstDate()).start()))
+        return DayShape.next(
+                        calendar, DayShape.micros(calendar.bounds(firstDate()).start()))
                 .start();
     }
 

@@ -6,7 +6,6 @@ import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.simulator.SimulatedExchange;
-import dev.bourse.simulator.crowd.ScenarioEvent;
 import dev.bourse.simulator.facts.InstrumentFacts;
 import dev.bourse.simulator.facts.MarketFacts;
 import dev.bourse.simulator.facts.StylizedFact;
@@ -74,8 +73,7 @@ public final class SimulateCommand implements Callable<Integer> {
                 line("Calendar", calendar.name()),
                 line("Dates", date(calendar, exchange.now()) + " to " + date(calendar, end))));
         long later = crowd.scenario().events().stream()
-                .map(ScenarioEvent::day)
-                .filter(day -> day > crowd.days())
+                .filter(event -> event.begin(calendar, exchange.now()) > end)
                 .count();
         if (later > 0) {
             report.add(line("Not played", later + " of the scenario's events, which need more --days"));

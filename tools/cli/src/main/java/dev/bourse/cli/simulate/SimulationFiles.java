@@ -79,7 +79,8 @@ final class SimulationFiles extends OutputObserver implements AutoCloseable {
         }
         try (TableWriter table = TableFormat.CSV.create(directory, "facts", columns)) {
             for (int index = 0; index < instruments.size(); index++) {
-                table.text(instruments.get(index).symbol()).integer(facts.get(index).orders());
+                table.text(instruments.get(index).symbol())
+                        .integer(facts.get(index).orders());
                 for (StylizedFact fact : StylizedFact.values()) {
                     double value = facts.get(index).value(fact);
                     table.decimal(

@@ -8,15 +8,17 @@ package dev.bourse.simulator.crowd;
  * @param depth the lots within one unit
  */
 record BookShape(double unit, double depth) {
+    /** The unit of a stock with the standard volatility. */
+    static final double USUAL_UNIT = 4.5e-4;
+
     static BookShape of(CrowdStock stock, CrowdMix mix) {
         double depth = 10.0 * stock.orderSize() * StrictMath.pow(stock.activity(), 0.3) * mix.depth();
-        return new BookShape(4.5e-4 * stock.beta(), depth);
+        return new BookShape(USUAL_UNIT * stock.beta(), depth);
     }
 
-    /** The lots up to a distance. The quote at a price also stands for the half unit behind it. */
-    double within(double distance) {
-        double units = distance / unit + 0.5;
-        return depth * units * units;
+    /** The lots up to so many units. The quote at a price also stands for the half unit behind it. */
+    double within(double units) {
+        return depth * (units + 0.5) * (units + 0.5);
     }
 
     /** The distance that so many lots reach, with their sign. */

@@ -52,6 +52,7 @@ public final class Crowd extends OrderFlow {
     private @Nullable StockCrowd[] byId = {};
     private @Nullable Economy economy;
     private double speed = 1;
+    private long acted;
     /** A match has two outputs. These are the match and the role of the first. */
     private long firstMatch = -1;
 
@@ -79,6 +80,7 @@ public final class Crowd extends OrderFlow {
         if (!(factor >= MIN_SPEED && factor <= MAX_SPEED)) {
             throw new IllegalArgumentException("the speed is " + factor + ", allowed is 0.01 to 1000");
         }
+        stocks.forEach(crowd -> crowd.stretchPauses(acted, speed / factor));
         speed = factor;
         if (economy != null) {
             economy.speed(factor);
@@ -108,10 +110,15 @@ public final class Crowd extends OrderFlow {
     public void join(FlowStart start) {
         Economy shared = new Economy(seed, start.time(), start.calendar(), speed);
         economy = shared;
-        int highest = start.instruments().stream().mapToInt(FlowStart.Listed::id).max().orElse(0);
+        acted = start.time();
+        int highest = start.instruments().stream()
+                .mapToInt(FlowStart.Listed::id)
+                .max()
+                .orElse(0);
         byId = new StockCrowd[highest + 1];
         for (CrowdStock stock : scenario.stocks()) {
-            CrowdVenue venue = new CrowdVenue(start, stocks.size(), stock.instrument().banded());
+            CrowdVenue venue =
+                    new CrowdVenue(start, stocks.size(), stock.instrument().banded());
             StockCrowd crowd = new StockCrowd(stock, scenario.mix(), venue, shared, agenda, quotes);
             stocks.add(crowd);
             byId[venue.id] = crowd;
@@ -134,15 +141,16 @@ public final class Crowd extends OrderFlow {
 
     private void planNews(Economy shared, long now) {
         Map<String, List<StockCrowd>> sectors = new LinkedHashMap<>();
-        List<NewsDesk> desks = new ArrayList<>(List.of(NewsDesk.ofMarket(stocks, shared, scenario.mix())));
+        List<NewsSource> sources = new ArrayList<>(List.of(NewsSource.ofMarket(stocks, shared, scenario.mix())));
         for (StockCrowd crowd : stocks) {
-            sectors.computeIfAbsent(crowd.stock.sector(), name -> new ArrayList<>()).add(crowd);
-            desks.add(NewsDesk.ofCompany(crowd, shared, scenario.mix()));
+            sectors.computeIfAbsent(crowd.stock.sector(), name -> new ArrayList<>())
+                    .add(crowd);
+            sources.add(NewsSource.ofCompany(crowd, shared, scenario.mix()));
             Earnings earnings = new Earnings(crowd, shared);
             agenda.add(earnings, earnings.after(now));
         }
-        sectors.values().forEach(members -> desks.add(NewsDesk.ofSector(members, shared, scenario.mix())));
-        desks.forEach(desk -> agenda.add(desk, desk.after(now)));
+        sectors.values().forEach(members -> sources.add(NewsSource.ofSector(members, shared, scenario.mix())));
+        sources.forEach(source -> agenda.add(source, source.after(now)));
         agenda.add(new Greeting(stocks.getFirst().stock), now);
     }
 
@@ -168,6 +176,7 @@ public final class Crowd extends OrderFlow {
 
     @Override
     public void act(long now, FlowCommands commands) {
+        acted = now;
         agenda.act(now, commands);
     }
 
@@ -232,7 +241,8 @@ public final class Crowd extends OrderFlow {
             }
         }
         if (event.matchId() == firstMatch && (role == CrowdVenue.OUTSIDER) != (firstRole == CrowdVenue.OUTSIDER)) {
-            crowd.tradedWithOutsider(Math.max(role, firstRole), role == CrowdVenue.OUTSIDER ? side * lots : -side * lots);
+            crowd.tradedWithOutsider(
+                    Math.max(role, firstRole), role == CrowdVenue.OUTSIDER ? side * lots : -side * lots);
         }
         firstMatch = event.matchId() == firstMatch ? -1 : event.matchId();
         firstRole = role;

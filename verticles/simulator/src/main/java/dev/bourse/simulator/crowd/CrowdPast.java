@@ -93,12 +93,15 @@ public final class CrowdPast {
         if (course == null || !period.isTime() || (!joins && period.compareTo(BarSize.MINUTE) < 0)) {
             return List.of();
         }
-        long end = DayShape.micros(period.interval(calendar, joins ? real : start).start());
+        long end =
+                DayShape.micros(period.interval(calendar, joins ? real : start).start());
         BigDecimal tick = course.stock().instrument().tick();
-        Optional<Long> open = next.flatMap(Bar::prices).map(first -> Math.round(first.open().doubleValue() / tick.doubleValue()));
+        Optional<Long> open =
+                next.flatMap(Bar::prices).map(first -> Math.round(first.open().doubleValue() / tick.doubleValue()));
         LongUnaryOperator prices = time -> time == end && open.isPresent() ? open.get() : ticksAt(course, time);
         return intervals(period, Math.ceilDiv(Math.min(end, before), 1_000), limit).reversed().stream()
-                .map(interval -> candle(course, prices, DayShape.micros(interval.start()), DayShape.micros(interval.end())))
+                .map(interval ->
+                        candle(course, prices, DayShape.micros(interval.start()), DayShape.micros(interval.end())))
                 .toList();
     }
 
@@ -157,7 +160,10 @@ public final class CrowdPast {
         double direction = (close - open) / (ticks.getMax() - ticks.getMin() + 1.0);
         double minutes = minutesBefore(from) - minutesBefore(to);
         double scatter = Math.clamp(2 / Math.sqrt(60 * minutes * course.stock().activity()), 0.2, 0.9);
-        double orders = 60 * minutes * course.stock().activity() * (0.6 + Math.abs(direction))
+        double orders = 60
+                * minutes
+                * course.stock().activity()
+                * (0.6 + Math.abs(direction))
                 * StrictMath.exp(scatter * (course.activity().normal(from) - scatter / 2));
         long volume = 1 + Math.round(orders * Takers.MEAN_SIZE * course.stock().orderSize());
         long bought = Math.round(volume * (0.5 + 0.2 * direction));

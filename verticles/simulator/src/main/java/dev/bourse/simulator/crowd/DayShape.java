@@ -67,7 +67,9 @@ public record DayShape(long start, long open, long close, long end) {
     /** The activity at a time. Its average over the hours of a stock exchange is about 1. */
     double pace(long time) {
         return isOpen(time)
-                ? MIDDAY + AT_OPEN * StrictMath.exp((open - time) / FADE) + AT_CLOSE * StrictMath.exp((time - close) / FADE)
+                ? MIDDAY
+                        + AT_OPEN * StrictMath.exp((open - time) / FADE)
+                        + AT_CLOSE * StrictMath.exp((time - close) / FADE)
                 : NIGHT;
     }
 

@@ -26,8 +26,8 @@ final class Earnings extends Agenda.Actor {
     }
 
     static String headline(String company, double change) {
-        return company + " reports quarterly earnings "
-                + (change > 0 ? "above" : change < 0 ? "below" : "in line with") + " estimates";
+        return company + " reports quarterly earnings " + (change > 0 ? "above" : change < 0 ? "below" : "in line with")
+                + " estimates";
     }
 
     long after(long now) {

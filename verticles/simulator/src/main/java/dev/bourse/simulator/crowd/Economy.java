@@ -110,7 +110,8 @@ final class Economy {
             mood = 0.9 * mood + 0.08 * market.dice.normal();
         }
         pace = day.pace(time) * StrictMath.exp(mood);
-        long length = day.isOpen(time) ? STEP : Math.min(NIGHT_STEP, (time < day.open() ? day.open() : day.end()) - time);
+        long length =
+                day.isOpen(time) ? STEP : Math.min(NIGHT_STEP, (time < day.open() ? day.open() : day.end()) - time);
         double rootOfMinutes = Math.sqrt(pace * speed * length / 60e6);
         for (int index = 0; index < factors.size(); index++) {
             Factor factor = factors.get(index);

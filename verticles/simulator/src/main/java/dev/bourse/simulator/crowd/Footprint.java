@@ -9,9 +9,9 @@ package dev.bourse.simulator.crowd;
  */
 final class Footprint {
     /** The parts, as shares of the distance that the same quantity reaches into the book. */
-    private static final double LASTING = 0.35;
+    private static final double LASTING = 0.42;
 
-    private static final double FADING = 0.3;
+    private static final double FADING = 0.23;
     private static final double FADE_MICROS = 600e6;
 
     private final BookShape shape;

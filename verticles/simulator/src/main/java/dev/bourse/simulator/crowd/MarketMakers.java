@@ -194,7 +194,7 @@ final class MarketMakers {
     /** The spacing is a round number of ticks: 1, 2, 5, 10, 20 and so on. */
     private void space(double price) {
         long step = venue.ticks.step(Math.max(1, (long) price));
-        double wanted = price / LEVELS_IN_PRICE * shape.unit() / 4.5e-4;
+        double wanted = price / LEVELS_IN_PRICE * shape.unit() / BookShape.USUAL_UNIT;
         spacing = step;
         for (int turn = 0; (turn % 3 == 1 ? spacing * 5 / 2 : spacing * 2) <= wanted; turn++) {
             spacing = turn % 3 == 1 ? spacing * 5 / 2 : spacing * 2;
@@ -209,6 +209,12 @@ final class MarketMakers {
         private final QuoteSlot[][] slots = new QuoteSlot[CrowdVenue.MAKERS][];
         /** The best price, divided by the spacing. */
         private long first;
+        /** Where in its ring each maker has that price. */
+        private final int[] heads = new int[CrowdVenue.MAKERS];
+        /** In the units of the book's shape: from the centre to the best price, and from one level to the next. */
+        private double firstDistance;
+
+        private double step;
 
         private boolean deep = true;
 
@@ -221,7 +227,8 @@ final class MarketMakers {
         }
 
         QuoteSlot slot(int maker, int level) {
-            return slots[maker][Math.floorMod(level - side * first, slots[maker].length)];
+            int index = heads[maker] + level;
+            return slots[maker][index < slots[maker].length ? index : index - slots[maker].length];
         }
 
         void quote(long now, FlowCommands commands) {
@@ -229,14 +236,16 @@ final class MarketMakers {
             boolean everyLevel = deep || wanted != first;
             first = wanted;
             deep = false;
+            double unitsOfTick = 1 / (centre * shape.unit());
+            step = spacing * unitsOfTick;
+            firstDistance = Math.max(0, side * (centre - first * spacing)) * unitsOfTick;
             for (int maker = 0; maker < CrowdVenue.MAKERS; maker++) {
                 QuoteSlot[] ring = slots[maker];
                 int account = venue.account(maker);
                 double appetite = appetite(maker);
-                int index = Math.floorMod(-side * first, ring.length);
+                heads[maker] = everyLevel ? Math.floorMod(-side * first, ring.length) : heads[maker];
                 for (int level = 0; level < (everyLevel ? ring.length : Math.min(NEAR, ring.length)); level++) {
-                    QuoteSlot slot = ring[index];
-                    index = index + 1 == ring.length ? 0 : index + 1;
+                    QuoteSlot slot = slot(maker, level);
                     double size = Math.max(1, appetite * size(level));
                     if (!slot.rests()
                             || slot.price() != price(level)
@@ -270,10 +279,9 @@ final class MarketMakers {
 
         /** The lots of one maker at a level. */
         private double size(int level) {
-            double step = spacing / centre;
-            double distance = Math.max(0, side * (1 - first * step)) + level * step;
+            double distance = firstDistance + level * step;
             double lots = shape.within(distance) - (level == 0 ? 0 : shape.within(distance - step));
-            return Math.min(lots, maxQuote) / (level < MAX_LEVELS[2] ? 3 : level < MAX_LEVELS[1] ? 2 : 1);
+            return Math.min(lots, maxQuote) * (level < MAX_LEVELS[2] ? 1.0 / 3 : level < MAX_LEVELS[1] ? 0.5 : 1);
         }
 
         private double appetite(int maker) {

@@ -1,7 +1,6 @@
 package dev.bourse.simulator.crowd;
 
 import dev.bourse.exchange.protocol.Phase;
-import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.simulator.FlowCommands;
 import dev.bourse.simulator.Headline;
 import dev.bourse.simulator.OrderFlow;
@@ -28,12 +27,7 @@ final class PlayedEvent extends Agenda.Actor {
         this.event = event;
         this.stocks = stocks;
         this.economy = economy;
-        TradingCalendar calendar = economy.calendar();
-        DayShape day = DayShape.next(calendar, origin);
-        for (int number = 1; number < event.day(); number++) {
-            day = DayShape.next(calendar, day.end());
-        }
-        begin = Math.max(origin, day.open()) + TimeUnit.MICROSECONDS.convert(event.at());
+        begin = event.begin(economy.calendar(), origin);
         length = TimeUnit.MICROSECONDS.convert(event.length());
     }
 
@@ -59,15 +53,14 @@ final class PlayedEvent extends Agenda.Actor {
     long act(long now, FlowCommands commands) {
         economy.advanceTo(now);
         boolean begins = played == begin;
-        long next =
-                switch (event.kind()) {
-                    case CRASH, SQUEEZE -> push(now, commands);
-                    case HALT -> begins ? halt(commands) : resume(now, commands);
-                    case NEWS, EARNINGS -> {
-                        stocks.forEach(each -> each.shock(now, commands, event.percent() / 100, Earnings.PROVOKED_ORDERS));
-                        yield OrderFlow.NEVER;
-                    }
-                };
+        long next = switch (event.kind()) {
+            case CRASH, SQUEEZE -> push(now, commands);
+            case HALT -> begins ? halt(commands) : resume(now, commands);
+            case NEWS, EARNINGS -> {
+                stocks.forEach(each -> each.shock(now, commands, event.percent() / 100, Earnings.PROVOKED_ORDERS));
+                yield OrderFlow.NEVER;
+            }
+        };
         played = Math.max(now, begin + 1);
         if (begins) {
             List<String> symbols = event.symbols().isEmpty()

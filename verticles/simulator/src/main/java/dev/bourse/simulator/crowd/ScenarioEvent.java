@@ -1,7 +1,9 @@
 package dev.bourse.simulator.crowd;
 
+import dev.bourse.market.calendar.TradingCalendar;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Something that happens at a set time.
@@ -32,5 +34,14 @@ public record ScenarioEvent(
     /** Copies the list. */
     public ScenarioEvent {
         symbols = List.copyOf(symbols);
+    }
+
+    /** Its time in a market that starts at the origin. Both are microseconds since 1970. */
+    public long begin(TradingCalendar calendar, long origin) {
+        DayShape date = DayShape.next(calendar, origin);
+        for (int number = 1; number < day; number++) {
+            date = DayShape.next(calendar, date.end());
+        }
+        return Math.max(origin, date.open()) + TimeUnit.MICROSECONDS.convert(at);
     }
 }

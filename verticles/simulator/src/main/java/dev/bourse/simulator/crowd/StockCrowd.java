@@ -133,6 +133,13 @@ final class StockCrowd extends Agenda.Actor {
         react(time);
     }
 
+    /** Multiplies what is left of the traders' pauses, because the speed changes. */
+    void stretchPauses(long now, double factor) {
+        nextTrade = now + (long) (Math.max(0, nextTrade - now) * factor);
+        nextLook = now + (long) (Math.max(0, nextLook - now) * factor);
+        react(now);
+    }
+
     void endDay(long time) {
         venue.swapAccounts();
         valuation.endDay();

@@ -31,6 +31,7 @@ final class Takers {
 
     private static final double HERDING = 0.6;
     private static final double TREND_MEMORY = 0.1;
+    private static final double SURPRISE_MEMORY = 0.002;
     private static final int REACH_LEVELS = 6;
 
     private final CrowdStock stock;
@@ -49,6 +50,7 @@ final class Takers {
     private int largeSide;
     private int lastSide;
     private double average;
+    private double usualSquare = 0.6;
 
     Takers(CrowdStock stock, CrowdMix mix, CrowdVenue venue, StockValue valuation, MarketMakers makers, Dice dice) {
         this.stock = stock;
@@ -109,14 +111,23 @@ final class Takers {
         boolean isInformed = who > large + noise + trend;
         int side = dice.sign(isLarge ? ofLarge : isInformed ? ofInformed : who <= large + noise ? ofNoise : ofTrend);
         long lots = size();
-        double surprise = side - (large * ofLarge + noise * ofNoise + trend * ofTrend);
-        double told = step * Math.sqrt(lots / (MEAN_SIZE * stock.orderSize())) * surprise;
-        valuation.learn(told, informed > 0 ? told * dice.sign(0) : told);
+        tell(side - (large * ofLarge + noise * ofNoise + trend * ofTrend), lots);
         if (isLarge && forced == 0) {
             continueLargeOrder(side, ofLarge);
         }
         lastSide = side;
         send(commands, side, isInformed ? lots + bargains(side) : lots);
+    }
+
+    /**
+     * The value's own step has the usual size of a surprise, and not that of this one. So it hardly depends on what
+     * outsiders do, and two runs with the same seed can be compared.
+     */
+    private void tell(double surprise, long lots) {
+        double weight = step * Math.sqrt(lots / (MEAN_SIZE * stock.orderSize()));
+        usualSquare += SURPRISE_MEMORY * (surprise * surprise - usualSquare);
+        double unseen = weight * Math.sqrt(usualSquare) * dice.sign(0);
+        valuation.learn(weight * surprise, informed > 0 ? unseen : weight * surprise);
     }
 
     /** The number of parts has a heavy tail, which gives the sides of orders their long memory. */

@@ -45,7 +45,8 @@ final class RunningSeries {
 
     double excessKurtosis() {
         double mean = mean();
-        double fourth = (fourths - 4 * mean * cubes + 6 * mean * mean * squares) / count - 3 * mean * mean * mean * mean;
+        double fourth =
+                (fourths - 4 * mean * cubes + 6 * mean * mean * squares) / count - 3 * mean * mean * mean * mean;
         return fourth / (variance() * variance()) - 3;
     }
 

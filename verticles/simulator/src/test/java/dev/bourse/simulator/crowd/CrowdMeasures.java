@@ -23,8 +23,9 @@ final class CrowdMeasures {
 
         static Estimate of(double[] values) {
             double mean = Arrays.stream(values).average().orElseThrow();
-            double squares =
-                    Arrays.stream(values).map(each -> (each - mean) * (each - mean)).sum();
+            double squares = Arrays.stream(values)
+                    .map(each -> (each - mean) * (each - mean))
+                    .sum();
             return new Estimate(mean, Math.sqrt(squares / (values.length - 1) / values.length));
         }
 
@@ -39,6 +40,7 @@ final class CrowdMeasures {
     }
 
     /** The moves of the middle in basis points for each of the sizes: right after the order, and half an hour later. */
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
     record Impact(double[] atOnce, double[] later) {
         /** The slope of the line through the logarithms. */
         double power() {
@@ -52,7 +54,8 @@ final class CrowdMeasures {
     }
 
     static InstrumentFacts factsOfADay(long seed) {
-        CrowdTrial trial = new CrowdTrial(new Crowd(CrowdTrial.BUSIEST, seed), CrowdTrial.NEW_YORK, CrowdTrial.MIDNIGHT);
+        CrowdTrial trial =
+                new CrowdTrial(new Crowd(CrowdTrial.BUSIEST, seed), CrowdTrial.NEW_YORK, CrowdTrial.MIDNIGHT);
         MarketFacts facts = MarketFacts.of(trial.exchange, CrowdTrial.NEW_YORK);
         facts.end(trial.pass(Duration.ofHours(23)).exchange.now());
         return facts.get(0);
@@ -127,7 +130,8 @@ final class CrowdMeasures {
 
     /** The correlation of each return with the one before, over several runs. */
     static double autocorrelation(double[][] runs, int minutes) {
-        double[][] returns = Arrays.stream(runs).map(mids -> returns(mids, minutes)).toArray(double[][]::new);
+        double[][] returns =
+                Arrays.stream(runs).map(mids -> returns(mids, minutes)).toArray(double[][]::new);
         return correlation(
                 Arrays.stream(returns)
                         .flatMapToDouble(each -> Arrays.stream(each, 0, each.length - 1))

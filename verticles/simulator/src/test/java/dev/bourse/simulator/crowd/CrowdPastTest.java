@@ -83,7 +83,8 @@ class CrowdPastTest {
 
         double variance = halfHours.stream()
                 .map(CrowdPastTest::range)
-                .mapToDouble(range -> 1e4 * Math.log(range.close().doubleValue() / range.open().doubleValue()))
+                .mapToDouble(range -> 1e4
+                        * Math.log(range.close().doubleValue() / range.open().doubleValue()))
                 .map(change -> change * change / 30)
                 .average()
                 .orElseThrow();
@@ -103,7 +104,8 @@ class CrowdPastTest {
 
     private static double volume(List<Bar> halfHours, int ofDay) {
         return IntStream.range(0, halfHours.size() / 13)
-                .mapToDouble(day -> halfHours.get(13 * day + ofDay).totals().volume().doubleValue())
+                .mapToDouble(
+                        day -> halfHours.get(13 * day + ofDay).totals().volume().doubleValue())
                 .sum();
     }
 

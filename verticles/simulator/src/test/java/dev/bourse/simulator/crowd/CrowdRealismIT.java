@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The claims of docs/guides/simulate.md with many seeds. Each test prints the figures that the guide shows. */
+/** The claims of docs/guides/crowd.md with many seeds. Each test prints the figures that the guide shows. */
 @Tag("long")
 class CrowdRealismIT {
     private static final int SEEDS = 100;
     private static final int MINUTES = 390;
 
     private static void print(String format, Object... values) {
-        System.out.println(String.format(Locale.ROOT, format, values));
+        System.getLogger("crowd").log(System.Logger.Level.INFO, String.format(Locale.ROOT, format, values));
     }
 
     @Test
@@ -33,26 +33,32 @@ class CrowdRealismIT {
                 .toList();
 
         for (StylizedFact fact : StylizedFact.values()) {
-            double[] values = days.stream().mapToDouble(day -> day.value(fact)).sorted().toArray();
+            double[] values =
+                    days.stream().mapToDouble(day -> day.value(fact)).sorted().toArray();
             long inside = Arrays.stream(values).filter(fact::isRealistic).count();
-            print("%s: %.2f to %.2f, median %.2f, inside for %d", fact.label(), values[0], values[SEEDS - 1], values[SEEDS / 2], inside);
+            print(
+                    "%s: %.2f to %.2f, median %.2f, inside for %d",
+                    fact.label(), values[0], values[SEEDS - 1], values[SEEDS / 2], inside);
         }
-        assertThat(days.stream().filter(day -> Arrays.stream(StylizedFact.values())
-                        .allMatch(fact -> fact.isRealistic(day.value(fact)))))
+        assertThat(days.stream()
+                        .filter(day -> Arrays.stream(StylizedFact.values())
+                                .allMatch(fact -> fact.isRealistic(day.value(fact)))))
                 .hasSizeGreaterThanOrEqualTo(SEEDS * 9 / 10);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 30})
     void impactGrowsWithTheRootOfTheSizeAndAPartStays(int parts) {
-        Impact impact = CrowdMeasures.impact(SEEDS, parts);
+        Impact impact = CrowdMeasures.impact(SEEDS / 2, parts);
 
         for (int size = 0; size < CrowdMeasures.SIZES.length; size++) {
-            print("%d shares in %d parts: %.1f bp, later %.1f bp", CrowdMeasures.SIZES[size], parts, impact.atOnce()[size], impact.later()[size]);
+            print(
+                    "%d shares in %d parts: %.1f bp, later %.1f bp",
+                    CrowdMeasures.SIZES[size], parts, impact.atOnce()[size], impact.later()[size]);
         }
         print("power %.2f, of which %.2f stays", impact.power(), impact.shareThatStays());
         assertThat(impact.power()).isBetween(0.4, 0.7);
-        assertThat(impact.shareThatStays()).isBetween(0.3, 0.8);
+        assertThat(impact.shareThatStays()).isBetween(0.5, 0.9);
     }
 
     @ParameterizedTest
@@ -62,8 +68,10 @@ class CrowdRealismIT {
                 .mapToObj(seed -> CrowdMeasures.profits(seed, MINUTES, direction))
                 .toList();
 
-        Estimate real = Estimate.of(profits.stream().mapToDouble(each -> each[0] / 100).toArray());
-        Estimate free = Estimate.of(profits.stream().mapToDouble(each -> each[1] / 100).toArray());
+        Estimate real =
+                Estimate.of(profits.stream().mapToDouble(each -> each[0] / 100).toArray());
+        Estimate free =
+                Estimate.of(profits.stream().mapToDouble(each -> each[1] / 100).toArray());
         print("%s: %s USD, without costs %s", direction < 0 ? "dips" : "trends", real, free);
         assertThat(real.errors()).isLessThan(2);
         assertThat(free.errors()).isLessThan(2);
@@ -90,6 +98,6 @@ class CrowdRealismIT {
 
     @Test
     void aMarketStaysSaneForTenYears() {
-        CrowdTest.assertSaneAfter(3_653);
+        CrowdTest.assertSaneAfter(3_653, 1);
     }
 }

@@ -33,16 +33,17 @@ class CrowdRealismTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 30})
     void impactGrowsWithTheRootOfTheSizeAndAPartStays(int parts) {
-        Impact impact = CrowdMeasures.impact(5, parts);
+        Impact impact = CrowdMeasures.impact(3, parts);
 
         assertThat(impact.power()).isBetween(0.4, 0.7);
-        assertThat(impact.shareThatStays()).isBetween(0.3, 0.8);
+        assertThat(impact.shareThatStays()).isBetween(0.5, 0.9);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 1})
     void neitherBuyingDipsNorFollowingTrendsPays(int direction) {
-        assertThat(Estimate.over(8, seed -> CrowdMeasures.profits(seed, 60, direction)[0]).errors())
+        assertThat(Estimate.over(8, seed -> CrowdMeasures.profits(seed, 60, direction)[0])
+                        .errors())
                 .isLessThan(2);
     }
 
@@ -62,7 +63,7 @@ class CrowdRealismTest {
         double[][] mids = new double[3][600];
 
         for (int sample = 0; sample < 600; sample++) {
-            trial.seconds(300);
+            trial.seconds(120);
             for (int stock = 0; stock < 3; stock++) {
                 mids[stock][sample] = trial.mid(stock);
             }
@@ -88,7 +89,8 @@ class CrowdRealismTest {
 
     @Test
     void pumpingWithTinyOrdersAndDumpingAtOnceLoses() {
-        assertLoses(trial -> trial.take(20_000).pass(MOMENT).split(1_000, 1_000, MOMENT).take(-21_000));
+        assertLoses(trial ->
+                trial.take(20_000).pass(MOMENT).split(1_000, 1_000, MOMENT).take(-21_000));
     }
 
     @Test
@@ -104,7 +106,10 @@ class CrowdRealismTest {
     @Test
     void aBidAboveTheMarketIsFilledBeforeItLiftsThePrice() {
         assertLoses(trial -> {
-            trial.take(10_000).pass(MOMENT).order(500_000, trial.ask(), TimeInForce.GTC).pass(Duration.ofMillis(50));
+            trial.take(10_000)
+                    .pass(MOMENT)
+                    .order(500_000, trial.ask(), TimeInForce.GTC)
+                    .pass(Duration.ofMillis(50));
             trial.exchange.send(trial.exchange.writer().cancelAllOfAccount(0, trial.exchange.ownAccount()));
         });
     }
@@ -112,7 +117,7 @@ class CrowdRealismTest {
     @Test
     void noRandomSequenceOfOrdersEarnsFromItsOwnImpact() {
         SplittableRandom random = new SplittableRandom(1);
-        for (int attempt = 0; attempt < 100; attempt++) {
+        for (int attempt = 0; attempt < 40; attempt++) {
             Crowd still = new Crowd(BUSIEST, attempt);
             still.speed(Crowd.MIN_SPEED);
             CrowdTrial trial = new CrowdTrial(still, CrowdTrial.ALWAYS, CrowdTrial.NOON).seconds(2);

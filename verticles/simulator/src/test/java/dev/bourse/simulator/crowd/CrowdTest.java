@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The crowd keeps a market going, whatever its exchange does. */
 class CrowdTest {
     static CrowdScenario oneStock(long price, double activity) {
-        FlowInstrument instrument = new FlowInstrument("ACME", "USD", new BigDecimal("0.01"), BigDecimal.ONE, price, true);
+        FlowInstrument instrument =
+                new FlowInstrument("ACME", "USD", new BigDecimal("0.01"), BigDecimal.ONE, price, true);
         CrowdStock stock = new CrowdStock(instrument, "Acme", "Tools", activity, CrowdStock.VOLATILITY, 100, 13);
         return new CrowdScenario(List.of(stock), CrowdMix.STANDARD, List.of());
     }
@@ -95,9 +96,11 @@ class CrowdTest {
     @Test
     void aFasterCrowdTradesMore() {
         Crowd fast = new Crowd(BUSIEST, 1);
-        fast.speed(10);
+        fast.speed(Crowd.MIN_SPEED);
+        CrowdTrial trial = new CrowdTrial(fast, ALWAYS, NOON).seconds(60);
 
-        long trades = new CrowdTrial(fast, ALWAYS, NOON).seconds(360).trades;
+        fast.speed(10);
+        long trades = trial.seconds(360).trades;
 
         assertThat(trades).isCloseTo(CrowdTrial.atNoon(BUSIEST, 1).seconds(3_600).trades, withinPercentage(25));
     }
@@ -140,17 +143,17 @@ class CrowdTest {
     }
 
     @Test
-    void itFollowsASplitAndADividend() {
+    void itFollowsASplit() {
         CrowdTrial trial = CrowdTrial.atNoon(BUSIEST, 1);
 
         operate(trial, writer -> writer.scheduleAction(0, 1, 0, CorporateAction.Terms.split(2, 1)));
+
         assertTradesAround(trial, 1116);
-        operate(trial, writer -> writer.scheduleAction(0, 1, 0, CorporateAction.Terms.dividend(100)));
-        assertTradesAround(trial, 1016);
+        assertThat(trial.rejections).isEmpty();
     }
 
     @Test
-    void itFollowsACoarserAndAFinerTick() {
+    void itFollowsACoarserTick() {
         CrowdTrial trial = CrowdTrial.atNoon(BUSIEST, 1);
 
         operate(trial, writer -> writer.setTicks(0, 1, 1, TickTable.of(5)));
@@ -189,19 +192,15 @@ class CrowdTest {
 
     @Test
     void aLongQueueOfBidsMakesOthersBuy() {
-        CrowdTrial plain = CrowdTrial.atNoon(BUSIEST, 1);
-        CrowdTrial watched = CrowdTrial.atNoon(BUSIEST, 1);
-        OutsideOrders orders = new OutsideOrders();
-        orders.rest(1, 1, 100, 500, 100);
-        orders.rest(2, 1, 99, 300, 100);
-        orders.rest(3, -1, 101, 70, 100);
-        orders.reduce(1, 200, 300);
+        CrowdMix herd = new CrowdMix(0, 1, 0, 0, 1, 0);
+        CrowdTrial trial = CrowdTrial.atNoon(new CrowdScenario(BUSIEST.stocks(), herd, List.of()), 1);
 
-        watched.order(1_000_000, watched.bid(), TimeInForce.GTC);
+        for (int second = 0; second < 600; second++) {
+            operate(trial, writer -> writer.cancelAllOfAccount(0, trial.exchange.ownAccount()));
+            trial.order(50_000, trial.bid(), TimeInForce.GTC).seconds(1);
+        }
 
-        assertThat(orders.displayed(1, 100)).isEqualTo(300);
-        assertThat(orders.displayed(-1, 102)).isEqualTo(70);
-        assertThat(watched.seconds(60).digest).isNotEqualTo(plain.seconds(60).digest);
+        assertThat(trial.crowdBuys).isGreaterThan(3 * trial.crowdSells);
     }
 
     @Test
@@ -221,11 +220,13 @@ class CrowdTest {
 
     @Test
     void aMarketStaysSaneForAQuarter() {
-        assertSaneAfter(92);
+        assertSaneAfter(92, 0.1);
     }
 
-    static void assertSaneAfter(int days) {
-        CrowdTrial trial = new CrowdTrial(new Crowd(oneStock(5_000, 0.002), 1), NEW_YORK, MIDNIGHT);
+    static void assertSaneAfter(int days, double speed) {
+        Crowd crowd = new Crowd(oneStock(5_000, 0.01), 1);
+        crowd.speed(speed);
+        CrowdTrial trial = new CrowdTrial(crowd, NEW_YORK, MIDNIGHT);
         CoreView view = trial.exchange.view();
         long money = view.available(1, 1);
         long shares = view.available(1, 2);

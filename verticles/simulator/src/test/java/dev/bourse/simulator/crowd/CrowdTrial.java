@@ -3,6 +3,7 @@ package dev.bourse.simulator.crowd;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PhaseChangedDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
@@ -34,6 +35,8 @@ final class CrowdTrial extends OutputObserver {
     final List<Phase> phases = new ArrayList<>();
     final List<RejectReason> rejections = new ArrayList<>();
     long trades;
+    long crowdBuys;
+    long crowdSells;
     long digest;
     long position;
     long cash;
@@ -121,6 +124,9 @@ final class CrowdTrial extends OutputObserver {
             long lots = event.side() == Side.BUY ? event.quantity() : -event.quantity();
             position += lots;
             cash -= lots * event.price();
+        } else if (event.liquidity() == Liquidity.TAKER) {
+            crowdBuys += event.side() == Side.BUY ? 1 : 0;
+            crowdSells += event.side() == Side.SELL ? 1 : 0;
         }
     }
 

@@ -57,7 +57,8 @@ final class DistantFlow extends OrderFlow implements FlowCommands {
 
     @Override
     public long nextTime() {
-        return Math.min(crowd.nextTime(), line.isEmpty() ? NEVER : line.element().arrival());
+        return Math.min(
+                crowd.nextTime(), line.isEmpty() ? NEVER : line.element().arrival());
     }
 
     @Override

@@ -38,7 +38,8 @@ class ScenarioEventTest {
         assertThat(trial.pass(ofMinutes(6)).mid()).isCloseTo(2232 * Math.sqrt(0.7), withinPercentage(2));
         assertThat(trial.pass(ofMinutes(30)).mid()).isCloseTo(2232 * 0.7, withinPercentage(2));
         assertThat(trial.phases).containsExactly(Phase.VOLATILITY_AUCTION, Phase.CONTINUOUS);
-        assertThat(trial.mid(1)).isCloseTo((double) TWO.stocks().get(1).instrument().referencePrice(), withinPercentage(2));
+        assertThat(trial.mid(1))
+                .isCloseTo((double) TWO.stocks().get(1).instrument().referencePrice(), withinPercentage(2));
     }
 
     @Test

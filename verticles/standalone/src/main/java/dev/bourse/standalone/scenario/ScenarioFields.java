@@ -59,7 +59,8 @@ final class ScenarioFields {
     void refuseOthers() {
         fields.keySet().stream()
                 .filter(name -> !asked.contains(name))
-                .forEach(name -> fault(name, "the field " + shown(name) + " is not allowed here, allowed are " + asked));
+                .forEach(
+                        name -> fault(name, "the field " + shown(name) + " is not allowed here, allowed are " + asked));
     }
 
     /** @param parser gives nothing for a text that is not allowed */
@@ -84,8 +85,12 @@ final class ScenarioFields {
     }
 
     Optional<BigDecimal> decimal(String name, String min, String max) {
-        return value(name, "a number from " + min + " to " + max, text -> number(text)
-                .filter(each -> each.compareTo(new BigDecimal(min)) >= 0 && each.compareTo(new BigDecimal(max)) <= 0));
+        return value(
+                name,
+                "a number from " + min + " to " + max,
+                text -> number(text)
+                        .filter(each ->
+                                each.compareTo(new BigDecimal(min)) >= 0 && each.compareTo(new BigDecimal(max)) <= 0));
     }
 
     double number(String name, double fallback, String min, String max) {
@@ -93,8 +98,12 @@ final class ScenarioFields {
     }
 
     int whole(String name, int fallback, int min, int max) {
-        return value(name, "a whole number from " + min + " to " + max, text -> number(text)
-                        .filter(each -> each.scale() == 0 && each.longValue() >= min && each.longValue() <= max))
+        return value(
+                        name,
+                        "a whole number from " + min + " to " + max,
+                        text -> number(text)
+                                .filter(each ->
+                                        each.scale() == 0 && each.longValue() >= min && each.longValue() <= max))
                 .map(BigDecimal::intValue)
                 .orElse(fallback);
     }

@@ -69,7 +69,9 @@ public final class ScenarioFile {
     public static CrowdScenario parse(String name, String text) {
         List<String> lines = text.lines().toList();
         for (int index = 0; index < lines.size(); index++) {
-            if (lines.get(index).chars().anyMatch(each -> each == 0xFFFD || (each != '\t' && Character.isISOControl(each)))) {
+            if (lines.get(index)
+                    .chars()
+                    .anyMatch(each -> each == 0xFFFD || (each != '\t' && Character.isISOControl(each)))) {
                 throw new IllegalArgumentException(name + ":" + (index + 1) + ": this is not text in UTF-8");
             }
         }
@@ -117,12 +119,15 @@ public final class ScenarioFile {
     private void addStock(ScenarioFields fields) {
         fields.require("symbol", "price");
         Optional<String> given = fields.text(
-                "symbol", "(?!USD$)[A-Za-z0-9][A-Za-z0-9._-]{0,15}", "1 to 16 letters, digits, '.', '_' or '-', but not USD");
+                "symbol",
+                "(?!USD$)[A-Za-z0-9][A-Za-z0-9._-]{0,15}",
+                "1 to 16 letters, digits, '.', '_' or '-', but not USD");
         String symbol = given.orElse("");
         Optional<BigDecimal> price = fields.decimal("price", "0.000001", "10000000");
         BigDecimal tick = fields.decimal("tick", "0.00000001", "1000").orElse(new BigDecimal("0.01"));
         BigDecimal lot = fields.decimal("lot", "0.00000001", "1000000").orElse(BigDecimal.ONE);
-        long ticks = price.map(each -> steps(fields, "price", each, tick, MIN_TICKS, MAX_TICKS)).orElse(MIN_TICKS);
+        long ticks = price.map(each -> steps(fields, "price", each, tick, MIN_TICKS, MAX_TICKS))
+                .orElse(MIN_TICKS);
         long orderSize = fields.decimal("orderSize", "0.00000001", "10000000000")
                 .map(size -> steps(fields, "orderSize", size, lot, 1, MAX_ORDER_LOTS))
                 .orElse(CrowdStock.ORDER_SIZE);
@@ -140,7 +145,8 @@ public final class ScenarioFile {
         }
     }
 
-    private static long steps(ScenarioFields fields, String name, BigDecimal value, BigDecimal step, long min, long max) {
+    private static long steps(
+            ScenarioFields fields, String name, BigDecimal value, BigDecimal step, long min, long max) {
         BigDecimal count = value.divide(step, 0, RoundingMode.DOWN);
         if (value.remainder(step).signum() != 0 || count.longValue() < min || count.longValue() > max) {
             fields.fault(
@@ -173,7 +179,9 @@ public final class ScenarioFile {
     private Optional<ScenarioEvent> event(ScenarioFields fields) {
         fields.require("kind", "at");
         Optional<Kind> named = fields.value(
-                "kind", "crash, squeeze, halt, news or earnings", text -> Arrays.stream(Kind.values())
+                "kind",
+                "crash, squeeze, halt, news or earnings",
+                text -> Arrays.stream(Kind.values())
                         .filter(kind -> kind.name().toLowerCase(Locale.ROOT).equals(text))
                         .findFirst());
         return named.map(kind -> {
@@ -210,7 +218,8 @@ public final class ScenarioFile {
                 .filter(symbol -> !stocks.containsKey(symbol))
                 .forEach(symbol -> fields.fault(
                         "symbols",
-                        "symbols has " + ScenarioFields.shown(symbol) + ", allowed are the instruments of the scenario"));
+                        "symbols has " + ScenarioFields.shown(symbol)
+                                + ", allowed are the instruments of the scenario"));
         List<String> sectors =
                 stocks.values().stream().map(CrowdStock::sector).distinct().toList();
         fields.value("sector", "one of " + sectors, text -> Optional.of(text).filter(sectors::contains))

@@ -5,7 +5,7 @@ import dev.bourse.simulator.Headline;
 import java.util.List;
 
 /** Invents the news about one company, one sector or the whole market. Good and bad news are equally likely. */
-final class NewsDesk extends Agenda.Actor {
+final class NewsSource extends Agenda.Actor {
     /** The usual moves of values, as shares of them. */
     private static final double SMALLEST = 19e-4;
 
@@ -51,7 +51,7 @@ final class NewsDesk extends Agenda.Actor {
 
     private double secondThought;
 
-    private NewsDesk(
+    private NewsSource(
             String subject, Wording wording, List<StockCrowd> stocks, Economy economy, Dice dice, double perHour) {
         this.subject = subject;
         this.wording = wording;
@@ -63,21 +63,21 @@ final class NewsDesk extends Agenda.Actor {
         untilNext = dice.uniform();
     }
 
-    static NewsDesk ofCompany(StockCrowd crowd, Economy economy, CrowdMix mix) {
+    static NewsSource ofCompany(StockCrowd crowd, Economy economy, CrowdMix mix) {
         CrowdStock stock = crowd.stock;
         double perHour = 2.0 * Math.sqrt(Math.min(1, stock.activity())) * mix.news();
         Dice dice = economy.dice("news of stock " + stock.symbol());
-        return new NewsDesk(stock.name(), COMPANY, List.of(crowd), economy, dice, perHour);
+        return new NewsSource(stock.name(), COMPANY, List.of(crowd), economy, dice, perHour);
     }
 
-    static NewsDesk ofSector(List<StockCrowd> stocks, Economy economy, CrowdMix mix) {
+    static NewsSource ofSector(List<StockCrowd> stocks, Economy economy, CrowdMix mix) {
         String sector = stocks.getFirst().stock.sector();
         Dice dice = economy.dice("news of sector " + sector);
-        return new NewsDesk(sector + ":", SECTOR, stocks, economy, dice, 0.3 * mix.news());
+        return new NewsSource(sector + ":", SECTOR, stocks, economy, dice, 0.3 * mix.news());
     }
 
-    static NewsDesk ofMarket(List<StockCrowd> stocks, Economy economy, CrowdMix mix) {
-        return new NewsDesk("The economy", MARKET, stocks, economy, economy.dice("news"), 0.3 * mix.news());
+    static NewsSource ofMarket(List<StockCrowd> stocks, Economy economy, CrowdMix mix) {
+        return new NewsSource("The economy", MARKET, stocks, economy, economy.dice("news"), 0.3 * mix.news());
     }
 
     /** When it looks again whether there is news. */

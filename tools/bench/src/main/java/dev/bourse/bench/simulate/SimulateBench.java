@@ -1,0 +1,29 @@
+package dev.bourse.bench.simulate;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code bourse bench simulate}: what a simulation costs beyond the work that it cannot avoid. */
+@Command(name = "simulate", description = "Commands/s of a simulated market, and of the bare core on its commands.")
+public final class SimulateBench implements Callable<Integer> {
+    private static final int MAX_MINUTES = 240;
+
+    @Option(names = "--minutes", paramLabel = "N", description = "Minutes of the default market, from its opening.")
+    private int minutes = 60;
+
+    @Option(names = "--runs", paramLabel = "N", description = "Runs of each contender, whose median counts.")
+    private int runs = 5;
+
+    @Override
+    public Integer call() {
+        if (minutes < 1 || minutes > MAX_MINUTES) {
+            throw new IllegalArgumentException("--minutes is " + minutes + ", allowed is 1 to " + MAX_MINUTES);
+        }
+        if (runs < 1) {
+            throw new IllegalArgumentException("--runs is " + runs + ", allowed is 1 or more");
+        }
+        new CrowdAgainstCore(minutes).print(runs);
+        return 0;
+    }
+}
