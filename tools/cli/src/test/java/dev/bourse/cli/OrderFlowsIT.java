@@ -31,7 +31,8 @@ class OrderFlowsIT {
 
     @Test
     void theCrowdQuotesTradesWithAUserAndMakesNews() throws IOException {
-        Map<String, String> settings = Map.of("participants.stocks", "2", "participants.seed", "7", "marketdata.max-requests", "1000000");
+        Map<String, String> settings =
+                Map.of("participants.stocks", "2", "participants.seed", "7", "marketdata.max-requests", "1000000");
         try (LiveMarket market = LiveMarket.start(folder, settings)) {
             address = market.address();
             Eventually.equal(true, () -> levels("AERO01", "asks").size() >= 10);
@@ -40,8 +41,11 @@ class OrderFlowsIT {
             JsonObject bought = post("order", "{'symbol':'AERO01','side':'buy','orderType':'market','quantity':'10'}");
 
             assertThat(bought.getString("status")).as(bought.encode()).isEqualTo("filled");
-            Eventually.equal(false, () -> rows("marketdata/trades?symbol=AERO02", "trades").isEmpty());
-            Eventually.equal(true, () -> get("analysis/news?symbol=AERO01").encode().contains("Aldervane"));
+            Eventually.equal(
+                    false,
+                    () -> rows("marketdata/trades?symbol=AERO02", "trades").isEmpty());
+            Eventually.equal(
+                    true, () -> get("analysis/news?symbol=AERO01").encode().contains("Aldervane"));
             assertThat(rows("analysis/candles?symbol=AERO01&period=1d&limit=50&simulated=true", "candles"))
                     .hasSize(50);
         }
@@ -56,7 +60,14 @@ class OrderFlowsIT {
             3,1777689385000,1777689385000,140000.0,1.0,created,ask
             """);
         Map<String, String> settings = Map.of(
-                "participants.replay", orders.toString(), "data.file.symbol", "BTC-EUR", "participants.rate", "1000", "marketdata.max-requests", "1000000");
+                "participants.replay",
+                orders.toString(),
+                "data.file.symbol",
+                "BTC-EUR",
+                "participants.rate",
+                "1000",
+                "marketdata.max-requests",
+                "1000000");
         try (LiveMarket market = LiveMarket.start(folder, settings)) {
             address = market.address();
             Eventually.equal(List.of("70001 0.25000000 1", "140000 1.00000000 1"), () -> levels("BTC-EUR", "asks"));
@@ -75,7 +86,8 @@ class OrderFlowsIT {
 
     private List<String> levels(String symbol, String side) {
         return rows("marketdata/orderBook/L2?depth=50&symbol=" + symbol, side).stream()
-                .map(level -> level.getValue("price") + " " + level.getValue("quantity") + " " + level.getValue("orders"))
+                .map(level ->
+                        level.getValue("price") + " " + level.getValue("quantity") + " " + level.getValue("orders"))
                 .toList();
     }
 

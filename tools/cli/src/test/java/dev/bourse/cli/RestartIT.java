@@ -196,7 +196,10 @@ class RestartIT {
 
     private Running start(int rate, String... more) throws IOException {
         List<String> settings = new ArrayList<>(List.of(
-                "--participants.stocks=" + STOCKS, "--participants.rate=" + rate, "--participants.seed=1", "--marketdata.max-requests=1000000"));
+                "--participants.stocks=" + STOCKS,
+                "--participants.rate=" + rate,
+                "--participants.seed=1",
+                "--marketdata.max-requests=1000000"));
         settings.addAll(List.of(more));
         StandaloneProcess started = StandaloneProcess.start(folder, exchangePort, settings.toArray(String[]::new));
         return new Running(started.process(), started.page());

@@ -14,7 +14,6 @@ import dev.bourse.gateway.market.MarketDefinition;
 import dev.bourse.gateway.market.MarketUpdate;
 import dev.bourse.gateway.users.FirstPassword;
 import dev.bourse.gateway.users.SimulatedAccounts;
-import dev.bourse.platform.access.Role;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;

@@ -74,7 +74,8 @@ class MarketSettingsTest {
         Path scenario = Files.writeString(folder.resolve("bad.yaml"), "# A comment\nweather: fine\n");
 
         assertThat(replay(OFFER).faults()).isEmpty();
-        assertThat(replay(OFFER + "2,1777689384000,1777689384000,70000.0,many,created,ask\n").faults())
+        assertThat(replay(OFFER + "2,1777689384000,1777689384000,70000.0,many,created,ask\n")
+                        .faults())
                 .singleElement()
                 .asString()
                 .contains("participants.replay: ", "line 3");
@@ -97,8 +98,7 @@ class MarketSettingsTest {
     private Settings replay(String messages, String... more) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(more));
         arguments.add("--exchange.directory=" + folder.resolve("exchange"));
-        arguments.add("--participants.replay="
-                + Files.writeString(folder.resolve("orders.csv"), messages));
+        arguments.add("--participants.replay=" + Files.writeString(folder.resolve("orders.csv"), messages));
         return settings(arguments);
     }
 

@@ -16,7 +16,6 @@ import dev.bourse.gateway.users.identity.Sessions;
 import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;
-import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.telemetry.Telemetry;

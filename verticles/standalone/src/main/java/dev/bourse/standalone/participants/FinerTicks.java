@@ -10,8 +10,8 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Once the ticks of an instrument have become finer, the core takes only orders that say in which ticks they count. This
- * class adds the divisor that a flow has seen, so a command from before the change is rejected. Not thread-safe.
+ * Once the ticks of an instrument have become finer, the core takes only orders that say in which ticks they count.
+ * This class adds the divisor that a flow has seen, so a command from before the change is rejected. Not thread-safe.
  */
 final class FinerTicks {
     private final Map<Integer, Integer> divisors;
@@ -47,7 +47,10 @@ final class FinerTicks {
                 new PlaceOrderDecoder().wrapAndApplyHeader(buffer, 0, header).instrumentId();
             case ReplaceOrderDecoder.TEMPLATE_ID ->
                 instruments.getOrDefault(
-                        new ReplaceOrderDecoder().wrapAndApplyHeader(buffer, 0, header).orderId(), 0);
+                        new ReplaceOrderDecoder()
+                                .wrapAndApplyHeader(buffer, 0, header)
+                                .orderId(),
+                        0);
             default -> 0;
         };
         return TickDivisor.name(command, divisors.getOrDefault(instrument, 1));

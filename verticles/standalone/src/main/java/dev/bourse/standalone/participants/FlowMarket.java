@@ -20,7 +20,12 @@ interface FlowMarket {
      * @param resting the orders of others that are in the books
      */
     record Entry(
-            FlowStart start, long output, Map<Integer, TickTable> grids, Map<Integer, Integer> divisors, Set<String> adjusted, List<Resting> resting) {}
+            FlowStart start,
+            long output,
+            Map<Integer, TickTable> grids,
+            Map<Integer, Integer> divisors,
+            Set<String> adjusted,
+            List<Resting> resting) {}
 
     /** The visible part of an order, in ticks and lots. */
     record Resting(int instrument, long id, boolean buy, long price, long lots) {}

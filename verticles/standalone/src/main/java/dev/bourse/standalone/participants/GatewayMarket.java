@@ -73,8 +73,8 @@ final class GatewayMarket implements FlowMarket {
     boolean hasOtherInstruments() {
         return ask(() -> exchange.synchronise()
                 .map(current -> exchange.model().instruments().stream()
-                        .anyMatch(found -> participants.instruments().stream()
-                                .noneMatch(own -> found.isNamed(own.symbol())))));
+                        .anyMatch(found ->
+                                participants.instruments().stream().noneMatch(own -> found.isNamed(own.symbol())))));
     }
 
     /** Lists the instruments that are missing. */
@@ -181,7 +181,10 @@ final class GatewayMarket implements FlowMarket {
     public void refill() {
         send(ask(() -> exchange.caughtUp()
                 .map(current -> MarketSetup.deposits(
-                        exchange, participants.instruments(), accounts, node.clock().millis()))));
+                        exchange,
+                        participants.instruments(),
+                        accounts,
+                        node.clock().millis()))));
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,7 +91,7 @@ final class LiveFlow {
             while (!ended && !Thread.currentThread().isInterrupted()) {
                 long pause = round();
                 afterEachRound.run();
-                TimeUnit.MICROSECONDS.sleep(pause);
+                LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(pause));
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -122,7 +123,10 @@ final class LiveFlow {
         Inbox inbox = new Inbox();
         try {
             FlowMarket.Entry entry = market.enter(inbox::add);
-            visit = participants.join(entry).map(flow -> new Visit(flow, entry, inbox)).orElse(null);
+            visit = participants
+                    .join(entry)
+                    .map(flow -> new Visit(flow, entry, inbox))
+                    .orElse(null);
             ended = visit == null;
             entries.increment();
         } finally {

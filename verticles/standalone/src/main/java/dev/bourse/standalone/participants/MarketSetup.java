@@ -68,7 +68,9 @@ final class MarketSetup {
                 .put("base", base(instrument))
                 .put("quote", instrument.currency())
                 .put("tickSize", instrument.tick().toPlainString())
-                .put("referencePrice", instrument.price(instrument.referencePrice()).toPlainString())
+                .put(
+                        "referencePrice",
+                        instrument.price(instrument.referencePrice()).toPlainString())
                 .put("lotSize", instrument.lot().toPlainString());
         return instrument.banded()
                 ? listing

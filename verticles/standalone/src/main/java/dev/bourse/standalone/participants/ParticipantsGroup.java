@@ -82,7 +82,8 @@ public final class ParticipantsGroup implements Group {
 
     /** Adds a fault if the folder of the exchange has another simulation. Call it after {@link #check}. */
     public void checkFolder(Settings settings) {
-        if (recording != null || settings.list(ParticipantsOptions.REPLAY, List.of()).isEmpty()) {
+        if (recording != null
+                || settings.list(ParticipantsOptions.REPLAY, List.of()).isEmpty()) {
             folder(settings).refusal(title()).ifPresent(why -> settings.fault(ParticipantsOptions.REPLAY, why));
         }
     }
@@ -166,7 +167,8 @@ public final class ParticipantsGroup implements Group {
         flow.speed(speed(options.rate()).doubleValue());
         settings.follow(
                 ParticipantsOptions::rate, rate -> flow.speed(speed(rate).doubleValue()));
-        boolean lists = options.rate() > 0 || recording != null || options.scenario().isPresent();
+        boolean lists =
+                options.rate() > 0 || recording != null || options.scenario().isPresent();
         if (lists) {
             simulation = participants;
             int count = participants.instruments().size();

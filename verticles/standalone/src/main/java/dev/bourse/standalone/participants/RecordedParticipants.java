@@ -67,7 +67,9 @@ final class RecordedParticipants implements Participants, Simulation {
     public long advance(long time, long wall, long elapsed, double speed) {
         if (flow.isOver() && !over) {
             over = true;
-            LOG.info("the recording has ended, and its last book stays. {}", flow.score().sentence());
+            LOG.info(
+                    "the recording has ended, and its last book stays. {}",
+                    flow.score().sentence());
         }
         long next = time + Math.round(Math.min(elapsed, MAX_LAG) * speed);
         return Math.min(next - Math.round(MAX_LAG * speed), flow.nextTime()) + Math.round(MAX_LAG * speed);

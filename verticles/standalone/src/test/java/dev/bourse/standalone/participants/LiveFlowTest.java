@@ -215,7 +215,8 @@ class LiveFlowTest {
         @Override
         public Iterator<BookEvent> events() {
             return LongStream.range(0, peakOrders)
-                    .<BookEvent>mapToObj(id -> new BookEvent.Resting(id * micros, 0, id, false, PRICE + id, 10, BookEvent.Place.LAST))
+                    .<BookEvent>mapToObj(id ->
+                            new BookEvent.Resting(id * micros, 0, id, false, PRICE + id, 10, BookEvent.Place.LAST))
                     .iterator();
         }
 
