@@ -1,11 +1,12 @@
 package dev.bourse.bench.simulate;
 
+import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code bourse bench simulate}: what a simulation costs beyond the work that it cannot avoid. */
-@Command(name = "simulate", description = "Commands/s of a simulated market, and of the bare core on its commands.")
+@Command(name = "simulate", description = "A simulated market beside the bare core, and a strategy beside an empty socket.")
 public final class SimulateBench implements Callable<Integer> {
     private static final int MAX_MINUTES = 240;
 
@@ -16,7 +17,7 @@ public final class SimulateBench implements Callable<Integer> {
     private int runs = 5;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         if (minutes < 1 || minutes > MAX_MINUTES) {
             throw new IllegalArgumentException("--minutes is " + minutes + ", allowed is 1 to " + MAX_MINUTES);
         }
@@ -24,6 +25,7 @@ public final class SimulateBench implements Callable<Integer> {
             throw new IllegalArgumentException("--runs is " + runs + ", allowed is 1 or more");
         }
         new CrowdAgainstCore(minutes).print(runs);
+        new StrategyAgainstSocket().print(runs);
         return 0;
     }
 }

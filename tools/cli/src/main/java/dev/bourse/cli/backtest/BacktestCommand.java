@@ -201,11 +201,11 @@ public final class BacktestCommand implements Callable<Integer> {
 
     private BacktestMarket open(Path folder) throws IOException {
         if (isCrowd()) {
-            return FlowMarket.of(crowd, analysis);
+            return FlowVenue.of(crowd, analysis);
         }
         return recordings.isEmpty()
                 ? new RecordedFiles(input, analysis, folder, spec().commandLine())
-                : FlowMarket.of(input.replay(recordings, crowd.symbols()), recordings, analysis);
+                : FlowVenue.of(input.replay(recordings, crowd.symbols()), recordings, analysis);
     }
 
     private void follow(NamedEngines followed, BacktestReport report, long seed) throws IOException {

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Map;
 
 /** The market of a backtest in which others keep orders in the books: the crowd, or a recording. */
-abstract class FlowMarket implements BacktestMarket {
+abstract class FlowVenue implements BacktestMarket {
     private static final long MICROS = 1_000;
 
     private final AnalysisOptions analysis;
 
-    private FlowMarket(AnalysisOptions analysis) {
+    private FlowVenue(AnalysisOptions analysis) {
         this.analysis = analysis;
     }
 
@@ -30,10 +30,10 @@ abstract class FlowMarket implements BacktestMarket {
     /** The last microsecond. */
     abstract long end();
 
-    static FlowMarket of(CrowdOptions crowd, AnalysisOptions analysis) {
+    static FlowVenue of(CrowdOptions crowd, AnalysisOptions analysis) {
         TradingCalendar calendar = analysis.rules().calendar();
         long end = crowd.end(calendar);
-        return new FlowMarket(analysis) {
+        return new FlowVenue(analysis) {
             @Override
             SimulatedExchange exchange(long seed) {
                 return crowd.exchange(calendar, seed);
@@ -67,8 +67,8 @@ abstract class FlowMarket implements BacktestMarket {
         };
     }
 
-    static FlowMarket of(MarketRecording recording, List<Path> files, AnalysisOptions analysis) {
-        return new FlowMarket(analysis) {
+    static FlowVenue of(MarketRecording recording, List<Path> files, AnalysisOptions analysis) {
+        return new FlowVenue(analysis) {
             @Override
             SimulatedExchange exchange(long seed) {
                 return new SimulatedExchange(new ReplayFlow(recording), recording.calendar(), recording.firstTime(), 0);
