@@ -1,6 +1,7 @@
 package dev.bourse.cli.analyse;
 
 import dev.bourse.data.file.ReadListener;
+import dev.bourse.data.layout.RowReader;
 import dev.bourse.data.record.FeedReport;
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.record.Rejection;
@@ -14,6 +15,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import picocli.CommandLine;
 
 /** Prints how the files of a command were understood, and writes each dropped row to {@code rejects.csv}. */
@@ -25,6 +28,7 @@ public final class InputReport implements ReadListener, AutoCloseable {
     private final Progress progress;
     private final TableWriter rejects;
     private final Map<RecordVerdict, String> examples = new EnumMap<>(RecordVerdict.class);
+    private final Set<String> doubts = new TreeSet<>();
 
     /** Creates the file. The progress goes to the command's error stream, since it is no result. */
     public InputReport(Path directory, CommandLine command) throws IOException {
@@ -48,8 +52,16 @@ public final class InputReport implements ReadListener, AutoCloseable {
 
     @Override
     public void understood(String file, List<String> notes) {
+        notes.stream()
+                .filter(note -> note.startsWith(RowReader.DOUBT))
+                .forEach(note -> doubts.add(note.substring(RowReader.DOUBT.length())));
         out.println("read      " + file + ": " + String.join("\n          ", notes));
         out.flush();
+    }
+
+    /** A sentence for each thing about the columns that can make the result of a backtest wrong. */
+    public List<String> doubts() {
+        return List.copyOf(doubts);
     }
 
     @Override

@@ -36,6 +36,7 @@ public final class StateReplay {
 
     private static final long EPOCH = 1;
     private static final long MINUTE = 60_000;
+    private static final long SHORTEST_DAY = 23 * 60 * MINUTE;
 
     private final Partitions partitions;
     private final StateLayout layout;
@@ -45,6 +46,10 @@ public final class StateReplay {
     private final Universe universe;
     private final @Nullable InstrumentState[] byId;
     private final long[] sequences;
+    private final long[] openings;
+    /** For each instrument, the earliest time at which a further bar of its file can count. */
+    private final long[] nextFileBars;
+
     private final long[] record;
     private final boolean withTimeAverages;
     private final boolean withRecords;
@@ -106,6 +111,8 @@ public final class StateReplay {
                 .toList());
         this.byId = new InstrumentState[universe.nextId()];
         this.sequences = new long[universe.nextId()];
+        this.openings = new long[universe.nextId()];
+        this.nextFileBars = new long[universe.nextId()];
         this.record = new long[layout.stride()];
         this.withTimeAverages = engines.readTimeAverages();
         this.withRecords = listener.readsRecords() || !derived.isEmpty();
@@ -159,6 +166,7 @@ public final class StateReplay {
         newestTime = time;
         closeUntil(time);
         if (TickFlags.opensBar(tick.flags)) {
+            openings[tick.instrument] = time;
             return true;
         }
         if (!closing.isEmpty() && TickFlags.isOfBar(tick.flags) && closing.contains(byId[tick.instrument])) {
@@ -168,6 +176,9 @@ public final class StateReplay {
         derived.note(time);
         if (TickFlags.closesBar(tick.flags)) {
             closingEnd = time + 1;
+            // Days and months differ in length.
+            long length = closingEnd - openings[tick.instrument];
+            nextFileBars[tick.instrument] = time + (length < SHORTEST_DAY ? length : length * 3 / 4);
         }
         return tick(tick.instrument, time, tick.price, tick.size, tick.flags);
     }
@@ -211,6 +222,8 @@ public final class StateReplay {
         }
         List<ClosedState> closed = new ArrayList<>(closing.size());
         for (InstrumentState state : closing) {
+            // The hour from 10:00 is complete with a file's bar until 10:30, if the next one counts only at 11:30.
+            state.bars().closeUntil(nextFileBars[state.instrument().id()]);
             state.writeWithoutTimeAverages(record, 0);
             if (withTimeAverages) {
                 state.writeTimeAverages(record, 0);

@@ -117,7 +117,7 @@ final class AccountOptions {
                     .or(() -> Optional.ofNullable(multiplier).map(text -> positive("--multiplier", text)))
                     .or(() -> KnownSymbols.multiplier(symbol))
                     .orElse(BigDecimal.ONE);
-            boolean future = leverage == null && point.compareTo(BigDecimal.ONE) != 0;
+            boolean future = leverage == null && point.compareTo(BigDecimal.ONE) != 0 && !KnownSymbols.isOption(symbol);
             contracts.put(
                     symbol,
                     new ContractTerms(

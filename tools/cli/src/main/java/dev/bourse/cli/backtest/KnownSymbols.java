@@ -26,7 +26,8 @@ final class KnownSymbols {
             "400 HE LE",
             "500 QM CT GF",
             "600 ZL",
-            "1000 CL BZ ZB DX",
+            "1000 CL BZ ZB ZN ZF UB TN DX VX",
+            "2000 ZT",
             "2500 QG",
             "5000 SI",
             "10000 NG",
@@ -67,11 +68,16 @@ final class KnownSymbols {
             "ZAC JO",
             "ILA TA");
 
-    /** ESH5, ESH25, ESH2025, ES=F, ES.c.0, ES1!, /ES and @ES. ES alone is a share. */
+    /** ESH5, ESH25, ESH2025, ES=F, ES.c.0, ES1!, ES 03-25, /ES and @ES. ES alone is a share. */
     private static final List<Pattern> FUTURES = List.of(
             Pattern.compile("[/@]?(\\w{2,3}?)[FGHJKMNQUVXZ](?:\\d{1,2}|\\d{4})(?:\\.(?:CME|CBT|NYM|CMX|NYB))?"),
-            Pattern.compile("(\\w{2,3})(?:=F|\\.[CNV]\\.\\d|\\d!)"),
+            Pattern.compile("(\\w{2,3})(?:=F|\\.[CNV]\\.\\d|\\d!| \\d\\d-\\d\\d)"),
             Pattern.compile("[/@](\\w{2,3})"));
+
+    /** The form of the Options Clearing Corporation, such as AAPL250321C00200000. */
+    private static final Pattern OPTION = Pattern.compile("(?:O:)?[A-Z]{1,6} *\\d{6}[CP]\\d{8}");
+
+    private static final BigDecimal SHARES_OF_OPTION = BigDecimal.valueOf(100);
 
     private static final String MONEY =
             "USD|EUR|JPY|GBP|CHF|CAD|AUD|NZD|CNY|CNH|HKD|SGD|SEK|NOK|KRW|TRY|BRL|MXN|ZAR|INR";
@@ -90,8 +96,16 @@ final class KnownSymbols {
         return Map.copyOf(values);
     }
 
-    /** The multiplier, if the symbol is that of a well-known future. */
+    /** Whether the symbol is that of a US option, which is paid in full. */
+    static boolean isOption(String symbol) {
+        return OPTION.matcher(symbol).matches();
+    }
+
+    /** The multiplier, if the symbol is that of a well-known future or of a US option. */
     static Optional<BigDecimal> multiplier(String symbol) {
+        if (isOption(symbol)) {
+            return Optional.of(SHARES_OF_OPTION);
+        }
         return FUTURES.stream()
                 .map(form -> form.matcher(symbol.toUpperCase(Locale.ROOT)))
                 .filter(Matcher::matches)

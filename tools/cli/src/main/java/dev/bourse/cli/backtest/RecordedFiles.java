@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
@@ -67,7 +68,8 @@ final class RecordedFiles implements BacktestMarket {
 
     @Override
     public List<String> warnings() {
-        return survey.warnings();
+        return Stream.concat(report.doubts().stream(), survey.warnings().stream())
+                .toList();
     }
 
     @Override

@@ -43,6 +43,7 @@ final class RecordingSurvey {
     private enum Doubt {
         JUMP("Jumps of the price by a factor of 1.45 or more, as from a missing split or a wrong price"),
         ZERO("Trades at a price of 0, which fill nothing"),
+        NEGATIVE("Instruments with prices below 0, which are traded"),
         GAP("Gaps of more than 14 days"),
         ENDED("Instruments that end more than 14 days before the others, and keep their last price"),
         EMPTY_BAR("Bars with a volume of 0, in which nothing is filled"),
@@ -118,7 +119,7 @@ final class RecordingSurvey {
         FeedReport report = recording.report();
         report.notTicks().forEach((verdict, count) -> {
             if (verdict == RecordVerdict.NO_PRICE) {
-                warnings.add("Rows with zeros in place of prices, which were left out: " + count + ".");
+                warnings.add("Rows with zeros or nothing in place of prices, which were left out: " + count + ".");
             } else if (verdict == RecordVerdict.REPEATED) {
                 warnings.add("Rows that repeat another one, and count once: " + count + ".");
             }
@@ -205,6 +206,9 @@ final class RecordingSurvey {
         String symbol = seen.instrument.symbol();
         if (seen.lowest > 0 && seen.zeros > 0) {
             note(Doubt.ZERO, seen.zeros, () -> symbol + " first on " + date(seen.firstZero));
+        }
+        if (seen.lowest < 0) {
+            note(Doubt.NEGATIVE, 1, () -> symbol + " down to " + price(seen, seen.lowest));
         }
         if (seen.hasVolume && seen.emptyBars > 0) {
             note(Doubt.EMPTY_BAR, seen.emptyBars, () -> symbol + " first on " + date(seen.firstEmptyBar));

@@ -66,7 +66,7 @@ class AccountOptionsTest {
                 "2025-02-13,A,70,70,70,70,0",
                 "2025-04-01,A,70,70,70,70,5"));
         String[] named = {
-            "Rows with zeros in place of prices, which were left out: 2.",
+            "Rows with zeros or nothing in place of prices, which were left out: 2.",
             "Rows that repeat another one, and count once: 1.",
             "such as a close above the high: 1.",
             "1 (A on 2025-02-13 from 139 to 70).",
@@ -93,12 +93,28 @@ class AccountOptionsTest {
         assertThat(run(rows, "--quantity 10")).contains("Net profit 200.00", "Dividends 20.00");
     }
 
+    @Test
+    void columnsThatWouldChangeTheResultAndPricesBelowZeroAreNamed() throws IOException {
+        List<String> rows = rising("A");
+        rows.add("2025-02-10,A,-1,-1,-1,-1,5");
+        rows.replaceAll(row -> row + (row.equals(HEADER) ? ",Adj Close,multiplier" : ",90,50"));
+
+        assertThat(run(rows, "--quantity 1"))
+                .contains(
+                        "warning The column Adj Close is not used",
+                        "warning The column multiplier is not used",
+                        "below 0, which are traded: 1 (A down to -1)");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "ESH5, 50, USD",
         "MESZ2025, 5, USD",
         "CL=F, 1000, USD",
         "6E.c.0, 125000, USD",
+        "ZN=F, 1000, USD",
+        "ES 03-25, 50, USD",
+        "AAPL250321C00200000, 100, USD",
         "ES,,",
         "BRK.B,,",
         "VOD.L,, GBX",

@@ -219,7 +219,7 @@ public final class FileMarket {
             opening.venue().payDividends(opening.end() - 1);
             opening.venue().expectBar(now, opening.end());
         }
-        broker.arriveBefore(id -> venues.get(id - 1).barEnd());
+        broker.arriveBefore(id -> venues.get(id - 1).barClose());
         openings.forEach(opening -> opening.venue().resume());
         openings.forEach(opening -> opening.venue().mark(opening.price()));
         account.measure();

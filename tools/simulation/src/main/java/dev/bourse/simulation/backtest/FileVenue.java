@@ -197,9 +197,9 @@ final class FileVenue implements OrderRoute {
         quoted = false;
     }
 
-    /** The end of the newest bar in microseconds. */
-    long barEnd() {
-        return nextBarEnd == Long.MIN_VALUE ? nextBarEnd : nextBarEnd * MICROS;
+    /** When the newest bar closes, in microseconds. That is its last millisecond. */
+    long barClose() {
+        return nextBarEnd == Long.MIN_VALUE ? nextBarEnd : (nextBarEnd - 1) * MICROS;
     }
 
     /** A resting order that the open has jumped over gets the open, as in an auction. */

@@ -35,6 +35,7 @@ final class BarRows implements AutoCloseable {
     private final Map<Integer, TimedRow> newest = new TreeMap<>();
 
     private long lastOrigin = -1;
+    private boolean leftOutSplits;
 
     /** @param close null if the row has no bar, but a split for example */
     private record StoredRow(
@@ -100,7 +101,11 @@ final class BarRows implements AutoCloseable {
         });
         newest.values().forEach(last -> emit(last, last.time.end(), sink));
         newest.clear();
-        return spacing.notes();
+        List<String> notes = new ArrayList<>(spacing.notes());
+        if (leftOutSplits) {
+            notes.add("splits for which the prices are already adjusted are left out");
+        }
+        return notes;
     }
 
     private void forEachRow(Consumer<StoredRow> consumer) throws IOException {
@@ -135,6 +140,10 @@ final class BarRows implements AutoCloseable {
                     hasSameBar(row, before.row) ? RecordVerdict.REPEATED : RecordVerdict.DUPLICATE);
             return;
         }
+        FileTick close = Objects.requireNonNull(before.row.close);
+        if (row.ticks.removeIf(tick -> isAdjustedFor(tick, close, row.first()))) {
+            leftOutSplits = true;
+        }
         long end = before.time.end();
         if (time.namedByEnd()) {
             long start = Math.min(Math.max(time.start(), end), time.end() - 1);
@@ -143,6 +152,17 @@ final class BarRows implements AutoCloseable {
             end = Math.min(end, Math.max(time.start(), before.time.opening() + 1));
         }
         newest.put(row.head.symbol, new TimedRow(row, time, emit(before, end, sink)));
+    }
+
+    /** Whether a tick is a split, and the open is nearer to the close before it than to what the split makes of it. */
+    private static boolean isAdjustedFor(FileTick tick, FileTick close, FileTick open) {
+        if (TickFlags.kind(tick.flags) != TickFlags.SPLIT || !FileTick.isLargeSplit(tick.price, tick.size)) {
+            return false;
+        }
+        double move = StrictMath.log(BigDecimal.valueOf(close.price, close.priceDecimals)
+                        .doubleValue()
+                / BigDecimal.valueOf(open.price, open.priceDecimals).doubleValue());
+        return Math.abs(move) < Math.abs(move - StrictMath.log((double) tick.price / (double) tick.size));
     }
 
     private static boolean hasSameBar(StoredRow one, StoredRow other) {

@@ -123,6 +123,7 @@ final class FileLoader implements AutoCloseable {
 
     private RowSource byTicker(RowSource table, List<String> names) {
         return TickerColumns.ofNames(names, hints.symbol().isPresent())
+                .or(() -> hints.columns().isEmpty() ? TickerColumns.ofCloses(names) : Optional.empty())
                 .<RowSource>map(columns -> new TickerRows(table, columns))
                 .orElse(table);
     }

@@ -19,7 +19,7 @@ public enum ColumnRole {
     SUFFIX("symsuffix"),
     PRICE("price tradeprice lastprice last px lastpx ltp rate p"),
     SIZE("size tradesize lastsize lasttradesize lastsz quantity qty lastqty lastquantity lasttradedquantity ltq sz"
-            + " shares amount tradevolume basevolume volume vol q v"),
+            + " shares amount tradevolume basevolume volume vol pxvolume totaltradedquantity q v"),
     /** A size that is negative if the seller was the aggressor. */
     SIGNED_SIZE(""),
     /** The side of the aggressor. */
@@ -42,17 +42,17 @@ public enum ColumnRole {
     CANCELLED("cancelled canceled iscancelled iscanceled busted broken"),
     SUSPICIOUS("suspicious"),
     /** New shares for one old share, from this row on. */
-    SPLIT("split splitratio splitfactor splitcoefficient"),
+    SPLIT("split splitratio splitfactor splitcoefficient stocksplits"),
     /** The cash for each share that was held before this bar. */
     DIVIDEND("dividend dividends dividendamount divcash exdividend cashdividend divamt"),
     BID("bid bidprice bestbid bestbidprice bidpx bidpx00 bp"),
     BID_SIZE("bidsize bidqty bidquantity bidamount bidvolume bestbidqty bestbidsize bidsz bidsz00 bidsiz bs"),
     ASK("ask askprice bestask bestaskprice askpx askpx00 offer offerprice ap"),
     ASK_SIZE("asksize askqty askquantity askamount askvolume bestaskqty bestasksize asksz asksz00 asksiz offersize as"),
-    OPEN("open openprice priceopen o"),
-    HIGH("high highprice pricehigh h"),
-    LOW("low lowprice pricelow l"),
-    CLOSE("close closeprice priceclose closelast c");
+    OPEN("open openprice priceopen pxopen o"),
+    HIGH("high highprice pricehigh pxhigh h"),
+    LOW("low lowprice pricelow pxlow l"),
+    CLOSE("close closeprice priceclose closelast pxlast c");
 
     static final List<ColumnRole> PRICES = List.of(PRICE, BID, ASK, OPEN, HIGH, LOW, CLOSE);
     static final List<ColumnRole> SIZES = List.of(SIZE, SIGNED_SIZE, BID_SIZE, ASK_SIZE);

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The usual names of columns in Chinese, Japanese, Korean, German, French, Spanish, Portuguese, Italian and Russian.
+ * The usual names of columns in Chinese, Japanese, Korean, German, French, Spanish, Portuguese, Italian and Russian,
+ * and those of bars in Polish, Dutch, Swedish, Turkish, Vietnamese and Indonesian.
  * Each stands for an English name, so that the rules for that name hold for it too.
  */
 public final class ColumnTranslations {
@@ -36,6 +37,13 @@ public final class ColumnTranslations {
         quantity  quantité cantidad quantidade quantità количество кол-во
         volume    成交量 交易量 出来高 売買高 거래량 volumen volumi объём
         turnover  成交额 成交額 成交金额 成交金額 売買代金 거래대금 umsatz capitaux efectivo controvalore оборот
+        dividend  股息 分红 配当 配当金 배당금 dividende dividendo dividendos dividendi дивиденды
+        date      tarih ngày tanggal
+        open      otwarcie opening öppningskurs açılış mở-cửa pembukaan
+        high      najwyższy hoog högsta yüksek en-yüksek cao-nhất tertinggi
+        low       najniższy laag lägsta düşük en-düşük thấp-nhất terendah
+        close     zamknięcie slot slotkoers stängningskurs slutkurs kapanış đóng-cửa penutupan
+        volume    wolumen volym hacim khối-lượng
         bid       买价 买一价 買價 買気配 買気配値 매수호가 geld geldkurs
         ask       卖价 卖一价 賣價 売気配 売気配値 매도호가 brief briefkurs
         """;

@@ -62,4 +62,9 @@ public final class FileTick {
     public long millis() {
         return nanos / MILLI;
     }
+
+    /** Whether prices can show that they are adjusted for a split. One below 3 for 2 is lost in their usual moves. */
+    public static boolean isLargeSplit(long newShares, long oldShares) {
+        return 2.0 * (double) Math.max(newShares, oldShares) >= 2.99 * (double) Math.min(newShares, oldShares);
+    }
 }

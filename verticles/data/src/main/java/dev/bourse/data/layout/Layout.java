@@ -103,6 +103,26 @@ final class Layout {
                 && plainNames.get(column(ColumnRole.SIZE)).matches("(base)?vol(ume)?|v");
     }
 
+    /** Whether the splits are those of Yahoo Finance, whose prices are adjusted for them unless they show otherwise. */
+    boolean isOfYahoo() {
+        return has(ColumnRole.CLOSE) && !stated.contains(ColumnRole.SPLIT) && plainNames.contains("stocksplits");
+    }
+
+    /** What a backtest gets wrong because it does not use a column of the bars. */
+    List<String> doubts() {
+        List<String> doubts = new ArrayList<>();
+        for (int column = 0; column < names.size() && has(ColumnRole.CLOSE); column++) {
+            String unused = isTaken(column) ? "" : plainNames.get(column);
+            if (unused.matches("adj(usted)?close") && !has(ColumnRole.DIVIDEND)) {
+                doubts.add("The column " + names.get(column) + " is not used, and none has dividends, so returns"
+                        + " lack them.");
+            } else if (unused.matches("(contract)?multiplier|pointvalue|contractsize|currency")) {
+                doubts.add("The column " + names.get(column) + " is not used (see --instruments).");
+            }
+        }
+        return doubts;
+    }
+
     /** The column with an open that is ignored, since the rows seem to be those of a ticker. */
     int openOfTheDay() {
         return openOfTheDay;
@@ -187,6 +207,10 @@ final class Layout {
                                     .contains(NOT_THE_NAME.matcher(name).replaceAll("")))
                             .toList());
         }
+        if (ColumnRole.PRICES.stream().noneMatch(this::has)) {
+            OF_BARS.forEach(role -> takeByName(role, List.of("adj" + role, "adjusted" + role)));
+            takeByName(ColumnRole.SIZE, List.of("adjvolume"));
+        }
         if (!has(ColumnRole.TIME)) {
             move(ColumnRole.DATE, ColumnRole.TIME);
         }
@@ -197,6 +221,12 @@ final class Layout {
     /** Whether a price beside open, high and low ends a bar. In a ticker, these three are those of the day so far. */
     private boolean isBar(Row first) {
         String time = first.text(column(ColumnRole.TIME));
+        if (has(ColumnRole.PRICE) && DateText.isDate(time) && (!has(ColumnRole.SIZE) || maySumSizes())) {
+            // The only price of a date is its close.
+            return Stream.of(ColumnRole.ID, ColumnRole.SIDE, ColumnRole.KIND, ColumnRole.CLOSE)
+                            .noneMatch(this::has)
+                    && (!has(ColumnRole.BID) || has(ColumnRole.OPEN));
+        }
         return Stream.of(ColumnRole.PRICE, ColumnRole.OPEN, ColumnRole.HIGH, ColumnRole.LOW)
                         .allMatch(this::has)
                 && (DateText.isDate(time)
@@ -215,8 +245,10 @@ final class Layout {
             columns[ColumnRole.SIZE.ordinal()] = maySumSizes() ? NONE : column(ColumnRole.SIZE);
         }
         // Without an Adj Close, yfinance has taken the dividends out of the prices, so they would count twice.
-        boolean adjusted = plainNames.contains("stocksplits") && !plainNames.contains("adjclose");
-        if (!has(ColumnRole.CLOSE) || (adjusted && !stated.contains(ColumnRole.DIVIDEND))) {
+        boolean adjusted = has(ColumnRole.CLOSE)
+                && (plainNames.get(column(ColumnRole.CLOSE)).startsWith("adj")
+                        || (plainNames.contains("stocksplits") && !plainNames.contains("adjclose")));
+        if (adjusted && !stated.contains(ColumnRole.DIVIDEND)) {
             columns[ColumnRole.DIVIDEND.ordinal()] = NONE;
         }
         if (!has(ColumnRole.ID)) {
@@ -253,7 +285,8 @@ final class Layout {
             problems.add("no column has the time");
         }
         if (Stream.of(ColumnRole.PRICE, ColumnRole.CLOSE, ColumnRole.BID, ColumnRole.ASK, ColumnRole.SPLIT)
-                .noneMatch(this::has)) {
+                        .noneMatch(this::has)
+                && !has(ColumnRole.DIVIDEND)) {
             problems.add("no column has the price");
         }
         int price = column(ColumnRole.PRICE);
@@ -278,7 +311,7 @@ final class Layout {
     /** The kind of the rows and their columns, in the form of {@code --columns}. */
     @Override
     public String toString() {
-        String withoutPrice = has(ColumnRole.BID) || has(ColumnRole.ASK) ? "quotes" : "splits";
+        String withoutPrice = has(ColumnRole.BID) || has(ColumnRole.ASK) ? "quotes" : has(ColumnRole.SPLIT) ? "splits" : "dividends";
         String kind = has(ColumnRole.CLOSE)
                 ? "bars"
                 : !has(ColumnRole.PRICE) ? withoutPrice : has(ColumnRole.BID) ? "trades and quotes" : "trades";

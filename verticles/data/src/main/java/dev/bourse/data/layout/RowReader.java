@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the rows of one file into ticks, as its {@link Survey} has understood them. Used by one thread. */
 public final class RowReader {
+    /** Begins a note on something that can make the result of a backtest wrong. */
+    public static final String DOUBT = "for backtests: ";
+
     /** yfinance has these in the time column of its second and third line. */
     private static final Set<String> FURTHER_HEADERS = Set.of("Ticker", "Date", "Datetime");
 
@@ -186,6 +189,7 @@ public final class RowReader {
         shape.described = true;
         Layout layout = shape.layout;
         notes.accept(layout.toString());
+        layout.doubts().forEach(doubt -> notes.accept(DOUBT + doubt));
         notes.accept(shape.times.form() + ": '" + row.text(layout.column(ColumnRole.TIME)) + "' is "
                 + Instant.EPOCH.plusNanos(nanos));
         if (!layout.has(ColumnRole.SYMBOL)) {

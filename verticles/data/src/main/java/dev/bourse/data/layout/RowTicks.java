@@ -76,7 +76,7 @@ final class RowTicks {
         if (has(row, ColumnRole.DIVIDEND) && units(row, ColumnRole.DIVIDEND, true) != 0) {
             dividend(row);
         }
-        if (layout.has(ColumnRole.CLOSE) && hasZeroForPrice(row)) {
+        if (layout.has(ColumnRole.CLOSE) && (hasNoPrices(row) || hasZeroForPrice(row))) {
             return count == 0 ? RecordVerdict.NO_PRICE : RecordVerdict.ACCEPTED;
         }
         quote(row);
@@ -97,6 +97,20 @@ final class RowTicks {
                     RecordVerdict.PRICE_RANGE,
                     "dividend: '" + row.text(layout.column(ColumnRole.DIVIDEND)) + "' is negative");
         }
+    }
+
+    /** A holiday has empty cells, or one negative number such as -999 in all of them and no volume. */
+    private boolean hasNoPrices(Row row) {
+        String close = row.text(layout.column(ColumnRole.CLOSE));
+        if (!has(row, ColumnRole.CLOSE) || close.equals("-")) {
+            return Layout.OF_BARS.stream()
+                    .allMatch(role -> !has(row, role) || row.text(layout.column(role)).equals("-"));
+        }
+        return !hadNegativeBar
+                && close.startsWith("-")
+                && Layout.OF_BARS.stream().allMatch(role -> close.equals(row.text(layout.column(role))))
+                && has(row, ColumnRole.SIZE)
+                && units(row, ColumnRole.SIZE, false) <= 0;
     }
 
     /** Vendors write 0 for a price that they do not have. It is a real one only where prices also fall below 0. */
@@ -233,7 +247,7 @@ final class RowTicks {
         long denominator = denominator(shares);
         long after = numerator(shares, denominator).longValueExact();
         long before = denominator * (ratio.group(2) == null ? 1 : Long.parseLong(ratio.group(2)));
-        if (after != 0 && after != before) {
+        if (after != 0 && after != before && (!layout.isOfYahoo() || FileTick.isLargeSplit(after, before))) {
             long common =
                     BigInteger.valueOf(after).gcd(BigInteger.valueOf(before)).longValue();
             FileTick tick = next(TickFlags.SPLIT);

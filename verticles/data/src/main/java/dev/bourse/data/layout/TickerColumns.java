@@ -2,8 +2,11 @@ package dev.bourse.data.layout;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -107,6 +110,25 @@ public final class TickerColumns {
         // A single joined name, as in Close_USD, is more likely a unit than a ticker.
         boolean paired = names.stream().anyMatch(PAIR.asMatchPredicate());
         return paired || columns.tickers.size() > 1 ? columns.ifValid() : Optional.empty();
+    }
+
+    /** The columns of a table of closes, with a {@code Date} and then tickers, as in {@code Date,AAPL,MSFT}. */
+    public static Optional<TickerColumns> ofCloses(List<String> names) {
+        if (names.size() < 3 || !names.getFirst().matches("Date(time)?")) {
+            return Optional.empty();
+        }
+        List<String> tickers = names.subList(1, names.size());
+        // C and V are tickers beside longer ones, and else a close and a volume.
+        List<String> longer = tickers.stream().filter(name -> name.length() > 1).toList();
+        boolean hasRole = Arrays.stream(ColumnRole.values())
+                .flatMap(role -> role.usualNames().stream())
+                .anyMatch(usual -> longer.contains(usual.toUpperCase(Locale.ROOT)));
+        if (longer.isEmpty() || hasRole || !tickers.stream().allMatch(name -> name.matches(TICKER))) {
+            return Optional.empty();
+        }
+        List<String> fields = new ArrayList<>(Collections.nCopies(names.size(), "Close"));
+        fields.set(0, "");
+        return new TickerColumns(fields, names, "", false).ifValid();
     }
 
     private static boolean hasClose(List<String> line) {
