@@ -74,6 +74,9 @@ final class KnownSymbols {
             Pattern.compile("(\\w{2,3})(?:=F|\\.[CNV]\\.\\d|\\d!| \\d\\d-\\d\\d)"),
             Pattern.compile("[/@](\\w{2,3})"));
 
+    /** An option on a future, such as ESM4 P5230, has the multiplier of that future. */
+    private static final Pattern STRIKE = Pattern.compile(" [CP]\\d+$");
+
     /** The form of the Options Clearing Corporation, such as AAPL250321C00200000. */
     private static final Pattern OPTION = Pattern.compile("(?:O:)?[A-Z]{1,6} *\\d{6}[CP]\\d{8}");
 
@@ -98,16 +101,17 @@ final class KnownSymbols {
 
     /** Whether the symbol is that of a US option, which is paid in full. */
     static boolean isOption(String symbol) {
-        return OPTION.matcher(symbol).matches();
+        return OPTION.matcher(symbol).matches() || STRIKE.matcher(symbol).find();
     }
 
     /** The multiplier, if the symbol is that of a well-known future or of a US option. */
     static Optional<BigDecimal> multiplier(String symbol) {
-        if (isOption(symbol)) {
+        if (OPTION.matcher(symbol).matches()) {
             return Optional.of(SHARES_OF_OPTION);
         }
+        String root = STRIKE.matcher(symbol.toUpperCase(Locale.ROOT)).replaceFirst("");
         return FUTURES.stream()
-                .map(form -> form.matcher(symbol.toUpperCase(Locale.ROOT)))
+                .map(form -> form.matcher(root))
                 .filter(Matcher::matches)
                 .flatMap(future -> Optional.ofNullable(MULTIPLIERS.get(future.group(1))).stream())
                 .map(BigDecimal::new)

@@ -42,7 +42,8 @@ final class RecordingSurvey {
 
     private enum Doubt {
         JUMP("Jumps of the price by a factor of 1.45 or more, as from a missing split or a wrong price"),
-        ZERO("Trades at a price of 0, which fill nothing"),
+        ZERO("Trades and quotes at a price of 0, which fill nothing"),
+        CROSSED("Quotes with a bid above the ask, which fill nothing"),
         NEGATIVE("Instruments with prices below 0, which are traded"),
         GAP("Gaps of more than 14 days"),
         ENDED("Instruments that end more than 14 days before the others, and keep their last price"),
@@ -78,6 +79,10 @@ final class RecordingSurvey {
         private long firstEmptyBar;
         private long zeros;
         private long firstZero;
+        private long bid;
+        private long ask;
+        private long crossed;
+        private long firstCrossed;
 
         Seen(Instrument instrument, long time) {
             this.instrument = instrument;
@@ -157,6 +162,9 @@ final class RecordingSurvey {
         }
         end = tick.millis();
         int flags = tick.flags;
+        if (TickFlags.isQuote(flags)) {
+            addQuote(seen, tick);
+        }
         if (TickFlags.kind(flags) == TickFlags.SPLIT) {
             seen.last *= (double) tick.size / (double) tick.price;
         } else if (TickFlags.opensBar(flags)) {
@@ -170,6 +178,17 @@ final class RecordingSurvey {
         }
     }
 
+    private void addQuote(Seen seen, FileTick tick) {
+        if (TickFlags.kind(tick.flags) == TickFlags.BID) {
+            seen.bid = tick.price;
+        } else {
+            seen.ask = tick.price;
+        }
+        if ((tick.flags & TickFlags.ASK_FOLLOWS) == 0 && seen.bid != 0 && seen.ask != 0 && seen.bid > seen.ask) {
+            seen.firstCrossed = seen.crossed++ == 0 ? end : seen.firstCrossed;
+        }
+    }
+
     private static boolean isPrice(int flags) {
         return TickFlags.isTrade(flags) && (TickFlags.setsLast(flags) || TickFlags.isOfBar(flags));
     }
@@ -177,13 +196,14 @@ final class RecordingSurvey {
     private void addPrice(Seen seen, FileTick tick) {
         boolean trade = TickFlags.isTrade(tick.flags);
         if (tick.price == 0) {
-            seen.firstZero = trade && seen.zeros++ == 0 ? end : seen.firstZero;
+            seen.firstZero = seen.zeros++ == 0 ? end : seen.firstZero;
             return;
         }
         seen.firstPrice = seen.firstPrice == 0 ? tick.price : seen.firstPrice;
         seen.lowest = Math.min(seen.lowest, tick.price);
         seen.highest = Math.max(seen.highest, tick.price);
         seen.hasSizes |= tick.size > 0;
+        seen.hasVolume |= trade && tick.size > 0;
         seen.hasTrades |= trade;
         if (end - seen.lastTime > Math.max(GAP, 3 * seen.barLength)) {
             note(Doubt.GAP, 1, () -> seen.instrument.symbol() + " from " + date(seen.lastTime) + " to " + date(end));
@@ -206,6 +226,9 @@ final class RecordingSurvey {
         String symbol = seen.instrument.symbol();
         if (seen.lowest > 0 && seen.zeros > 0) {
             note(Doubt.ZERO, seen.zeros, () -> symbol + " first on " + date(seen.firstZero));
+        }
+        if (seen.crossed > 0) {
+            note(Doubt.CROSSED, seen.crossed, () -> symbol + " first on " + date(seen.firstCrossed));
         }
         if (seen.lowest < 0) {
             note(Doubt.NEGATIVE, 1, () -> symbol + " down to " + price(seen, seen.lowest));
@@ -235,6 +258,6 @@ final class RecordingSurvey {
     }
 
     private static String price(Seen seen, long units) {
-        return BigDecimal.valueOf(units, seen.instrument.priceDecimals()).toPlainString();
+        return BigDecimal.valueOf(units, seen.instrument.priceDecimals()).stripTrailingZeros().toPlainString();
     }
 }

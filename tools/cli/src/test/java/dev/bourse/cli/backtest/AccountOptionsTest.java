@@ -106,6 +106,18 @@ class AccountOptionsTest {
                         "below 0, which are traded: 1 (A down to -1)");
     }
 
+    @Test
+    void faultyQuotesAreNamed() throws IOException {
+        List<String> rows = List.of(
+                "time,bid,ask,bid_size,ask_size",
+                "2025-03-03 10:00:00,99,101,5,5",
+                "2025-03-03 10:00:01,99,98,5,5",
+                "2025-03-03 10:00:02,99,0,5,5");
+
+        assertThat(run(rows, "--symbol A"))
+                .contains("a price of 0, which fill nothing: 1", "above the ask, which fill nothing: 1");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "ESH5, 50, USD",
@@ -115,6 +127,7 @@ class AccountOptionsTest {
         "ZN=F, 1000, USD",
         "ES 03-25, 50, USD",
         "AAPL250321C00200000, 100, USD",
+        "ESM4 P5230, 50, USD",
         "ES,,",
         "BRK.B,,",
         "VOD.L,, GBX",

@@ -151,10 +151,7 @@ public final class FileMarket {
 
     /** Sets the last price of an instrument after the last tick, such as the mid if it has no trades. */
     public void mark(Instrument instrument, BigDecimal price) {
-        FileVenue venue = venue(instrument);
-        account.mark(venue.holding(), price);
-        account.measure();
-        venue.mid(price);
+        venue(instrument).mid(price);
     }
 
     /**

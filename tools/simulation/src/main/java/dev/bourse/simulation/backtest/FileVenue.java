@@ -109,7 +109,7 @@ final class FileVenue implements OrderRoute {
         broker.account().mark(holding, decimal(price));
     }
 
-    /** A trade at 0 is a mistake of the file, unless the instrument also has prices below 0. */
+    /** A price of 0 is a mistake of the file, unless the instrument also has prices below 0. */
     boolean isPrice(long price) {
         return price != 0 || grid.offset() != 0;
     }
@@ -137,7 +137,7 @@ final class FileVenue implements OrderRoute {
         }
         Offer before = TickFlags.kind(flags) == TickFlags.BID ? bid : ask;
         Offer after = before;
-        if ((flags & TickFlags.EMPTY) != 0) {
+        if ((flags & TickFlags.EMPTY) != 0 || !isPrice(price)) {
             after = Offer.none();
         } else if (before.price != price || before.size != size) {
             after = offer(price, size);
@@ -149,15 +149,25 @@ final class FileVenue implements OrderRoute {
         }
         quoted = true;
         quotedAt = time;
-        if ((flags & TickFlags.ASK_FOLLOWS) == 0 && hasOrders()) {
+        if ((flags & TickFlags.ASK_FOLLOWS) == 0 && hasOrders() && !isCrossed()) {
             fillResting(ask, true, ticks(ask.price, true));
             fillResting(bid, false, ticks(bid.price, false));
             settle(bid, ask);
         }
     }
 
-    /** Sets the last price of an instrument that has no trades. */
+    /** Nobody can buy below the price at which they can sell, so one side of such a quote is wrong or out of date. */
+    private boolean isCrossed() {
+        return bid.exists() && ask.exists() && bid.price > ask.price;
+    }
+
+    /** Sets the last price of an instrument that has no trades, unless its quote is faulty. */
     void mid(BigDecimal price) {
+        if (quoted && holding.isPriced() && (isCrossed() || !bid.exists() || !ask.exists())) {
+            return;
+        }
+        broker.account().mark(holding, price);
+        broker.account().measure();
         moveTo(price.movePointRight(recorded.instrument().priceDecimals()).longValue());
         if (hasOrders()) {
             printLast();
@@ -177,7 +187,7 @@ final class FileVenue implements OrderRoute {
         boolean opensDay = opensDay(time);
         moveTo(price);
         if (hasOrders()) {
-            Offer trade = offer(price, size);
+            Offer trade = size == 0 && recorded.hasVolume() ? new Offer(price, 0, 0) : offer(price, size);
             if (opensDay) {
                 auction(TimeInForce.OPG, trade);
             }
@@ -317,7 +327,10 @@ final class FileVenue implements OrderRoute {
     }
 
     private void settleWithQuotes() {
-        settle(quoted ? bid : Offer.none(), quoted ? ask : Offer.none());
+        if (hasOrders()) {
+            boolean valid = quoted && !isCrossed();
+            settle(valid ? bid : Offer.none(), valid ? ask : Offer.none());
+        }
     }
 
     /** Sends the orders that wait outside to the core, as far as they can trade or rest. */

@@ -10,7 +10,7 @@ import java.util.NavigableMap;
  *
  * @param firstTime the time of its first tick
  * @param firstPrice its first price that is not 0, or 0 if there is none
- * @param hasVolume whether any of its bars has a volume above 0
+ * @param hasVolume whether any of its bars or trades has a volume above 0
  * @param dividends the amount for each unit, by the time from which the price is without it
  */
 public record RecordedInstrument(

@@ -62,7 +62,7 @@ class BacktestTest implements BacktestListener {
         quote(5, 98_00, 101_00);
         quote(20, 98_00, 100_00);
         trade(25, 100_00, 50);
-        quote(30, 97_00, 96_00);
+        quote(30, 97_00, 99_00);
 
         assertThat(fills).containsExactly("10: -6 at 98.00, fee 0.58", "30: -4 at 97.00, fee 0.39");
     }
@@ -110,7 +110,7 @@ class BacktestTest implements BacktestListener {
         market = marketOf(coin, 1_000);
         market.tick(coin, 0, 1_000, 0, TickFlags.TRADE);
         send(new Target(new BigDecimal(500_000_000)));
-        market.tick(coin, 20, 1_000, 0, TickFlags.TRADE);
+        market.tick(coin, 20, 1_000, Long.MAX_VALUE / 2, TickFlags.TRADE);
 
         assertThat(fills).containsExactly("20: 500000000.00000000 at 0.00001000, fee 5.00");
     }

@@ -65,6 +65,20 @@ class FileMarketTest implements BacktestListener {
     }
 
     @Test
+    void aTradeOfNoSharesAnAskOfZeroAndACrossedQuoteFillNothing() {
+        trade(100, 5);
+        place(atMarket(Side.BUY, 10));
+        trade(90, 0);
+        for (long ask : new long[] {0, 1, 101}) {
+            time += 1_000;
+            market.tick(ACME, time, 99, 500, TickFlags.BID | TickFlags.ASK_FOLLOWS);
+            market.tick(ACME, time, ask, 500, TickFlags.ASK);
+        }
+
+        assertThat(events).containsExactly("1: 10 at 101");
+    }
+
+    @Test
     void aLimitNeedsAPriceBeyondItAndGetsTheOpenAfterAGap() {
         place(limit(Side.BUY, 10, 95));
         bar(100, 101, 95, 100);
@@ -251,7 +265,7 @@ class FileMarketTest implements BacktestListener {
         Instrument coin = new Instrument(0, "COIN", 8, 8, 1, 1, 0);
         long price = 60_000_12109375L;
         market = new FileMarket(
-                List.of(new RecordedInstrument(coin, 0, price, price, price, true, new TreeMap<>())), TERMS, this);
+                List.of(new RecordedInstrument(coin, 0, price, price, price, false, new TreeMap<>())), TERMS, this);
         market.tick(coin, 0, price, 0, TickFlags.TRADE);
         BigDecimal lot = market.broker().instruments().getFirst().lot();
         market.broker().target(1, new BigDecimal("0.123456").divide(lot).longValueExact());

@@ -24,7 +24,7 @@ public enum RecordVerdict {
     BROKEN_TRADE(Kind.NOT_A_TICK, "broken_trade"),
     /** A record with a sequence that was already received. */
     REPEATED(Kind.NOT_A_TICK, "repeated"),
-    /** A row of a file with zeros in place of prices, as some vendors write a holiday. */
+    /** A row of a file with zeros or nothing in place of prices, as some vendors write a holiday. */
     NO_PRICE(Kind.NOT_A_TICK, "no_price"),
 
     /** A line with too few columns or fields, or an end of file in the middle of a record. */

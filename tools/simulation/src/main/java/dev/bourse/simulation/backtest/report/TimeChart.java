@@ -6,14 +6,10 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.Formatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -100,19 +96,24 @@ final class TimeChart {
     /** The first, lowest, highest and last point of each column of pixels. */
     private List<Point> extremes() {
         long period = 1 + (points.getLast().time() - points.getFirst().time()) / WIDTH;
-        Comparator<Point> byValue = Comparator.comparingDouble(Point::value);
-        return points.stream()
-                .collect(Collectors.groupingBy(point -> point.time() / period, TreeMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .flatMap(column -> Stream.of(
-                                column.getFirst(),
-                                Collections.min(column, byValue),
-                                Collections.max(column, byValue),
-                                column.getLast())
-                        .distinct()
-                        .sorted(Comparator.comparingLong(Point::time)))
-                .collect(Collectors.toCollection(ArrayList::new));
+        List<Point> kept = new ArrayList<>(MAX_POINTS);
+        for (int first = 0, next = 0; first < points.size(); first = next) {
+            long end = (points.get(first).time() / period + 1) * period;
+            int low = first;
+            int high = first;
+            for (; next < points.size() && points.get(next).time() < end; next++) {
+                low = points.get(next).value() < points.get(low).value() ? next : low;
+                high = points.get(next).value() > points.get(high).value() ? next : high;
+            }
+            int before = -1;
+            for (int index : new int[] {first, Math.min(low, high), Math.max(low, high), next - 1}) {
+                if (index > before) {
+                    kept.add(points.get(index));
+                }
+                before = index;
+            }
+        }
+        return kept;
     }
 
     /** @param name the CSS class, and the name for screen readers */
