@@ -108,19 +108,12 @@ final class Layout {
         return has(ColumnRole.CLOSE) && !stated.contains(ColumnRole.SPLIT) && plainNames.contains("stocksplits");
     }
 
-    /** What a backtest gets wrong because it does not use a column of the bars. */
-    List<String> doubts() {
-        List<String> doubts = new ArrayList<>();
-        for (int column = 0; column < names.size() && has(ColumnRole.CLOSE); column++) {
-            String unused = isTaken(column) ? "" : plainNames.get(column);
-            if (unused.matches("adj(usted)?close") && !has(ColumnRole.DIVIDEND)) {
-                doubts.add("The column " + names.get(column) + " is not used, and none has dividends, so returns"
-                        + " lack them.");
-            } else if (unused.matches("(contract)?multiplier|pointvalue|contractsize|currency")) {
-                doubts.add("The column " + names.get(column) + " is not used (see --instruments).");
-            }
-        }
-        return doubts;
+    /** The first column beside bars that is not used, although its plain name has this form, or {@link #NONE}. */
+    int unused(String form) {
+        return IntStream.range(0, has(ColumnRole.CLOSE) ? names.size() : 0)
+                .filter(column -> !isTaken(column) && plainNames.get(column).matches(form))
+                .findFirst()
+                .orElse(NONE);
     }
 
     /** The column with an open that is ignored, since the rows seem to be those of a ticker. */
@@ -221,11 +214,13 @@ final class Layout {
     /** Whether a price beside open, high and low ends a bar. In a ticker, these three are those of the day so far. */
     private boolean isBar(Row first) {
         String time = first.text(column(ColumnRole.TIME));
-        if (has(ColumnRole.PRICE) && DateText.isDate(time) && (!has(ColumnRole.SIZE) || maySumSizes())) {
+        if (has(ColumnRole.PRICE)
+                && DateText.isDate(time)
+                && (!has(ColumnRole.SIZE) || maySumSizes())
+                && Stream.of(ColumnRole.ID, ColumnRole.SIDE, ColumnRole.KIND, ColumnRole.CLOSE, ColumnRole.BID)
+                        .noneMatch(this::has)) {
             // The only price of a date is its close.
-            return Stream.of(ColumnRole.ID, ColumnRole.SIDE, ColumnRole.KIND, ColumnRole.CLOSE)
-                            .noneMatch(this::has)
-                    && (!has(ColumnRole.BID) || has(ColumnRole.OPEN));
+            return true;
         }
         return Stream.of(ColumnRole.PRICE, ColumnRole.OPEN, ColumnRole.HIGH, ColumnRole.LOW)
                         .allMatch(this::has)

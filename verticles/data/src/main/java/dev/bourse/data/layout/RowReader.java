@@ -44,12 +44,16 @@ public final class RowReader {
         private final boolean hasBarsOrSplits;
         private boolean described;
 
+        /** The adjusted close of a file without dividends, until it has differed from the close. */
+        private int adjusted;
+
         Shape(Row first) {
             names = first.names();
             layout = survey.layoutOf(first);
             times = survey.times(layout);
             shortcut = new SameSecond(times, layout.column(ColumnRole.TIME));
             ticks = new RowTicks(layout, new NumberText(survey.mark()), notes);
+            adjusted = layout.has(ColumnRole.DIVIDEND) ? Layout.NONE : layout.unused("adj(usted)?close");
             hasReceiveTime =
                     layout.has(ColumnRole.TIME) && layout.name(ColumnRole.TIME).equals(Row.RECEIVED);
             hasBarsOrSplits = layout.has(ColumnRole.CLOSE)
@@ -133,6 +137,12 @@ public final class RowReader {
         if (!shape.described) {
             describe(shape, row, nanos);
         }
+        if (shape.adjusted != Layout.NONE
+                && !row.text(shape.adjusted).equals(row.text(shape.layout.column(ColumnRole.CLOSE)))) {
+            notes.accept(DOUBT + "The column " + shape.names.get(shape.adjusted)
+                    + " is not used, and none has dividends, so returns lack them.");
+            shape.adjusted = Layout.NONE;
+        }
         if (!shape.hasReceiveTime) {
             venueNanos = nanos;
         } else if (venueNanos > 0) {
@@ -189,7 +199,10 @@ public final class RowReader {
         shape.described = true;
         Layout layout = shape.layout;
         notes.accept(layout.toString());
-        layout.doubts().forEach(doubt -> notes.accept(DOUBT + doubt));
+        int terms = layout.unused("(contract)?multiplier|pointvalue|contractsize|currency");
+        if (terms != Layout.NONE) {
+            notes.accept(DOUBT + "The column " + layout.names().get(terms) + " is not used (see --instruments).");
+        }
         notes.accept(shape.times.form() + ": '" + row.text(layout.column(ColumnRole.TIME)) + "' is "
                 + Instant.EPOCH.plusNanos(nanos));
         if (!layout.has(ColumnRole.SYMBOL)) {
