@@ -258,6 +258,8 @@ final class RecordingSurvey {
     }
 
     private static String price(Seen seen, long units) {
-        return BigDecimal.valueOf(units, seen.instrument.priceDecimals()).stripTrailingZeros().toPlainString();
+        return BigDecimal.valueOf(units, seen.instrument.priceDecimals())
+                .stripTrailingZeros()
+                .toPlainString();
     }
 }

@@ -159,9 +159,9 @@ final class BarRows implements AutoCloseable {
         if (TickFlags.kind(tick.flags) != TickFlags.SPLIT || !FileTick.isLargeSplit(tick.price, tick.size)) {
             return false;
         }
-        double move = StrictMath.log(BigDecimal.valueOf(close.price, close.priceDecimals)
-                        .doubleValue()
-                / BigDecimal.valueOf(open.price, open.priceDecimals).doubleValue());
+        double move = StrictMath.log(
+                BigDecimal.valueOf(close.price, close.priceDecimals).doubleValue()
+                        / BigDecimal.valueOf(open.price, open.priceDecimals).doubleValue());
         return Math.abs(move) < Math.abs(move - StrictMath.log((double) tick.price / (double) tick.size));
     }
 

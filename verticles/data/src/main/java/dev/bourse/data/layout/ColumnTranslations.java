@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 
 /**
  * The usual names of columns in Chinese, Japanese, Korean, German, French, Spanish, Portuguese, Italian and Russian,
- * and those of bars in Polish, Dutch, Swedish, Turkish, Vietnamese and Indonesian.
- * Each stands for an English name, so that the rules for that name hold for it too.
+ * and those of bars in Polish, Dutch, Swedish, Turkish, Vietnamese and Indonesian. Each stands for an English name, so
+ * that the rules for that name hold for it too.
  */
 public final class ColumnTranslations {
     /** Each line has an English name and its translations. Case, accents, spaces and punctuation do not count. */

@@ -34,7 +34,8 @@ public record FileName(String path) {
     private static final Pattern NO_SYMBOL = Pattern.compile("(?i)\\d{4}-\\d\\d-\\d\\d|(?<![a-z\\d])(\\d+(?!\\.[a-z])"
             + "|\\d+(s|m|min|h|d|w|mo)|[mhd]\\d+|(agg)?trades?|ticks?|quotes?|bars|candles?|candlestick|klines|ohlcv?t?"
             + "|bookticker|second|minute|hour|daily|intraday|adjusted|dat|ascii|data|historicaldata|history|prices"
-            + "|t(?=_\\d{6}$)|dividends|splits|export|part|last|spot|futures|binance|kraken|coinbase|bitfinex|bybit|okx)(?![a-z\\d])");
+            + "|dividends|splits"
+            + "|t(?=_\\d{6}$)|export|part|last|spot|futures|binance|kraken|coinbase|bitfinex|bybit|okx)(?![a-z\\d])");
 
     /** The last date in the path, as yyyymmdd or yyyy-mm-dd. */
     public Optional<LocalDate> date() {

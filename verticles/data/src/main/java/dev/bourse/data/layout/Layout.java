@@ -306,7 +306,8 @@ final class Layout {
     /** The kind of the rows and their columns, in the form of {@code --columns}. */
     @Override
     public String toString() {
-        String withoutPrice = has(ColumnRole.BID) || has(ColumnRole.ASK) ? "quotes" : has(ColumnRole.SPLIT) ? "splits" : "dividends";
+        String withoutPrice =
+                has(ColumnRole.BID) || has(ColumnRole.ASK) ? "quotes" : has(ColumnRole.SPLIT) ? "splits" : "dividends";
         String kind = has(ColumnRole.CLOSE)
                 ? "bars"
                 : !has(ColumnRole.PRICE) ? withoutPrice : has(ColumnRole.BID) ? "trades and quotes" : "trades";

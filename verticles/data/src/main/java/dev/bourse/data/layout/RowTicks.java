@@ -104,7 +104,8 @@ final class RowTicks {
         String close = row.text(layout.column(ColumnRole.CLOSE));
         if (!has(row, ColumnRole.CLOSE) || close.equals("-")) {
             return Layout.OF_BARS.stream()
-                    .allMatch(role -> !has(row, role) || row.text(layout.column(role)).equals("-"));
+                    .allMatch(role ->
+                            !has(row, role) || row.text(layout.column(role)).equals("-"));
         }
         return !hadNegativeBar
                 && close.startsWith("-")
