@@ -66,7 +66,7 @@ class CrowdTest {
 
     @Test
     void aSeedGivesTheSameTradesOnEveryMachine() {
-        assertThat(CrowdTrial.atNoon(BUSIEST, 7).seconds(600).digest).isEqualTo(0L);
+        assertThat(CrowdTrial.atNoon(BUSIEST, 7).seconds(600).digest).isEqualTo(8_766_509_700_597_854_720L);
     }
 
     @Test
