@@ -4,6 +4,7 @@ import dev.bourse.classification.evaluation.ReplayedEngines.ClosedState;
 import dev.bourse.data.file.Recording;
 import dev.bourse.data.layout.FileTick;
 import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.StateField;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -33,6 +35,7 @@ public final class StateReplay {
     private static final String REFUSAL = "a cancel finds no trade, or a value leaves the range of 64 bits";
 
     private static final long EPOCH = 1;
+    private static final long MINUTE = 60_000;
 
     private final Partitions partitions;
     private final StateLayout layout;
@@ -56,6 +59,7 @@ public final class StateReplay {
     /** No bar with indicators ends before this time. */
     private long nextBarEnd = Long.MAX_VALUE;
 
+    private long newestTime;
     private long estimates;
 
     /** Follows a replay. */
@@ -122,6 +126,16 @@ public final class StateReplay {
         return layout;
     }
 
+    /** Computes these inputs of engines, too. */
+    void request(List<BarInput> inputs) {
+        Arrays.stream(states).forEach(partition -> partition.request(inputs));
+    }
+
+    /** Writes the current values of the requested inputs of an instrument that has ticks. */
+    void writeRequested(Instrument instrument, long[][] values, int at) {
+        Objects.requireNonNull(byId[instrument.id()]).bars().writeRequested(values, at);
+    }
+
     /** The number of an instrument's last tick. */
     public long sequence(int instrument) {
         return sequences[instrument];
@@ -132,7 +146,17 @@ public final class StateReplay {
      * that there and returns false.
      */
     public boolean apply(FileTick tick, Recording recording) {
+        boolean applied = apply(tick);
+        if (!applied) {
+            recording.drop(tick, RecordVerdict.NOT_APPLIED, REFUSAL);
+        }
+        return applied;
+    }
+
+    /** As {@link #apply(FileTick, Recording)}, for a further reader of a recording, which reports nothing. */
+    public boolean apply(FileTick tick) {
         long time = tick.millis();
+        newestTime = time;
         closeUntil(time);
         if (TickFlags.opensBar(tick.flags)) {
             return true;
@@ -145,15 +169,11 @@ public final class StateReplay {
         if (TickFlags.closesBar(tick.flags)) {
             closingEnd = time + 1;
         }
-        boolean applied = tick(tick.instrument, time, tick.price, tick.size, tick.flags);
-        if (!applied) {
-            recording.drop(tick, RecordVerdict.NOT_APPLIED, REFUSAL);
-        }
-        return applied;
+        return tick(tick.instrument, time, tick.price, tick.size, tick.flags);
     }
 
     /** Goes through the moments at which something ends: bars of the files, intervals of topics, bars of ticks. */
-    private void closeUntil(long time) {
+    public void closeUntil(long time) {
         for (long end = nextClose(); end <= time; end = nextClose()) {
             closingEnd = end;
             if (derived.nextClose() == end) {
@@ -167,7 +187,8 @@ public final class StateReplay {
         }
     }
 
-    private long nextClose() {
+    /** The next time for {@link #closeUntil} in milliseconds, or the largest long. */
+    public long nextClose() {
         return Math.min(closingEnd, Math.min(derived.nextClose(), nextBarEnd));
     }
 
@@ -254,13 +275,11 @@ public final class StateReplay {
     }
 
     /**
-     * Closes the last bars of the files and the last interval of the derived topics. Returns the topics that never had
-     * a value, each with the reason.
+     * Lets the last minute and the last interval of the derived topics end, as the file feed does. Returns the topics
+     * that never had a value, each with the reason.
      */
     public Map<String, String> finish() {
-        if (closingEnd != Long.MAX_VALUE) {
-            closeUntil(closingEnd);
-        }
+        closeUntil((newestTime / MINUTE + 1) * MINUTE);
         if (derived.nextClose() != Long.MAX_VALUE) {
             closeUntil(derived.nextClose());
         }

@@ -1,10 +1,17 @@
 package dev.bourse.state.partition;
 
+import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BarValues;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateDecimals;
+import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
 import dev.bourse.market.message.TickBatch;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.snapshot.DataVersion;
+import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.derived.ClosingPrices;
@@ -12,6 +19,7 @@ import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -26,10 +34,18 @@ public final class StatePartition {
     private final int stride;
     private final MarketCalendar calendar;
     private final ClosingPrices closes;
+    private final BarCloses barCloses = new BarCloses();
     private final TickCounts counts = new TickCounts();
     private @Nullable InstrumentState[] slots = new InstrumentState[16];
     /** The number of the batch of states with the last change of each slot. */
     private long[] changedBy = new long[16];
+
+    private List<BarInput> requested = List.of();
+    /** The highest watermark while there were bars that engines see. */
+    private long watermark;
+
+    /** No such bar closes before this watermark. */
+    private long nextClose;
 
     private int size;
     private long removals;
@@ -64,6 +80,20 @@ public final class StatePartition {
         return counts;
     }
 
+    /** What the batches of states bring for engines, beside the records. */
+    public List<BarInput> requested() {
+        return requested;
+    }
+
+    /** From now on, the batches of states bring these inputs, and a record at each close of their bars. */
+    public void request(List<BarInput> inputs) {
+        if (!inputs.equals(requested)) {
+            requested = List.copyOf(inputs);
+            nextClose = 0;
+            forEach(state -> state.bars().request(requested, state.scale()));
+        }
+    }
+
     /** The number of instruments. */
     public int size() {
         return size;
@@ -86,6 +116,7 @@ public final class StatePartition {
         }
         if (slots[slot] == null) {
             slots[slot] = new InstrumentState(instrument, rules, calendar);
+            slots[slot].bars().request(requested, slots[slot].scale());
             changedBy[slot] = 0;
             size++;
         } else if (!slots[slot].instrument().symbol().equals(instrument.symbol())) {
@@ -102,6 +133,7 @@ public final class StatePartition {
             size--;
             removals++;
             closes.remove(instrument);
+            barCloses.remove(instrument);
         }
     }
 
@@ -145,30 +177,152 @@ public final class StatePartition {
         return lastOutcome;
     }
 
-    /** Applies a batch. Returns a record for each tick that changed a state, in their order. */
+    /**
+     * Applies a batch. Returns a record for each tick that changed a state, and for each close of a bar, in their
+     * order.
+     */
     public Applied apply(TickBatch ticks) {
         return apply(ticks, ticks.header().sequence());
     }
 
     /** Applies a batch of ticks whose batch of states has the given number. */
     public Applied apply(TickBatch ticks, long number) {
-        int[] instruments = new int[ticks.size()];
-        long[] records = new long[ticks.size() * stride];
+        Records records = new Records(ticks.size(), number);
         long epoch = ticks.header().epoch();
-        int applied = 0;
-        for (int i = 0; i < instruments.length; i++) {
+        // A process of version 2 must be able to repeat the batch with the same result.
+        boolean marksCloses = DataVersion.ofCluster() >= 3;
+        boolean closesByTime = marksCloses && (!requested.isEmpty() || stride > layout.firstIndicatorColumn());
+        for (int i = 0; i < ticks.size(); i++) {
             int instrument = ticks.instrument(i);
+            if (closesByTime) {
+                closeBarsOf(state(instrument), ticks.time(i), records);
+            }
             InstrumentState changed = change(
                     epoch, instrument, ticks.sequence(i), ticks.time(i), ticks.price(i), ticks.size(i), ticks.flags(i));
             if (changed != null) {
-                changed.write(records, applied * stride);
-                closes.add(changed, ticks.flags(i), records, applied * stride);
-                changedBy[partitions.slot(instrument)] = number;
-                instruments[applied++] = instrument;
+                int at = records.add(changed, marksCloses && TickFlags.closesBar(ticks.flags(i)));
+                closes.add(changed, ticks.flags(i), records.values, at);
+                if (closesByTime) {
+                    changed.arrivedAt(watermark);
+                    nextClose = Math.min(nextClose, changed.closingWatermark());
+                }
             }
         }
+        if (closesByTime) {
+            watermark = Math.max(watermark, ticks.header().watermark());
+            closeByWatermark(records);
+        }
         counts.publish(missing);
-        return new Applied(layout, trim(instruments, applied), trim(records, applied * stride));
+        return records.applied();
+    }
+
+    private void closeByWatermark(Records records) {
+        if (nextClose <= watermark) {
+            nextClose = Long.MAX_VALUE;
+            forEach(state -> {
+                closeBarsOf(state, watermark - state.delay(), records);
+                nextClose = Math.min(nextClose, state.closingWatermark());
+            });
+        }
+    }
+
+    /** Saves or loads what the partition has beside its instruments. */
+    public void transfer(Snapshot snapshot) {
+        if (snapshot.since(3)) {
+            watermark = snapshot.number("watermark of the bars", watermark);
+        }
+    }
+
+    /** A tick closes the earlier bars of its instrument, so that the records do not depend on the watermarks. */
+    private static void closeBarsOf(@Nullable InstrumentState state, long time, Records records) {
+        while (state != null && state.bars().nextClose() <= Math.min(time, Long.MAX_VALUE - 1)) {
+            if (state.closeBars(state.bars().nextClose())) {
+                records.add(state, true);
+            }
+        }
+    }
+
+    /** The records of one batch. */
+    private final class Records {
+        private final long number;
+        private int[] instruments;
+        private long[] values;
+        private long[][] bars;
+        private int count;
+
+        Records(int capacity, long number) {
+            this.number = number;
+            this.instruments = new int[capacity];
+            this.values = new long[capacity * stride];
+            this.bars = new long[capacity * requested.size()][];
+        }
+
+        /** Returns where the record begins. */
+        int add(InstrumentState state, boolean isClose) {
+            if (count == instruments.length) {
+                instruments = Arrays.copyOf(instruments, 2 * count + 8);
+                values = Arrays.copyOf(values, instruments.length * stride);
+                bars = Arrays.copyOf(bars, instruments.length * requested.size());
+            }
+            int at = count * stride;
+            state.write(values, at);
+            state.bars().writeRequested(bars, count * requested.size());
+            if (isClose) {
+                barCloses.add(state.id(), Arrays.copyOfRange(values, at, at + stride));
+                StateDecimals.markClose(values, at);
+            }
+            changedBy[partitions.slot(state.id())] = number;
+            instruments[count++] = state.id();
+            return at;
+        }
+
+        Applied applied() {
+            BarValues inputs = new BarValues(requested, Arrays.copyOf(bars, count * requested.size()));
+            return new Applied(layout, trim(instruments, count), trim(values, count * stride), inputs);
+        }
+    }
+
+    /**
+     * Whether an instrument's record before a time is final, so that {@link #before} can be asked.
+     *
+     * @param applied all ticks before this time are applied. Those of derived topics come a little later
+     */
+    public boolean hasReached(int instrument, long end, long applied) {
+        InstrumentState state = find(instrument).orElse(null);
+        if (state == null) {
+            return true;
+        }
+        if (Instrument.isDerived(state.instrument().symbol()) && closes.endsInterval(end)) {
+            return state.newestTime() >= end - 1 || applied >= end + InstrumentState.TOPIC_MILLIS;
+        }
+        return (applied >= end && state.bars().nextClose() > end)
+                || state.newestTime() >= end
+                || barCloses
+                        .before(instrument, end)
+                        .filter(record -> record[StateField.TIME.ordinal()] == end - 1)
+                        .isPresent();
+    }
+
+    /**
+     * The records of instruments as they were before a time at which bars have closed. An instrument whose close is no
+     * longer kept has its newest record, and one without ticks has none.
+     */
+    public Applied before(long end, List<Integer> wanted) {
+        List<InstrumentState> found = wanted.stream()
+                .flatMap(instrument -> find(instrument).stream())
+                .filter(InstrumentState::hasTicks)
+                .toList();
+        long[] records = new long[found.size() * stride];
+        for (int row = 0; row < found.size(); row++) {
+            int at = row * stride;
+            found.get(row).write(records, at);
+            barCloses
+                    .before(found.get(row).id(), end)
+                    .filter(record -> records[at + StateField.TIME.ordinal()] >= end)
+                    .ifPresent(record -> System.arraycopy(record, 0, records, at, stride));
+        }
+        int[] instruments = found.stream().mapToInt(InstrumentState::id).toArray();
+        return new Applied(layout, instruments, records, BarValues.NONE);
     }
 
     /** The newest record of each instrument that has ticks, in the order of the ids. */
@@ -191,7 +345,7 @@ public final class StatePartition {
                 instruments[count++] = state.instrument().id();
             }
         }
-        return new Applied(layout, trim(instruments, count), trim(records, count * stride));
+        return new Applied(layout, trim(instruments, count), trim(records, count * stride), BarValues.NONE);
     }
 
     /** The number of instruments in {@link #changedAfter}. */
@@ -215,12 +369,13 @@ public final class StatePartition {
      *
      * @param instruments instrument of each record
      * @param records the records one after another
+     * @param bars the inputs that engines have requested
      */
     @SuppressWarnings("ArrayRecordComponent") // passes the arrays to a batch and is never compared
-    public record Applied(StateLayout layout, int[] instruments, long[] records) {
+    public record Applied(StateLayout layout, int[] instruments, long[] records, BarValues bars) {
         /** The records as a batch. */
         public StateBatch batch(BatchHeader header) {
-            return new StateBatch(header, layout, instruments, records);
+            return new StateBatch(header, layout, instruments, records, bars);
         }
     }
 
