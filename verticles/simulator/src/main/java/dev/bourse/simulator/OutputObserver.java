@@ -7,7 +7,7 @@ public abstract class OutputObserver implements OutputListener {
     private long number;
     private long time;
 
-    /** A observer that expects the first output. */
+    /** An observer that expects the first output. */
     protected OutputObserver() {}
 
     /** Makes the observer expect the output after this one. */

@@ -122,7 +122,7 @@ public final class SimulatedExchange implements FlowCommands {
         return flow.instruments();
     }
 
-    /** Passes all further outputs to a observer, after the flow and the earlier observers have had them. */
+    /** Passes all further outputs to an observer, after the flow and the earlier observers have had them. */
     public void observe(OutputObserver observer) {
         observer.beginAfter(core.outputNumber());
         decoders = Arrays.copyOf(decoders, decoders.length + 1);
