@@ -54,7 +54,7 @@ final class Dice {
 
     /** From 0 to below the bound. */
     int below(int bound) {
-        return (int) ((bits() >>> 32) * bound >>> 32);
+        return (int) (((bits() >>> 32) * bound) >>> 32);
     }
 
     /** 1 or -1, with this mean. */

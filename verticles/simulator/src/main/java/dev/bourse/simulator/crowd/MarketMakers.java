@@ -60,7 +60,7 @@ final class MarketMakers {
         this.shape = shape;
         this.dice = dice;
         this.halfSpread = halfSpread;
-        maxQuote = MAX_QUOTE_IN_ORDERS * Math.max(stock.orderSize(), shape.depth() / 10);
+        maxQuote = MAX_QUOTE_IN_ORDERS * Math.max((double) stock.orderSize(), shape.depth() / 10);
         inventoryLimit = (double) LIMIT_IN_ORDERS * stock.orderSize();
         bids = new Ladders(1, stock.levels(), byOrder);
         asks = new Ladders(-1, stock.levels(), byOrder);
@@ -298,7 +298,7 @@ final class MarketMakers {
             for (QuoteSlot slot : slots[0]) {
                 around = slot.rests() && side * (slot.price() - around) > 0 ? slot.price() : around;
             }
-            long allowed = level(venue.collar(side, around));
+            long allowed = level((double) venue.collar(side, around));
             boolean stopped = side * (wanted - allowed) > 0;
             hindered |= stopped;
             return stopped ? allowed : wanted;

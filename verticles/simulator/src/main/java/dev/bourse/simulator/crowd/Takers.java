@@ -157,8 +157,8 @@ final class Takers {
 
     /** From -1 to 1. Those who see a long queue of bids do not join it, but buy at once. */
     private double imbalance() {
-        double bid = venue.outside.displayed(1, makers.best(1));
-        double offered = venue.outside.displayed(-1, makers.best(-1));
+        double bid = venue.outside.displayed(1, (double) makers.best(1));
+        double offered = venue.outside.displayed(-1, (double) makers.best(-1));
         return (bid - offered) / (bid + offered + 20.0 * stock.orderSize());
     }
 
@@ -169,7 +169,7 @@ final class Takers {
     }
 
     private void send(FlowCommands commands, int side, long lots) {
-        long limit = makers.best(-side) + side * REACH_LEVELS * makers.spacing();
+        long limit = makers.best(-side) + side * makers.spacing() * REACH_LEVELS;
         long own = makers.best(side);
         long allowed = venue.collar(side, side > 0 ? Math.max(venue.lastPrice, own) : Math.min(venue.lastPrice, own));
         long price = venue.valid(side, side > 0 ? Math.min(limit, allowed) : Math.max(limit, allowed));
