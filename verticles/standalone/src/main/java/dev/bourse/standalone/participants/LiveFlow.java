@@ -24,8 +24,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,6 +65,7 @@ final class LiveFlow {
     private final Counter refused;
     private final Counter executions;
     private final Counter entries;
+    private final Semaphore speedChanges = new Semaphore(0);
     private volatile double speed;
     private @Nullable Visit visit;
     private boolean ended;
@@ -83,6 +84,7 @@ final class LiveFlow {
     /** Sets the speed: 1 for real time, 0 to rest. Thread-safe. */
     void speed(double factor) {
         speed = factor;
+        speedChanges.release();
     }
 
     /** Runs until the thread is interrupted, or the participants cannot trade any more. */
@@ -91,7 +93,9 @@ final class LiveFlow {
             while (!ended && !Thread.currentThread().isInterrupted()) {
                 long pause = round();
                 afterEachRound.run();
-                LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(pause));
+                if (!ended && speedChanges.tryAcquire(pause, TimeUnit.MICROSECONDS)) {
+                    speedChanges.drainPermits();
+                }
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -106,7 +110,7 @@ final class LiveFlow {
             if (visit == null && speed > 0 && !ended) {
                 enter();
             }
-            return visit == null ? IDLE_MICROS : visit.round();
+            return visit == null ? MAX_RETRY_MICROS : visit.round();
         } catch (RuntimeException failure) {
             leave();
             long pause = retry;
