@@ -16,6 +16,7 @@ import dev.bourse.cli.simulate.SimulateCommand;
 import dev.bourse.cli.start.RunCommand;
 import dev.bourse.cli.start.StartCommand;
 import dev.bourse.cli.status.StatusCommand;
+import dev.bourse.cli.strategy.TradeCommand;
 import dev.bourse.exchange.commandfile.MatchTool;
 import dev.bourse.exchange.replay.JournalTool;
 import dev.bourse.exchange.replay.ReplayTool;
@@ -64,6 +65,7 @@ public final class Bourse implements Runnable {
                             StatusCommand.class,
                             MulticastCommand.class,
                             EngineCommand.class,
+                            TradeCommand.class,
                             SqlCommand.class,
                             HistoryCommand.class,
                             ReportCommand.class)),

@@ -182,7 +182,9 @@ final class FileReplay {
             block = null;
             context.context().runOnContext(next -> afterBlock.run());
         }
-        long watermark = ended ? (time / MINUTE + 1) * MINUTE : time;
+        // While the next tick is not due, the last millisecond is complete. That closes the bars which end with it.
+        boolean complete = index < current.size() && current.time(index) > time;
+        long watermark = ended ? (time / MINUTE + 1) * MINUTE : time + (complete ? 1 : 0);
         after.keySet().forEach(partition -> context.intake().watermark(partition, watermark));
     }
 

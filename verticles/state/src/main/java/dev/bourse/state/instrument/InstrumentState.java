@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * quotes allocate nothing once the rings have grown. Used by one thread.
  */
 public final class InstrumentState {
+    /** A derived topic that has no value so long after an interval has not changed in it. */
+    public static final long TOPIC_MILLIS = 2_000;
+
     /** The year 10000. */
     private static final long END_OF_TIME = 253_402_300_800_000L;
 
@@ -39,6 +42,7 @@ public final class InstrumentState {
     private long newestTime = -1;
     private long newestTrade = -1;
     private long missing;
+    private long delay;
     private boolean barsOnly;
 
     /** The origin of the last price. */
@@ -168,6 +172,29 @@ public final class InstrumentState {
         bars.closeUntil(end);
         appliedTime = Math.max(appliedTime, end - 1);
         return hasTicks();
+    }
+
+    /**
+     * Notes how far the newest tick was behind the watermark when it came, as those of a delayed feed are. The ticks of
+     * a derived topic always follow the watermark, so its bar waits a fixed time for the last one.
+     */
+    public void arrivedAt(long watermark) {
+        if (Instrument.isDerived(instrument.symbol())) {
+            delay = newestTime + 1 >= bars.nextClose() ? 0 : TOPIC_MILLIS;
+        } else {
+            delay = Math.max(newestTime, watermark) - newestTime;
+        }
+    }
+
+    /** By so many milliseconds the time of this instrument follows the watermark. */
+    public long delay() {
+        return delay;
+    }
+
+    /** The watermark at which the next bar closes that engines see, or the largest long if there is none. */
+    public long closingWatermark() {
+        long end = bars.nextClose();
+        return end > Long.MAX_VALUE - delay ? Long.MAX_VALUE : end + delay;
     }
 
     private static boolean isValid(long time, long price, long size) {
@@ -322,6 +349,9 @@ public final class InstrumentState {
         newestTime = snapshot.number("newest time", newestTime);
         newestTrade = snapshot.number("newest trade", newestTrade);
         missing = snapshot.number("missing", missing);
+        if (snapshot.since(3)) {
+            delay = snapshot.number("delay", delay);
+        }
         source = snapshot.value("source", source);
         units.transfer(snapshot);
         trades.transfer(snapshot);

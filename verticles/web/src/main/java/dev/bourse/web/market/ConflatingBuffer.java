@@ -2,6 +2,7 @@ package dev.bourse.web.market;
 
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -140,7 +141,9 @@ public final class ConflatingBuffer {
                 continue;
             }
             long sequence = batch.value(index, StateField.SEQUENCE);
-            if (epoch > epochs[slot] || (epoch == epochs[slot] && sequence > sequences[slot])) {
+            // The close of a bar repeats the sequence of the last tick.
+            int step = StateDecimals.isClose(batch.value(index, StateField.DECIMALS)) ? 0 : 1;
+            if (epoch > epochs[slot] || (epoch == epochs[slot] && sequence - step >= sequences[slot])) {
                 epochs[slot] = epoch;
                 sequences[slot] = sequence;
                 conflated += filling.put(slot, batch, index, ingestedNanos) ? 1 : 0;

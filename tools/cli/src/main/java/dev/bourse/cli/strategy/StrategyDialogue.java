@@ -1,0 +1,261 @@
+package dev.bourse.cli.strategy;
+
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.message.Signal;
+import dev.bourse.simulation.backtest.Broker;
+import dev.bourse.simulation.backtest.OrderStatus;
+import dev.bourse.simulator.FlowInstrument;
+import dev.bourse.simulator.Headline;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a strategy in Python. In its turn, the strategy hears all events of a moment at once, and its answer goes
+ * to the broker. Used by one thread.
+ */
+public final class StrategyDialogue implements BacktestTrader {
+    /** A strategy that answers each rejection with a new order would otherwise stop the clock for ever. */
+    private static final int MAX_TURNS_AT_ONCE = 10_000;
+
+    private final StrategyLink link;
+    private final StrategyRequest request;
+    private final Broker broker;
+    private final StrategyEvents events = new StrategyEvents();
+    private final StrategyOrders orders;
+    private final StrategyBars bars;
+    private final Set<String> followed = new HashSet<>();
+    private final long seed;
+    private final boolean wantsTrades;
+    private final boolean wantsBars;
+    private State state = State.RUNNING;
+    private long wake = Long.MAX_VALUE;
+    private long told = Long.MIN_VALUE;
+    private long closedAt = Long.MIN_VALUE;
+    private int turnsAtOnce;
+
+    private enum State {
+        RUNNING,
+        FINISHED,
+        ABANDONED
+    }
+
+    /** @throws IllegalArgumentException if the strategy follows a symbol that the market does not have */
+    public StrategyDialogue(
+            StrategyLink link, StrategyRequest request, Broker broker, TradingCalendar calendar, long seed) {
+        this.seed = seed;
+        this.link = link;
+        this.request = request;
+        this.broker = broker;
+        this.orders = new StrategyOrders(broker, events);
+        this.bars = new StrategyBars(request.bars().orElse(BarSize.MINUTE), calendar);
+        this.wantsTrades = request.wants("trade");
+        this.wantsBars = request.wants("bar");
+        request.symbols().forEach(broker::instrumentId);
+        followed.addAll(request.symbols());
+        if (followed.isEmpty()) {
+            broker.instruments().forEach(instrument -> followed.add(instrument.symbol()));
+        }
+    }
+
+    @Override
+    public void filled(Fill fill, BigDecimal position) {
+        position(fill.symbol(), position);
+        orders.filled(fill);
+    }
+
+    @Override
+    public void ordered(OrderStatus status) {
+        orders.changed(status);
+    }
+
+    /** Describes the market, and takes the strategy's first orders. */
+    @Override
+    public void begin(long time) {
+        JsonArray instruments = new JsonArray();
+        for (FlowInstrument instrument : broker.instruments()) {
+            instruments.add(JsonObject.of(
+                    "symbol", instrument.symbol(),
+                    "tickSize", instrument.tick().toPlainString(),
+                    "lotSize", instrument.lot().toPlainString()));
+        }
+        told = time;
+        ask(JsonObject.of("time", time, "seed", seed, "instruments", instruments)
+                .encode());
+        turn(time);
+    }
+
+    @Override
+    public boolean follows(String symbol) {
+        return followed.contains(symbol);
+    }
+
+    @Override
+    public int depth() {
+        return request.wants("book") ? request.depth() : 0;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return state == State.RUNNING;
+    }
+
+    /** A timer and the end of a bar come before all else that happens at their time. */
+    @Override
+    public long due() {
+        return Math.min(wake, bars.end()) - 1;
+    }
+
+    @Override
+    public boolean hasEvents() {
+        return !events.isEmpty();
+    }
+
+    @Override
+    public void trade(String symbol, long time, BigDecimal price, BigDecimal quantity, @Nullable String aggressor) {
+        if (wantsTrades) {
+            events.begin("trade").text(symbol).whole(time);
+            events.number(price).number(quantity).text(aggressor).end();
+        }
+        if (wantsBars) {
+            bars.add(symbol, time, new BarPrices(price, price, price, price, quantity));
+        }
+    }
+
+    @Override
+    public void bar(String symbol, long start, long end, BarPrices prices) {
+        if (!wantsBars) {
+            return;
+        }
+        if (request.bars().isEmpty()) {
+            prices.write(events, symbol, start, end);
+            closedAt = end;
+            return;
+        }
+        bars.add(symbol, start, prices);
+        if (end > bars.end()) {
+            throw new IllegalArgumentException("bars: '" + request.bars().orElseThrow() + "' is not allowed, because"
+                    + " the bars of " + symbol + " in the file do not fit into them. Leave it empty to get those");
+        }
+    }
+
+    @Override
+    public void book(String symbol, long time, List<BigDecimal> bids, List<BigDecimal> asks) {
+        events.begin("book").text(symbol).whole(time);
+        for (List<BigDecimal> side : List.of(bids, asks)) {
+            events.open();
+            for (int i = 0; i < side.size(); i += 2) {
+                events.open().number(side.get(i)).number(side.get(i + 1)).end();
+            }
+            events.end();
+        }
+        events.end();
+    }
+
+    @Override
+    public void signal(Signal signal) {
+        if (request.wants("signal") && follows(signal.symbol())) {
+            events.begin("signal").text(signal.symbol()).whole(signal.cause().time() * 1_000);
+            events.text(signal.source().engine()).text(signal.signalClass());
+            events.whole(signal.strength()).end();
+        }
+    }
+
+    @Override
+    public void news(Headline news) {
+        List<String> symbols = news.symbols();
+        if (request.wants("news") && (symbols.isEmpty() || symbols.stream().anyMatch(this::follows))) {
+            events.begin("news").open();
+            symbols.forEach(events::text);
+            events.end().whole(news.time()).text(news.text()).end();
+        }
+    }
+
+    @Override
+    public void position(String symbol, BigDecimal position) {
+        events.begin("position").text(symbol).text(position.toPlainString()).end();
+    }
+
+    @Override
+    public void turn(long time) {
+        long now = Math.max(Math.max(told, time), closedAt);
+        if (time >= bars.end() - 1) {
+            now = Math.max(now, bars.end());
+            bars.close(events);
+        }
+        now = time >= wake - 1 ? Math.max(now, wake) : now;
+        // An order that is wrong in itself is rejected at once, which gives a further turn.
+        while (isRunning() && (!events.isEmpty() || now >= wake)) {
+            tell(now);
+        }
+    }
+
+    private void tell(long now) {
+        turnsAtOnce = now == told ? turnsAtOnce + 1 : 0;
+        if (turnsAtOnce == MAX_TURNS_AT_ONCE) {
+            throw new IllegalArgumentException("the strategy has answered its own orders " + MAX_TURNS_AT_ONCE
+                    + " times while no time has passed. Look at on_order and on_fill, or set --latency");
+        }
+        told = now;
+        wake = now < wake ? wake : Long.MAX_VALUE;
+        ask(events.take(now));
+    }
+
+    @Override
+    public boolean end(long time) {
+        if (isRunning()) {
+            ask(events.begin("end").end().take(Math.max(told, time)));
+        }
+        return state == State.FINISHED;
+    }
+
+    @Override
+    public List<String> warnings() {
+        return request.events().stream()
+                .filter(kind -> !events.hasHad(kind))
+                .map(kind -> "on_" + kind + " was never called, since this market has had no such event.")
+                .toList();
+    }
+
+    private void ask(String line) {
+        link.write(line);
+        String answer = link.read();
+        while (answer.equals("?")) {
+            link.write("[" + broker.account().cash().toPlainString() + ","
+                    + broker.account().equity().toPlainString() + "]");
+            answer = link.read();
+        }
+        link.endTurn();
+        if (!answer.isEmpty()) {
+            JsonArray commands = new JsonArray(answer);
+            for (int i = 0; i < commands.size(); i++) {
+                execute(commands.getJsonArray(i));
+            }
+        }
+    }
+
+    private void execute(JsonArray command) {
+        switch (command.getString(0)) {
+            case "wake" -> wake = command.getLong(1);
+            case "place" -> orders.place(command.getJsonObject(1).getMap());
+            case "replace" ->
+                orders.replace(command.getString(1), command.getJsonObject(2).getMap());
+            case "cancel" -> orders.cancel(command.getString(1));
+            case "cancel-all" -> {
+                if (command.hasNull(1)) {
+                    broker.cancelAll();
+                } else {
+                    broker.cancelAll(broker.instrumentId(command.getString(1)));
+                }
+            }
+            case "finish" -> state = State.FINISHED;
+            case "abandon" -> state = State.ABANDONED;
+            default -> throw new IllegalArgumentException("the strategy has sent the unknown command " + command);
+        }
+    }
+}
