@@ -15,10 +15,10 @@ A Strategy runs unchanged in a backtest and against a running Bourse.
 
 from .client import Bourse, Problem, frame
 from .live import trade
-from .simulation import Results, Saved, Simulation, backtest
+from .simulation import Results, Saved, Simulation, SimulationError, backtest
 from .strategy import Bar, Book, Fill, News, Order, OrderEvent, Signal, Strategy, Trade
 
 __all__ = [
     "Bar", "Book", "Bourse", "Fill", "News", "Order", "OrderEvent", "Problem", "Results", "Saved", "Signal",
-    "Simulation", "Strategy", "Trade", "backtest", "frame", "trade",
+    "Simulation", "SimulationError", "Strategy", "Trade", "backtest", "frame", "trade",
 ]

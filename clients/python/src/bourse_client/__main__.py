@@ -11,7 +11,9 @@ import socket
 import sys
 import threading
 import traceback
+from importlib.machinery import ModuleSpec, PathFinder
 from types import FrameType
+from typing import Any
 
 from .client import Bourse, Problem
 from .live import trade
@@ -62,12 +64,29 @@ def _backtest(file: str, parameters: dict[str, str], address: str, seed: int) ->
     with socket.socket(socket.AF_UNIX) as connection:
         connection.connect(address)
         random.seed(seed)
-        strategy = load(file, parameters)
-        if "numpy" in sys.modules:
-            sys.modules["numpy"].random.seed(seed % 2**32)
-        run = Run(connection)
-        run.start(strategy)
-        run.end()
+        sys.meta_path.insert(0, _NumpySeed(seed))
+        try:
+            run = Run(connection)
+            run.start(load(file, parameters))
+            run.end()
+        except SystemExit as exit:
+            raise RuntimeError(f"{exit!r} has ended the strategy. self.stop() ends a run with its results"
+                               ).with_traceback(exit.__traceback__) from None
+
+
+class _NumpySeed:
+    """Seeds numpy.random whenever it is imported. To import it for every strategy would slow sweeps down."""
+
+    def __init__(self, seed: int) -> None:
+        self._seed = seed % 2**32
+
+    def find_spec(self, name: str, path: Any, target: Any = None) -> ModuleSpec | None:
+        spec = PathFinder.find_spec(name, path) if name == "numpy.random" else None
+        if spec:
+            loader: Any = spec.loader
+            execute = loader.exec_module
+            loader.exec_module = lambda module: execute(module) or module.seed(self._seed)
+        return spec
 
 
 def _end_with_parent(at_once: bool) -> None:
@@ -86,7 +105,7 @@ def _report(failure: BaseException) -> None:
     """Prints the lines of the strategy, and not those of this package."""
     report = traceback.TracebackException.from_exception(failure)
     own = [frame for frame in report.stack
-           if not frame.filename.startswith(os.path.dirname(__file__)) and "runpy" not in frame.filename]
+           if not frame.filename.startswith(os.path.dirname(__file__))]
     if own or not isinstance(failure, (ValueError, Problem, SimulationError, OSError)):
         report.stack[:] = own or ([] if isinstance(failure, SyntaxError) else report.stack)
         print("".join(report.format()), end="", file=sys.stderr)

@@ -39,6 +39,7 @@ class _LiveMarket:
         self._events: queue.Queue[Event | BaseException] = queue.Queue(_WAITING_EVENTS)
         self._refusals: list[Event] = []
         self._books: dict[str, Event] = {}
+        self._books_lock = threading.Lock()
         self._money: tuple[float, tuple[float, float]] | None = None
         self._ended = False
         self._desk = Desk(strategy, self, _now(), self._instruments.values(), secrets.token_hex(6) + "-")
@@ -55,7 +56,7 @@ class _LiveMarket:
         for kind in ["order", *self._wanted["events"]]:
             threading.Thread(target=self._pump, args=[streams[kind]], daemon=True).start()
         try:
-            desk.strategy.on_start()
+            desk.start(self._wanted["symbols"])
             try:
                 while not desk.stopped:
                     events = self._next()
@@ -95,8 +96,11 @@ class _LiveMarket:
             if event[0] == "account":
                 events += event[1]
                 self._money = None
+            elif event[0] == "book":
+                with self._books_lock:
+                    events.append(self._books.pop(event[1]))
             else:
-                events.append(self._books.pop(event[1]) if event[0] == "book" else event)
+                events.append(event)
             if not closing:
                 closing = event[0] == "bar"
                 end = time.monotonic() + (_BARS_TOGETHER if closing else 0)
@@ -183,11 +187,11 @@ class _LiveMarket:
                 sides.append(sorted(([float(price), float(quantity)] for price, quantity in levels.items()),
                                     reverse=side == "bids"))
             book = ["book", symbol, message["time"], *sides]
-            waiting = self._books.setdefault(symbol, book)
-            if waiting is book:
-                yield book
-            else:
-                waiting[:] = book
+            with self._books_lock:
+                announced = symbol in self._books
+                self._books[symbol] = book
+            if not announced:
+                yield ["book", symbol]
 
     def _bars(self, patterns: list[str]) -> Iterator[Event]:
         seconds = BAR_SECONDS[self._wanted["bars"] or "1m"]

@@ -8,8 +8,10 @@ Both sides take turns on a socket, with one line of JSON each. See docs/referenc
 
 from __future__ import annotations
 
+import collections
 import copy
 import json
+import math
 import os
 import shutil
 import socket
@@ -66,12 +68,34 @@ class Saved:
     desk: Desk
 
 
+@dataclass(frozen=True)
+class _Over:
+    """The market of a strategy whose run is over."""
+
+    account: tuple[float, float] = (math.nan, math.nan)
+
+    def send(self, command: list[Any]) -> None:
+        raise SimulationError("the run of this strategy is over. That of the present run is `simulation.strategy`")
+
+    def money(self) -> tuple[float, float]:
+        return self.account
+
+
 class Run:
     """Takes a strategy through the runs that the other end of a socket offers."""
+
+    _answers_kept: int | None = 0  # Only a simulation can be saved.
+    _present: Desk | None = None
 
     def __init__(self, connection: socket.socket) -> None:
         self._send, self._lines = connection.sendall, connection.makefile("rb")
         self._running = False
+
+    @property
+    def _desk(self) -> Desk:
+        if self._present is None:
+            raise SimulationError("there is no run, call start or restore")
+        return self._present
 
     @property
     def strategy(self) -> Strategy:
@@ -84,18 +108,25 @@ class Run:
         market = self._begin(_line(_given(seed=seed, **wanted)))
         self.seed: int = market["seed"]
         self._start = _line({"seed": self.seed, **wanted})
-        self._desk = Desk(strategy, self, market["time"], market["instruments"])
-        strategy.on_start()
+        self._present = Desk(strategy, self, market["time"], market["instruments"])
+        self._desk.start(market["symbols"])
+
+    def _leave(self, last_line: bytes) -> None:
+        money = self.money()
+        if self._present:
+            self._present.market = _Over(money)
+        self._running, self._ended = False, True
+        self._send(last_line)
 
     def _begin(self, start: bytes) -> Json:
         if self._running:
-            self._send(b'[["abandon"]]\n')
-        self._running = False
+            self._leave(b'[["abandon"]]\n')
+        self._present = None
         self._send(start)
         market: Json = self._read()
         self._running, self._ended = True, False
         self._pending: list[list[Any]] = []
-        self._answers: list[tuple[int, bytes]] = []
+        self._answers: collections.deque[tuple[int, bytes]] = collections.deque(maxlen=self._answers_kept)
         self._steps = self._checksum = 0
         self._wake = NEVER
         return market
@@ -138,15 +169,16 @@ class Run:
     def end(self) -> None:
         """Runs to the end, and lets the other side write the results."""
         self.run()
-        self.strategy.on_stop()
-        self._running = False
-        self._send(b'[["finish"]]\n')
-        self._read()
+        if self._running:
+            self.strategy.on_stop()
+            self._leave(b'[["finish"]]\n')
+            self._read()
 
     def save(self) -> Saved:
         """The present moment, from which `restore` can go on any number of times."""
+        desk = copy.deepcopy(self._desk)
         return Saved(self._start, tuple(self._answers), self._steps, self._checksum,
-                     tuple(copy.deepcopy(self._pending)), copy.deepcopy(self._desk))
+                     tuple(copy.deepcopy(self._pending)), desk)
 
     def restore(self, saved: Saved) -> None:
         """Returns to a saved moment, with a new copy of its strategy as `strategy`.
@@ -163,8 +195,8 @@ class Run:
                 self._parse(line)
         if self._checksum != saved.checksum:
             raise SimulationError("this is not the market that was saved: its files, options or version differ")
-        self._start, self._answers, self._steps = saved.start, list(saved.answers), saved.steps
-        self._pending, self._desk = list(copy.deepcopy(saved.pending)), copy.deepcopy(saved.desk)
+        self._start, self._answers, self._steps = saved.start, collections.deque(saved.answers), saved.steps
+        self._pending, self._present = list(copy.deepcopy(saved.pending)), copy.deepcopy(saved.desk)
         self._desk.market, self._wake, self._ended = self, -1, line.endswith(b'["end"]]\n')
 
     def send(self, command: list[Any]) -> None:
@@ -186,7 +218,9 @@ class Run:
             raise SimulationError("bourse has ended, see its message above")
         message = _decode(line.decode())[0]
         if type(message) is dict and "error" in message:
-            self._running = False
+            if self._present:
+                self._present.market = _Over()
+            self._running, self._present = False, None
             raise SimulationError(message["error"])
         return message
 
@@ -198,9 +232,11 @@ class Simulation(Run):
     `replay`, the market is the crowd. Close it, or use it in a `with` block.
     """
 
+    _answers_kept = None
+
     def __init__(self, *files: str | Path, **options: Any) -> None:
         self._folder = tempfile.TemporaryDirectory(prefix="bourse")
-        self._out = Path(options.pop("out", Path(self._folder.name, "result")))
+        self._out = Path(options.pop("out", None) or Path(self._folder.name, "result"))
         address = str(Path(self._folder.name, "socket"))
         with socket.socket(socket.AF_UNIX) as server:
             server.bind(address)

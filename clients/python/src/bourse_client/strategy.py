@@ -16,8 +16,8 @@ from __future__ import annotations
 import heapq
 import inspect
 import numbers
-import runpy
 import sys
+import types
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -138,10 +138,11 @@ class Strategy:
     """Override the methods whose names begin with `on_`. They are called one at a time, in the order of the events.
 
     A class attribute that is a number, a flag or a text is a parameter: `Dip(fall=0.01)`, or `--param fall=0.01`.
+    So is an argument of `__init__` with such a default.
     """
 
     symbols: Sequence[str] = ()
-    """The instruments to follow. All, if there is none."""
+    """The instruments to follow. All, if there is none. From `on_start` on, it has those that are followed."""
 
     bars: str = ""
     """1s, 1m, 5m, 1h, 1d, 1w or 1mo. If it is empty, a file of bars gives its own, and all else gives 1m."""
@@ -265,6 +266,10 @@ class Strategy:
         self._desk.stopped = True
 
 
+class _All(tuple[str, ...]):
+    """The symbols of a strategy that has named none, and so follows all of its next market too."""
+
+
 class Desk:
     """What a strategy knows of its account and its timers. A market passes its events through it."""
 
@@ -287,6 +292,16 @@ class Desk:
     def __getstate__(self) -> Json:
         return {name: value for name, value in vars(self).items() if name != "market"}
 
+    def start(self, symbols: Sequence[str]) -> None:
+        """Starts the strategy, which follows these symbols, or all if there is none."""
+        strategy = self.strategy
+        strategy.symbols = tuple(symbols) or _All(self._steps)
+        before = subscription(strategy)
+        strategy.on_start()
+        for name, value in subscription(strategy).items():
+            if value != before[name]:
+                raise ValueError(f"{name}: on_start is too late to change it, set it in the class or in __init__")
+
     def steps(self, symbol: str) -> tuple[Decimal, Decimal]:
         """The tick and the lot of an instrument."""
         if symbol not in self._steps:
@@ -298,6 +313,8 @@ class Desk:
         self._placed += 1
         order = {"clientOrderId": f"{self._prefix}{self._placed}", "orderType": _order_type(fields),
                  **self._exact(symbol, side, fields), "symbol": symbol, "side": side}
+        if side == "buy" and order["orderType"] == "stop" and "price" not in order:
+            raise ValueError("price: a stop that buys needs the highest price that it may pay")
         name = str(order["clientOrderId"])
         if name in self.orders:
             raise ValueError(f"clientOrderId: {name!r} is not allowed, because an open order has it")
@@ -316,6 +333,7 @@ class Desk:
 
     def target(self, symbol: str, position: Amount) -> str | None:
         """Sends the market order that is missing for a position."""
+        position = _float(position)
         wanted = _decimal("position", position)
         if isinstance(position, float):
             wanted = _rounded(abs(wanted), self.steps(symbol)[1], ROUND_FLOOR).copy_sign(wanted)
@@ -336,8 +354,8 @@ class Desk:
 
     def _exact(self, symbol: str, side: Side, fields: Json) -> Json:
         tick, lot = self.steps(symbol)
-        exact = dict(fields)
-        for name, value in fields.items():
+        exact = {name: _float(value) for name, value in fields.items()}
+        for name, value in exact.items():
             if name in _PRICES or name in _QUANTITIES or name in ("amount", "funds"):
                 number = _decimal(name, value)
                 if isinstance(value, float) and name in _QUANTITIES:
@@ -436,28 +454,41 @@ def subscription(strategy: Strategy) -> Json:
     events = [kind for kind in ("bar", "trade", "book", "signal", "news")
               if getattr(type(strategy), "on_" + kind) is not getattr(Strategy, "on_" + kind)]
     symbols = [strategy.symbols] if isinstance(strategy.symbols, str) else list(strategy.symbols)
+    symbols = [] if isinstance(strategy.symbols, _All) else symbols
     return {"symbols": symbols, "bars": strategy.bars, "depth": strategy.depth, "events": events}
 
 
 def load(file: str | Path, parameters: Mapping[str, str]) -> Strategy:
     """Makes the one strategy of a file, which can import its neighbours. Each parameter gets the type of its default."""
     sys.path.insert(0, str(Path(file).resolve().parent))
-    found = {each for each in runpy.run_path(str(file), run_name="strategy").values()
-             if inspect.isclass(each) and issubclass(each, Strategy) and each.__module__ == "strategy"}
+    module = sys.modules["__strategy__"] = types.ModuleType("__strategy__")
+    module.__file__ = str(file)
+    exec(compile(Path(file).read_bytes(), file, "exec", dont_inherit=True), vars(module))
+    found = {each for each in vars(module).values()
+             if inspect.isclass(each) and issubclass(each, Strategy) and each.__module__ == module.__name__}
     final = [each for each in found if not found.intersection(each.__subclasses__())]
     if len(final) != 1:
         raise ValueError(f"{file} has {len(final)} classes that extend Strategy, and it must have one")
     # The parameters are there before the class's own __init__ runs.
     strategy: Strategy = final[0].__new__(final[0])
-    defaults = _parameters(strategy)
-    _set_parameters(strategy, {name: _parsed(name, text, defaults.get(name, "")) for name, text in parameters.items()})
-    final[0].__init__(strategy)
+    defaults, arguments = _parameters(strategy), _arguments(strategy)
+    given = {name: _parsed(name, text, defaults.get(name, "")) for name, text in parameters.items()}
+    _set_parameters(strategy, given)
+    final[0].__init__(strategy, **{name: value for name, value in given.items() if name in arguments})
+    for name, value in given.items():
+        if name not in arguments and getattr(strategy, name) != value:
+            raise ValueError(f"{name}: __init__ has overwritten the parameter {value!r}")
     return strategy
+
+
+def _arguments(strategy: Strategy) -> Json:
+    return {name: each.default for name, each in inspect.signature(type(strategy).__init__).parameters.items()}
 
 
 def _parameters(strategy: Strategy) -> Json:
     values = {name: getattr(type(strategy), name) for name in dir(type(strategy)) if not name.startswith("_")}
-    return {name: value for name, value in values.items() if isinstance(value, (int, float, str, Decimal))}
+    return {name: value for name, value in [*values.items(), *_arguments(strategy).items()]
+            if isinstance(value, (int, float, str, Decimal))}
 
 
 def _set_parameters(strategy: Strategy, given: Json) -> None:
@@ -479,6 +510,11 @@ def _order_type(fields: Json) -> str:
     if any(name in fields for name in ("stopPrice", "trailingDistance", "trailingBps")):
         return "stop-limit" if "price" in fields else "stop"
     return "limit" if "price" in fields else "market"
+
+
+def _float(value: Any) -> Any:
+    """A short float of numpy is what it prints as."""
+    return float(str(value)) if isinstance(value, numbers.Real) and not isinstance(value, (float, numbers.Rational)) else value
 
 
 def _decimal(name: str, value: Any) -> Decimal:

@@ -1,15 +1,17 @@
 """Strategies in files, in a replay and against the crowd. StrategiesIT runs this in an empty folder."""
 
 import pickle
+import sys
 import unittest
 from decimal import Decimal
 from pathlib import Path
 
 import gymnasium
+import numpy
 from gymnasium.utils.env_checker import check_env
 
-from bourse_client import Simulation, Strategy
-from bourse_client.simulation import SimulationError
+from bourse_client import Simulation, SimulationError, Strategy
+from bourse_client.strategy import load
 
 DAY = 86_400_000_000
 MONDAY = 1_740_960_000_000_000  # 2025-03-03
@@ -31,6 +33,7 @@ class Script(Strategy):
 
     def on_order(self, event):
         self.events.append((event.event, event.reason.split(":")[0]))
+        self.reason = event.reason
 
 
 class Market(unittest.TestCase):
@@ -92,6 +95,40 @@ class DailyBars(Market):
         strategy = self.acme({1: lambda s: s.buy("ACME", 10), 2: lambda s: s.sell("ACME", 10, trailingDistance=9)})
         self.assertEqual((3, "sell", 10, 101), strategy.fills[1])
 
+    def test_fields_that_are_whole_numbers_are_obeyed(self):
+        strategy = self.acme({1: lambda s: s.buy("ACME", 10, 50, timeInForce="gtd", expireTime=s.time + DAY),
+                              2: lambda s: s.sell("ACME", 10, trailingBps=numpy.int64(1000))})
+        self.assertIn(("cancelled", "expired"), strategy.events)
+        self.assertEqual([(3, "sell", 10, 99)], strategy.fills)
+
+    def test_all_floats_of_numpy_are_rounded_as_they_are_printed(self):
+        strategy = self.acme({1: lambda s: s.sell("ACME", numpy.float32(10.5), numpy.float32(212.3))})
+        self.assertEqual((10, 212.3), (strategy.orders["1"].quantity, strategy.orders["1"].price))
+
+    def test_a_stop_that_buys_says_that_it_needs_a_price(self):
+        with self.assertRaisesRegex(ValueError, "a stop that buys needs"):
+            self.acme({1: lambda s: s.buy("ACME", 10, stopPrice=105)})
+
+    def test_a_wrong_change_of_an_order_that_waits_for_the_open_leaves_it_as_it_is(self):
+        strategy = self.acme({1: lambda s: [s.replace(s.buy("ACME", amount=1030), displayQuantity=1),
+                                            s.replace(s.buy("ACME", 1), trailingDistance=1)]})
+        self.assertEqual([(1, "buy", 10, 102), (1, "buy", 1, 102)], strategy.fills)
+        self.assertEqual(({}, 2), (strategy.orders, [event for event, _ in strategy.events].count("change-rejected")))
+
+    def test_a_strategy_knows_its_symbols_and_cannot_choose_them_too_late(self):
+        self.assertEqual(("ACME", "BOLT"), tuple(sorted(self.play(Script()).symbols)))
+        with self.assertRaisesRegex(ValueError, "bars: on_start is too late"):
+            self.play(type("Late", (Strategy,), {"on_start": lambda self: setattr(self, "bars", "1w")})())
+
+    def test_a_strategy_whose_run_is_over_keeps_its_account_and_trades_in_no_other_run(self):
+        first = self.acme({1: lambda s: s.buy("ACME", 10)})
+        second = self.acme({})
+        self.market.finish()
+        self.assertEqual((100_000 - 110, 100_000, False), (first.equity, second.equity, self.market.step()))
+        with self.assertRaisesRegex(SimulationError, "run of this strategy is over"):
+            first.buy("ACME", 1)
+        self.assertEqual(0, len(self.market.finish().trades))
+
     def test_an_order_is_replaced_and_cancelled(self):
         strategy = self.acme({1: lambda s: s.buy("ACME", 10, 50.129), 2: lambda s: s.replace("1", price=s.orders["1"].price + 1),
                               3: lambda s: s.heard.append(s.orders["1"].price), 5: lambda s: s.cancel("1")})
@@ -103,6 +140,7 @@ class DailyBars(Market):
                                             s.sell("ACME", 1, sellShort=False), s.buy("ACME", 10_000, 100)]})
         self.assertEqual([("rejected", code) for code in
                           ("invalid-field", "unknown-field", "insufficient-shares", "insufficient-funds")], strategy.events)
+        self.assertRegex(strategy.reason, "insufficient-funds: .+")
         self.assertEqual({}, strategy.orders)
 
     def test_timers_go_on_over_the_weekend_and_a_strategy_can_stop(self):
@@ -124,6 +162,26 @@ class DailyBars(Market):
             self.play(type("Wrong", (Strategy,), {"on_bars": lambda self, bar: None})())
         with self.assertRaisesRegex(SimulationError, "symbol: 'NONE' is not allowed"):
             self.play(Script(symbols=["NONE"]))
+
+
+class Loading(unittest.TestCase):
+    def load(self, source, **parameters):
+        Path("own.py").write_text("from bourse_client import Strategy\n" + source)
+        return load("own.py", parameters)
+
+    def test_parameters_reach_a_dataclass_and_an_own_constructor(self):
+        for source in ("import dataclasses\n@dataclasses.dataclass\nclass Own(Strategy):\n  size: int = 1",
+                       "class Own(Strategy):\n  def __init__(self, size=1): self.size = size"):
+            self.assertEqual(5, self.load(source, size="5").size)
+
+    def test_a_parameter_that_the_constructor_overwrites_is_refused(self):
+        with self.assertRaisesRegex(ValueError, "size: __init__ has overwritten"):
+            self.load("class Own(Strategy):\n  size = 1\n  def __init__(self): self.size = 1", size="5")
+
+    def test_a_neighbour_can_have_the_name_strategy_and_the_class_can_be_pickled(self):
+        Path("strategy.py").write_text("from bourse_client import Strategy\nclass Base(Strategy): size = 3")
+        sys.path_importer_cache.clear()
+        self.assertEqual(3, pickle.loads(pickle.dumps(self.load("from strategy import Base\nclass Own(Base): pass"))).size)
 
 
 class Watcher(Script):

@@ -7,10 +7,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import org.agrona.IoUtil;
 
 /** The Python client of this build in a private folder, so that a strategy runs without an installation. */
 public final class PythonPackage implements AutoCloseable {
@@ -24,6 +23,7 @@ public final class PythonPackage implements AutoCloseable {
     /** @param interpreter the command of Python */
     public PythonPackage(String interpreter) throws IOException {
         this.interpreter = interpreter;
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
         Files.createDirectory(folder.resolve(NAME));
         for (String module : MODULES) {
             String file = NAME + "/" + module + ".py";
@@ -61,11 +61,7 @@ public final class PythonPackage implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+    public void close() {
+        IoUtil.delete(folder.toFile(), true);
     }
 }

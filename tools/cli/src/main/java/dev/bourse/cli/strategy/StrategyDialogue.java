@@ -85,7 +85,7 @@ public final class StrategyDialogue implements BacktestTrader {
                     "lotSize", instrument.lot().toPlainString()));
         }
         told = time;
-        ask(JsonObject.of("time", time, "seed", seed, "instruments", instruments)
+        ask(JsonObject.of("time", time, "seed", seed, "symbols", request.symbols(), "instruments", instruments)
                 .encode());
         turn(time);
     }

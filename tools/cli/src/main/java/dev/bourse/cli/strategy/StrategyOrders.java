@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,9 @@ final class StrategyOrders {
                     Stream.of("price", "quantity", "stopPrice"),
                     OrderChange.FIELDS.stream().map(OrderField::word))
             .toList();
+
+    private static final Map<String, RejectReason> REASONS =
+            Stream.of(RejectReason.values()).collect(Collectors.toMap(Fields::word, reason -> reason));
 
     private final Broker broker;
     private final StrategyEvents events;
@@ -128,14 +132,24 @@ final class StrategyOrders {
                         ErrorCode.UNKNOWN_FIELD, field + " is not allowed, allowed are " + String.join(", ", allowed));
             }
         }
+        body.replaceAll((field, value) -> value instanceof Number number ? new BigDecimal(number.toString()) : value);
         return new Fields(body);
     }
 
     private void refuse(String name, String symbol, String event, Problem problem) {
-        begin("order", name, symbol, broker.now())
-                .text(event)
-                .text(problem.code().word() + ": " + problem.detail())
-                .end();
+        begin("order", name, symbol, broker.now()).text(event).text(text(problem)).end();
+    }
+
+    private static String text(Problem problem) {
+        return problem.code().word() + ": " + problem.detail();
+    }
+
+    /** A rejection is explained as a running Bourse does it. */
+    private static String reason(OrderStatus status) {
+        RejectReason reason = REASONS.get(status.reason());
+        return reason == null || status.event() == OrderStatus.Event.CANCELLED
+                ? status.reason()
+                : text(Rejections.problem(reason));
     }
 
     private StrategyEvents begin(String kind, String name, String symbol, long time) {
@@ -162,7 +176,7 @@ final class StrategyOrders {
         Own own = byNumber.get(status.number());
         if (own != null) {
             begin("order", own.name(), own.instrument().listed().symbol(), status.time());
-            events.text(CHANGE_REJECTED).text(status.reason()).end();
+            events.text(CHANGE_REJECTED).text(reason(status)).end();
         }
     }
 
@@ -191,7 +205,7 @@ final class StrategyOrders {
         } else {
             begin("order", own.name(), listed.symbol(), status.time())
                     .text(Fields.word(status.event()))
-                    .text(status.reason());
+                    .text(reason(status));
         }
         if (status.event() == OrderStatus.Event.ACCEPTED || status.event() == OrderStatus.Event.REPLACED) {
             events.text(side)

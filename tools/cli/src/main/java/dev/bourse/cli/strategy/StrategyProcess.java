@@ -65,7 +65,7 @@ public final class StrategyProcess {
             return watch.during(work);
         } finally {
             Files.deleteIfExists(address);
-            Files.delete(address.getParent());
+            Files.deleteIfExists(address.getParent());
         }
     }
 

@@ -1,8 +1,10 @@
 package dev.bourse.simulation.backtest;
 
 import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.OrderType;
+import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.market.message.Signal;
 import java.math.BigDecimal;
@@ -81,6 +83,27 @@ final class OwnOrder {
     /** The stop price that it waits for, or 0. */
     long stopPrice() {
         return triggered ? 0 : terms.triggerPrice();
+    }
+
+    /**
+     * Why it cannot be changed while it is outside the core, or NULL_VAL. As in the core, a change adds no kind of term.
+     * An order for an amount has no quantity before the core has seen it.
+     */
+    RejectReason refusal(long price, long quantity, long stopPrice, OrderChange change) {
+        if (quantity < 0 || remaining == 0) {
+            return RejectReason.INVALID_QUANTITY;
+        } else if (price != 0 && terms.price() == 0) {
+            return RejectReason.INVALID_PRICE;
+        } else if (stopPrice != 0 && stopPrice() == 0) {
+            return RejectReason.INVALID_STOP_PRICE;
+        } else if (change.get(OrderField.DISPLAY_QUANTITY) != 0 && terms.get(OrderField.DISPLAY_QUANTITY) == 0) {
+            return RejectReason.INVALID_DISPLAY_QUANTITY;
+        } else if (change.get(OrderField.EXPIRE_TIME) != 0 && terms.timeInForce() != TimeInForce.GTD) {
+            return RejectReason.INVALID_EXPIRE_TIME;
+        } else if (change.isTrailing() && (triggered || !terms.isTrailing())) {
+            return RejectReason.INVALID_TRAIL;
+        }
+        return change.isBracket() && !terms.isBracket() ? RejectReason.INVALID_BRACKET : RejectReason.NULL_VAL;
     }
 
     void set(OrderField field, long value) {

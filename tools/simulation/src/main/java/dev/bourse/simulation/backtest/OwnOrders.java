@@ -205,8 +205,8 @@ final class OwnOrders extends OutputObserver {
             end(order, Event.CANCELLED, word(CancelReason.REPLACED_BELOW_FILLED));
         } else if (order.isInCore()) {
             replaceInCore(order, price, quantity, stopPrice, further);
-        } else if (quantity < 0 || (price != 0 && order.terms.price() == 0)) {
-            refuseChange(order, quantity < 0 ? RejectReason.INVALID_QUANTITY : RejectReason.INVALID_PRICE);
+        } else if (order.refusal(price, quantity, stopPrice, further) != RejectReason.NULL_VAL) {
+            refuseChange(order, order.refusal(price, quantity, stopPrice, further));
         } else {
             order.terms = order.terms.with(further);
             changed(order, limit, open, stopPrice);
