@@ -151,10 +151,7 @@ public final class FileMarket {
 
     /** Sets the last price of an instrument after the last tick, such as the mid if it has no trades. */
     public void mark(Instrument instrument, BigDecimal price) {
-        FileVenue venue = venue(instrument);
-        account.mark(venue.holding(), price);
-        account.measure();
-        venue.mid(price);
+        venue(instrument).mid(price);
     }
 
     /**
@@ -219,7 +216,7 @@ public final class FileMarket {
             opening.venue().payDividends(opening.end() - 1);
             opening.venue().expectBar(now, opening.end());
         }
-        broker.arriveBefore(id -> venues.get(id - 1).barEnd());
+        broker.arriveBefore(id -> venues.get(id - 1).barClose());
         openings.forEach(opening -> opening.venue().resume());
         openings.forEach(opening -> opening.venue().mark(opening.price()));
         account.measure();
