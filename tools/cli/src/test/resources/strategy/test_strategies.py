@@ -115,6 +115,14 @@ class DailyBars(Market):
         self.assertEqual([(1, "buy", 10, 102), (1, "buy", 1, 102)], strategy.fills)
         self.assertEqual(({}, 2), (strategy.orders, [event for event, _ in strategy.events].count("change-rejected")))
 
+    def test_sales_that_must_not_be_short_cannot_sell_the_same_shares_twice(self):
+        def sell(s):
+            return s.sell("ACME", 10, 500, sellShort=False)
+
+        strategy = self.acme({1: lambda s: s.buy("ACME", 10), 2: lambda s: [sell(s), sell(s)],
+                              3: lambda s: [s.cancel_all(), sell(s)]})
+        self.assertEqual((["4"], 1), (list(strategy.orders), strategy.events.count(("rejected", "insufficient-shares"))))
+
     def test_a_strategy_knows_its_symbols_and_cannot_choose_them_too_late(self):
         self.assertEqual(("ACME", "BOLT"), tuple(sorted(self.play(Script()).symbols)))
         with self.assertRaisesRegex(ValueError, "bars: on_start is too late"):
@@ -205,6 +213,13 @@ class Replay(Market):
             "34200,1,1,100,100000,1\n34200,1,2,100,100500,-1\n34210,1,3,100,100000,1\n"
             "34220,4,1,60,100000,1\n34230,4,1,40,100000,1\n34240,4,3,100,100000,1\n34250,3,2,100,100500,-1\n")
         super().setUpClass()
+
+    def test_what_an_own_order_has_taken_is_gone(self):
+        strategy = self.play(Watcher(), seconds=5)
+        for _ in range(3):
+            strategy.buy("ACME", 60, "10.05", timeInForce="ioc")
+            self.market.run(10)
+        self.assertEqual((100, []), (strategy.position("ACME"), strategy.book.asks))
 
     def test_an_own_order_waits_behind_earlier_ones_and_before_later_ones(self):
         strategy = self.play(Watcher(), seconds=5)

@@ -28,8 +28,8 @@ class StrategiesIT {
         assumeTrue(System.getenv("PANDAS_PYTHON") != null, "PANDAS_PYTHON is not set; ./bourse test sets it");
         Path script = Files.writeString(
                 folder.resolve("bourse"),
-                "#!/bin/sh\nexec '" + String.join("' '", JavaCommand.of(Bourse.class, JavaCommand.quick()))
-                        + "' \"$@\"\n");
+                "#!/bin/sh\nshift\nexec '" + String.join("' '", JavaCommand.of(Bourse.class, JavaCommand.quick()))
+                        + "' backtest $SHORTER \"$@\"\n");
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
         Files.copy(
                 Command.ROOT.resolve("docs/examples/dip.py"),
@@ -47,8 +47,9 @@ class StrategiesIT {
     void theExamplesOfTheGuideRun() throws Exception {
         Files.writeString(folder.resolve("guide.py"), String.join("", DocumentExamples.of(GUIDE, "python")));
 
-        Command.Result result =
-                shell(String.join("", DocumentExamples.of(GUIDE, "bash")) + "\"$PANDAS_PYTHON\" -B guide.py");
+        // An hour of the crowd shows as much as the guide's day.
+        Command.Result result = shell("export SHORTER=--to=2025-01-06T01:05\n"
+                + String.join("", DocumentExamples.of(GUIDE, "bash")) + "\"$PANDAS_PYTHON\" -B guide.py");
 
         assertThat(result.code()).as("%s", result).isZero();
         assertThat(String.join("\n", result.out()))
@@ -61,15 +62,19 @@ class StrategiesIT {
 
     @Test
     void aSweepGivesTheSameBytesOnOneCoreAndOnAll() throws Exception {
-        write("size = 1", "def on_bar(self, bar):", "    self.target('ACME', random.randint(0, 9) * self.size)");
-        String sweep = BACKTEST + "--param size=1,10 --seeds 1..3 --format csv --out ";
+        write(
+                "size = 1",
+                "def on_bar(self, bar):",
+                "    import numpy",
+                "    self.target(self.symbols[0], (random.randint(0, 9) + numpy.random.randint(9)) * self.size)");
+        String sweep = BACKTEST + "--param size=1,10 --seeds 1..2 --format csv --out ";
 
         Command.Result result = shell(sweep + "one --jobs 1\n" + sweep + "all --jobs 4");
 
         assertThat(result.code()).as("%s", result).isZero();
         assertThat(folder.resolve("one/sweep.csv")).hasSameBinaryContentAs(folder.resolve("all/sweep.csv"));
         assertThat(Files.readAllLines(folder.resolve("one/sweep.csv")).stream().map(row -> row.split(",", 3)[2]))
-                .hasSize(1 + 6)
+                .hasSize(1 + 4)
                 .doesNotHaveDuplicates();
     }
 

@@ -114,7 +114,7 @@ final class StrategyAgainstSocket {
         try (PythonPackage python = new PythonPackage("python3")) {
             new StrategyProcess(python, file, Duration.ofMinutes(1), true).run(Map.of(), 0, link -> {
                 StrategyRequest.read(link);
-                link.write("{\"time\":0,\"seed\":0,\"instruments\":[]}");
+                link.write("{\"time\":0,\"seed\":0,\"symbols\":[],\"instruments\":[]}");
                 while (link.read().isEmpty()) {
                     link.write("");
                 }

@@ -4,7 +4,6 @@ import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.exchange.protocol.Side;
 import dev.bourse.gateway.model.OrderSteps;
 import dev.bourse.gateway.model.Step;
 import dev.bourse.gateway.order.Fields;
@@ -87,13 +86,7 @@ final class StrategyOrders {
                                 .multiply(step));
             }
             NewOrder order = OrderReader.read(new Fields(body), instrument, 0);
-            BigDecimal owned = broker.account().position(instrument.id());
-            if (order.side() == Side.SELL
-                    && !mayGoShort
-                    && instrument.listed().quantity(order.quantity()).compareTo(owned) > 0) {
-                throw Rejections.problem(RejectReason.INSUFFICIENT_SHARES);
-            }
-            note(new Own(name, broker.place(order), instrument));
+            note(new Own(name, broker.place(order, mayGoShort), instrument));
         } catch (Problem problem) {
             refuse(name, instrument.listed().symbol(), "rejected", problem);
         }

@@ -113,6 +113,7 @@ public final class StrategyProcess {
                     process.destroyForcibly();
                 } else if (waited >= limit.toMillis() && !hung) {
                     hung = true;
+                    process.descendants().forEach(ProcessHandle::destroyForcibly);
                     // The handle leaves the input open, whose end would stop the strategy without a traceback.
                     process.toHandle().destroy();
                 }

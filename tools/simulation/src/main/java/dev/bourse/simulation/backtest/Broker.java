@@ -122,8 +122,14 @@ public final class Broker {
 
     /** Sends an order, and returns its number. A sale of more than the position is a short sale. */
     public long place(NewOrder order) {
+        return place(order, true);
+    }
+
+    /** @param mayGoShort if false, a sale is rejected unless the position covers it and all other open sales */
+    public long place(NewOrder order, boolean mayGoShort) {
         check(order.instrumentId());
         OwnOrder own = new OwnOrder(orders.nextNumber(), 0, order, cause);
+        own.mayGoShort = mayGoShort;
         open.put(own.number, own);
         send(order.instrumentId(), new Place(own));
         return own.number;

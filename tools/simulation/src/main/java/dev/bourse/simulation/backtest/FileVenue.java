@@ -340,7 +340,9 @@ final class FileVenue implements OrderRoute {
             sent = false;
             withdrawTakers();
             for (OwnOrder order : round < MAX_ROUNDS ? List.copyOf(open) : List.<OwnOrder>of()) {
-                if (!order.isInCore() && !order.terms.isForAuction()) {
+                // An earlier order of this round can have ended it.
+                if (!order.isInCore() && !order.terms.isForAuction() && open.contains(order)) {
+                    broker.orders().triggerOutside(order, Math.floorDiv(last + grid.tick() / 2, grid.tick()));
                     sent |= meet(order, order.isBuy() ? seller : buyer);
                 }
             }

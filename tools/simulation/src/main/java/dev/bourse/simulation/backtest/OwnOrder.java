@@ -37,6 +37,8 @@ final class OwnOrder {
     /** Whether it trades to a position, and so takes as much as the account can afford. */
     boolean isTarget;
 
+    boolean mayGoShort = true;
+
     BigDecimal exactFee = BigDecimal.ZERO;
 
     OwnOrder(long number, long parent, NewOrder terms, Optional<Signal> signal) {

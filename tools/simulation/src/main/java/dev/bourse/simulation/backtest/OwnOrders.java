@@ -102,9 +102,21 @@ final class OwnOrders extends OutputObserver {
         of(order.instrumentId()).add(order);
         if (repeated) {
             refuse(order, RejectReason.DUPLICATE_CLIENT_ORDER_ID);
+        } else if (!order.mayGoShort && !order.isBuy() && isOversold(order.instrumentId())) {
+            refuse(order, RejectReason.INSUFFICIENT_SHARES);
         } else {
             routes.apply(order.instrumentId()).enter(order);
         }
+    }
+
+    /** An order for an amount has no quantity yet, and counts as one lot. */
+    private boolean isOversold(int instrumentId) {
+        Holding holding = account.holding(instrumentId);
+        long offered = of(instrumentId).stream()
+                .filter(order -> !order.isBuy())
+                .mapToLong(order -> Math.max(1, order.remaining))
+                .sum();
+        return offered > holding.lots(holding.position());
     }
 
     /**
@@ -248,6 +260,16 @@ final class OwnOrders extends OutputObserver {
         order.terms = after.build();
         order.remaining = remaining;
         tell(order, Event.REPLACED, "");
+    }
+
+    /** Lets the stop leg of a one-cancels-other order take over outside the core, if a price in ticks reaches it. */
+    void triggerOutside(OwnOrder order, long last) {
+        long stop = order.stopPrice();
+        if (order.accepted && order.terms.isOco() && stop != 0 && (order.isBuy() ? last >= stop : last <= stop)) {
+            order.triggered = true;
+            tell(order, Event.TRIGGERED, "");
+            changed(order, order.terms.ocoLimitPrice(), order.remaining, 0);
+        }
     }
 
     /** Ends an order that is not in the core. */

@@ -119,6 +119,17 @@ class FileMarketTest implements BacktestListener {
     }
 
     @Test
+    void aStopLegTriggersWhileItsLimitWaitsForMoreVolume() {
+        trade(100, 1);
+        place(limit(Side.SELL, 10, 99).set(OrderField.OCO_STOP_PRICE, 95));
+        trade(100, 4);
+        trade(90, 100);
+        trade(90, 100);
+
+        assertThat(events).containsExactly("1: -4 at 100", "1: -6 at 90");
+    }
+
+    @Test
     void aBreakoutIsStoppedOutBeforeItsProfit() {
         place(bracket(stop(Side.BUY, 10, 105).type(OrderType.STOP_LIMIT).price(108), 115, 95));
         bar(100, 120, 90, 118);
