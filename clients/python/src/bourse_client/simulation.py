@@ -236,14 +236,15 @@ class Simulation(Run):
 
     def __init__(self, *files: str | Path, **options: Any) -> None:
         self._folder = tempfile.TemporaryDirectory(prefix="bourse")
-        self._out = Path(options.pop("out", None) or Path(self._folder.name, "result"))
+        options = _with_results(options, self._folder.name)
+        self._out = options["out"]
         address = str(Path(self._folder.name, "socket"))
         with socket.socket(socket.AF_UNIX) as server:
             server.bind(address)
             server.listen()
             server.settimeout(0.1)
             self._process = subprocess.Popen(
-                _command(files, {**options, "out": self._out, "serve": address}), stdout=subprocess.DEVNULL)
+                _command(files, {**options, "serve": address}), stdout=subprocess.DEVNULL)
             while True:
                 try:
                     self._connection = server.accept()[0]
@@ -287,12 +288,22 @@ def backtest(strategy: Strategy | str | Path, *files: str | Path, **options: Any
         with Simulation(*files, **options) as simulation:
             simulation.start(strategy)
             return simulation.finish()
+    if not isinstance(strategy, (str, Path)):
+        raise ValueError(f"strategy: {strategy!r} is not allowed, allowed is a file or an object, such as Dip()")
     with tempfile.TemporaryDirectory(prefix="bourse") as folder:
-        options = {"out": Path(folder, "result"), **options, "strategy": strategy}
+        options = {**_with_results(options, folder), "strategy": strategy}
         done = subprocess.run(_command(files, options), stdout=subprocess.DEVNULL)
         if done.returncode not in (0, _ROWS_DROPPED):
             raise SimulationError(f"bourse has ended with the code {done.returncode}, see its message above")
         return Results(options["out"])
+
+
+def _with_results(options: Json, folder: str) -> Json:
+    """The DataFrames come from CSV, so other formats are only worth their time in a folder that stays."""
+    options = _given(**options)
+    if "csv" not in _text(options.get("format", "csv")).lower():
+        raise ValueError(f"format: {options['format']!r} is not allowed, allowed is a list with csv")
+    return options if "out" in options else {"out": Path(folder, "result"), "format": "csv", **options}
 
 
 def _command(files: Iterable[str | Path], options: Json) -> list[str]:

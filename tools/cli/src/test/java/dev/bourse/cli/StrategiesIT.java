@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Strategies in Python, from the command line and from Python. */
 class StrategiesIT {
     private static final String GUIDE = "guides/strategies.md";
-    private static final String BACKTEST = "./bourse backtest days.csv --strategy own.py ";
+    private static final String BACKTEST = "./bourse backtest days.csv --strategy own.py --format csv ";
 
     @TempDir
     static Path folder;
@@ -67,7 +67,7 @@ class StrategiesIT {
                 "def on_bar(self, bar):",
                 "    import numpy",
                 "    self.target(self.symbols[0], (random.randint(0, 9) + numpy.random.randint(9)) * self.size)");
-        String sweep = BACKTEST + "--param size=1,10 --seeds 1..2 --format csv --out ";
+        String sweep = BACKTEST + "--param size=1,10 --seeds 1..2 --out ";
 
         Command.Result result = shell(sweep + "one --jobs 1\n" + sweep + "all --jobs 4");
 

@@ -118,6 +118,9 @@ final class StrategyAgainstSocket {
                 while (link.read().isEmpty()) {
                     link.write("");
                 }
+                // At its end, a strategy asks for its cash and equity.
+                link.write("[0,0]");
+                link.read();
                 link.write("{}");
                 return true;
             });
