@@ -38,7 +38,7 @@ class TutorialsIT {
             call() { curl -s -H "Authorization: Bearer $TOKEN" -H 'Content-Type: application/json' "$@"; }
             KEY=$(call $API/keys -d '{"label":"revert","scopes":["read","trade"]}')
             export BOURSE_KEY=$(jq -r .key <<< "$KEY") BOURSE_SECRET=$(jq -r .secret <<< "$KEY")
-            %s --url http://localhost:8080 &
+            COMMAND --url http://localhost:8080 &
             for _ in $(seq 1000); do
               call $API/positions | jq -e '.positions[0].boughtQuantity // "0" | . != "0"' && echo has bought && break
               kill -0 $!
@@ -104,7 +104,7 @@ class TutorialsIT {
         assertThat(follow("start/quant.md", "jq", "python3")).containsSubsequence(shown);
         assertThat(Command.ROOT.resolve("docs/start/quant.md")).content().containsSubsequence(shown);
         assertThat(shell(
-                        TRADE_ON_THE_PAGE.formatted(DocumentExamples.of("start/quant.md", "sh")
+                        TRADE_ON_THE_PAGE.replace("COMMAND", DocumentExamples.of("start/quant.md", "sh")
                                 .getFirst()
                                 .strip()),
                         folder,
