@@ -130,7 +130,10 @@ final class StrategyOrders {
     }
 
     private void refuse(String name, String symbol, String event, Problem problem) {
-        begin("order", name, symbol, broker.now()).text(event).text(text(problem)).end();
+        begin("order", name, symbol, broker.now())
+                .text(event)
+                .text(text(problem))
+                .end();
     }
 
     private static String text(Problem problem) {

@@ -88,8 +88,8 @@ final class OwnOrder {
     }
 
     /**
-     * Why it cannot be changed while it is outside the core, or NULL_VAL. As in the core, a change adds no kind of term.
-     * An order for an amount has no quantity before the core has seen it.
+     * Why it cannot be changed while it is outside the core, or NULL_VAL. As in the core, a change adds no kind of
+     * term. An order for an amount has no quantity before the core has seen it.
      */
     RejectReason refusal(long price, long quantity, long stopPrice, OrderChange change) {
         if (quantity < 0 || remaining == 0) {
