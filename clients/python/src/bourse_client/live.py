@@ -13,7 +13,7 @@ from decimal import Decimal
 from typing import Any
 
 from .client import Bourse, Json, Problem, _Backoff, _problem, _Stream
-from .strategy import BAR_SECONDS, Desk, Event, Strategy, _some, subscription
+from .strategy import BAR_SECONDS, Desk, Event, Strategy, _decimal, _some, subscription
 
 _WAITING_EVENTS = 10_000
 # The bars of one close arrive one by one. The strategy gets them together, after so many seconds.
@@ -38,6 +38,7 @@ class _LiveMarket:
                 raise ValueError(f"symbol: {symbol!r} is not allowed, allowed are {_some(self._instruments)}")
         self._events: queue.Queue[Event | BaseException] = queue.Queue(_WAITING_EVENTS)
         self._refusals: list[Event] = []
+        self._cancelled: set[str] = set()  # Their events are still to come.
         self._books: dict[str, Event] = {}
         self._books_lock = threading.Lock()
         self._money: tuple[float, tuple[float, float]] | None = None
@@ -108,13 +109,17 @@ class _LiveMarket:
 
     def send(self, command: list[Any]) -> None:
         kind, subject = command[0], command[1]
+        self._cancelled.intersection_update(self._desk.orders)
         try:
             if kind == "place":
-                self._bourse.call("POST", "/v1/order", subject, repeatable=True)
+                self._bourse.call("POST", "/v1/order", self._short_if_needed(subject), repeatable=True)
             elif kind == "cancel-all":
                 self._bourse.cancel_all(subject)
+                self._cancelled.update(name for name, order in self._desk.orders.items()
+                                       if subject in (None, order.symbol))
             elif kind == "cancel":
                 self._bourse.cancel(_reference(subject))
+                self._cancelled.add(subject)
             else:
                 self._bourse.replace(_reference(subject), **command[2])
         except Problem as problem:
@@ -125,6 +130,15 @@ class _LiveMarket:
                 order = self._desk.orders[subject["clientOrderId"] if kind == "place" else subject]
                 event = "rejected" if kind == "place" else "change-rejected"
                 self._refusals.append(["order", order.id, order.symbol, _now(), event, str(problem)])
+
+    def _short_if_needed(self, order: Json) -> Json:
+        """An account that may not sell short is refused every order with `sellShort`, even one that it can cover."""
+        self._cancelled.discard(order["clientOrderId"])
+        offered = sum(_decimal("quantity", each.quantity) for each in self._desk.orders.values()
+                      if each.symbol == order["symbol"] and each.side == "sell" and each.id not in self._cancelled)
+        position = self._desk.positions.get(order["symbol"], 0)
+        covered = position > 0 and offered <= position
+        return {name: value for name, value in order.items() if name != "sellShort" or not covered}
 
     def money(self) -> tuple[float, float]:
         if self._money is None or time.monotonic() > self._money[0]:

@@ -5,12 +5,14 @@ import sys
 import unittest
 from decimal import Decimal
 from pathlib import Path
+from unittest import mock
 
 import gymnasium
 import numpy
 from gymnasium.utils.env_checker import check_env
 
 from bourse_client import Simulation, SimulationError, Strategy
+from bourse_client.live import _LiveMarket
 from bourse_client.strategy import load
 
 DAY = 86_400_000_000
@@ -190,6 +192,18 @@ class Loading(unittest.TestCase):
         Path("strategy.py").write_text("from bourse_client import Strategy\nclass Base(Strategy): size = 3")
         sys.path_importer_cache.clear()
         self.assertEqual(3, pickle.loads(pickle.dumps(self.load("from strategy import Base\nclass Own(Base): pass"))).size)
+
+
+class Live(unittest.TestCase):
+    def test_shares_of_a_cancelled_offer_are_offered_again_without_a_short_sale(self):
+        bourse, strategy = mock.Mock(), Strategy()
+        bourse.instruments.return_value = [{"symbol": "ACME", "tickSize": "0.01", "lotSize": "1"}]
+        _LiveMarket(strategy, bourse)._desk.note([["position", "ACME", "10"]])
+        strategy.sell("ACME", 10, 101)
+        strategy.cancel_all()
+        strategy.sell("ACME", 10, 102)
+        strategy.sell("ACME", 10, 103)
+        self.assertEqual([False, False, True], ["sellShort" in call.args[2] for call in bourse.call.call_args_list])
 
 
 class Watcher(Script):
