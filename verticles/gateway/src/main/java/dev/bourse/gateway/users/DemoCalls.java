@@ -118,10 +118,10 @@ final class DemoCalls implements SimulatedAccounts {
         if (!gateway.simulated() || !address.isLoopback()) {
             throw Problem.of(ErrorCode.DEMO_CLOSED);
         }
+        rateLimit.admit(address.counted(), clock.monotonicNanos());
         if (currencies().isEmpty()) {
             throw Problem.of(ErrorCode.UNKNOWN_ASSET, "The market has no currency yet");
         }
-        rateLimit.admit(address.counted(), clock.monotonicNanos());
         String name = PREFIX + Integer.toHexString(random.nextInt());
         Principal trader = Principal.ofSession(name, Role.TRADER, name);
         return changes.create(User.created(name, Role.TRADER, clock.millis(), passwords.unmatchable(), true))
