@@ -20,8 +20,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** One switch decides between a simulated and a real market, and no other setting gets around it. */
 class MarketSettingsTest {
     private static final String TOKYO = "zone Asia/Tokyo\ndays monday-friday\nsession 09:00-15:30\n";
-    private static final String OFFER = "id,timestamp,exchange_timestamp,price,volume,action,direction\n"
-            + "1,1777689383000,1777689383000,70000.0,0.5,created,ask\n";
+    private static final String OFFER = """
+        id,timestamp,exchange_timestamp,price,volume,action,direction
+        1,1777689383000,1777689383000,70000.0,0.5,created,ask
+        """;
 
     @TempDir
     private Path folder;
