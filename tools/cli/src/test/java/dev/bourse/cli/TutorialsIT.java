@@ -104,9 +104,11 @@ class TutorialsIT {
         assertThat(follow("start/quant.md", "jq", "python3")).containsSubsequence(shown);
         assertThat(Command.ROOT.resolve("docs/start/quant.md")).content().containsSubsequence(shown);
         assertThat(shell(
-                        TRADE_ON_THE_PAGE.replace("COMMAND", DocumentExamples.of("start/quant.md", "sh")
-                                .getFirst()
-                                .strip()),
+                        TRADE_ON_THE_PAGE.replace(
+                                "COMMAND",
+                                DocumentExamples.of("start/quant.md", "sh")
+                                        .getFirst()
+                                        .strip()),
                         folder,
                         market))
                 .containsSubsequence("Revert trades at", "has bought", "open orders: 0");

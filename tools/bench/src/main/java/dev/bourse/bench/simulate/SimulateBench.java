@@ -6,7 +6,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code bourse bench simulate}: what a simulation costs beyond the work that it cannot avoid. */
-@Command(name = "simulate", description = "A simulated market beside the bare core, and a strategy beside an empty socket.")
+@Command(
+        name = "simulate",
+        description = "A simulated market beside the bare core, and a strategy beside an empty socket.")
 public final class SimulateBench implements Callable<Integer> {
     private static final int MAX_MINUTES = 240;
 

@@ -157,7 +157,8 @@ public final class BacktestCommand implements Callable<Integer> {
     }
 
     private Stream<String> namesOf(String mixin) {
-        return Objects.requireNonNull(spec().mixins().get(mixin)).options().stream().map(OptionSpec::longestName);
+        return Objects.requireNonNull(spec().mixins().get(mixin)).options().stream()
+                .map(OptionSpec::longestName);
     }
 
     private void refuse(boolean condition, List<String> options, String where) {
