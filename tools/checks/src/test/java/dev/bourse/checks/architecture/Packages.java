@@ -155,6 +155,8 @@ final class Packages {
         "dev.bourse.cli.develop.TestCommand",
         // A worker thread, which looks for a trade in the stored outputs.
         "dev.bourse.gateway.inprocess.InProcessExchange",
+        // The thread of the simulated participants, and the one that starts their group.
+        "dev.bourse.standalone.participants.GatewayMarket",
         // A worker thread, while a node starts.
         "dev.bourse.exchange.sequencer.SequencerNode",
         // The main thread and the shutdown hook.

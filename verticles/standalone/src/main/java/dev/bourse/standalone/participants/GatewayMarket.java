@@ -172,7 +172,7 @@ final class GatewayMarket implements FlowMarket {
                 answers.add(parts.commands().submit(command));
             }
             await(Future.all(answers));
-            last = answers.getLast().result().lastOutput();
+            last = await(answers.getLast()).lastOutput();
         }
         return last;
     }
