@@ -120,7 +120,7 @@ class BourseIT {
         restore archive         | 1 | archive has no complete backup, name a folder that './bourse backup' has written
         restore /no/x /no/y     | 1 | /no/x
         analyse                 | 2 | analyse needs FILE after it, './bourse analyse --help' shows how
-        backtest x              | 2 | backtest needs --engine after it
+        backtest x              | 2 | backtest needs --strategy with a .py file, or one --engine
         sql x --format=xml      | 2 | --format: 'xml' is not allowed, allowed are table, csv, json, parquet
         sql x --folder=/no/x    | 1 | there is no history in '/no/x'
         match /no/x             | 1 | /no/x: No such file or directory

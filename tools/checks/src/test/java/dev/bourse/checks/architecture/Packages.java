@@ -172,6 +172,8 @@ final class Packages {
         "dev.bourse.platform.cluster.member.MigrationDelay",
         // The main thread of a command.
         "dev.bourse.cli.configure.ConfigCommand",
+        // The main thread and the shutdown hook, while a strategy runs in its own process.
+        "dev.bourse.cli.strategy.TradeCommand",
         "dev.bourse.platform.redis.RedisDump",
         // The main thread of a benchmark, before it measures.
         "dev.bourse.bench.core.ExchangeCorePipeline",

@@ -125,6 +125,11 @@ final class AccountOptions {
                             file.leverage(symbol).orElse(future ? LEVERAGE_OF_FUTURES : invested()),
                             ofSymbols.getOrDefault(symbol, ContractTerms.SHARE.rate())));
         }
+        List<String> unknown = symbols.stream()
+                .filter(symbol -> multiplier == null && file.multiplier(symbol).isEmpty())
+                .filter(symbol -> KnownSymbols.multiplier(symbol).isEmpty() && KnownSymbols.looksLikeFuture(symbol))
+                .toList();
+        described.put("Futures?", unknown.isEmpty() ? "" : some(unknown) + " at 1 a point, see --multiplier");
         describe(new TreeMap<>(contracts));
         return terms.with(contracts, Optional.ofNullable(benchmark), from(terms.calendar()));
     }

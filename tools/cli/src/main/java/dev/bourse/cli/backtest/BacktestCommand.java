@@ -1,5 +1,6 @@
 package dev.bourse.cli.backtest;
 
+import picocli.CommandLine.ParameterException;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.InputFiles;
 import dev.bourse.cli.analyse.NamedEngines;
@@ -133,7 +134,7 @@ public final class BacktestCommand implements Callable<Integer> {
     private void refuseOptionsOfOthers() {
         boolean files = !input.paths().isEmpty();
         if (!isPython() && engines.size() != 1) {
-            throw new IllegalArgumentException(
+            throw new ParameterException(spec().commandLine(),
                     "backtest needs --strategy with a .py file, or one --engine, './bourse backtest --help' shows how");
         }
         refuse(files, List.of("--replay"), "together with files");
@@ -164,7 +165,7 @@ public final class BacktestCommand implements Callable<Integer> {
     private void refuse(boolean condition, List<String> options, String where) {
         for (String option : options) {
             if (condition && spec().commandLine().getParseResult().hasMatchedOption(option)) {
-                throw new IllegalArgumentException(option + " is not allowed " + where);
+                throw new ParameterException(spec().commandLine(), option + " is not allowed " + where);
             }
         }
     }

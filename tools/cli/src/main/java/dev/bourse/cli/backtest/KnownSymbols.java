@@ -99,6 +99,11 @@ final class KnownSymbols {
         return Map.copyOf(values);
     }
 
+    /** Whether a symbol has the form of a future's, whatever its root. */
+    static boolean looksLikeFuture(String symbol) {
+        return symbol.matches("[A-Z]\\w{1,3}[FGHJKMNQUVXZ](\\d|1[1-9]|[23]\\d|20\\d\\d)|\\w{1,4}(=F|\\d!)");
+    }
+
     /** Whether the symbol is that of a US option, which is paid in full. */
     static boolean isOption(String symbol) {
         return OPTION.matcher(symbol).matches() || STRIKE.matcher(symbol).find();

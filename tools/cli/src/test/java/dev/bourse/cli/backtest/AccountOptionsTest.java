@@ -41,6 +41,7 @@ class AccountOptionsTest {
         A          | --benchmark B                                              | --benchmark: 'B' is not allowed
         NQH25      | --quantity 1                                               | Net profit 360.00
         NQH25      | --quantity 1 --multiplier 3                                | Net profit 54.00
+        FDAXH5     | --quantity 1                                               | FDAXH5 at 1 a point, see --multiplier
         A 7203.T   | --quantity 1                                               | several currencies
         A 7203.T   | --quantity 1 --currency USD                                | Add --rate JPY=RATE
         A 7203.T   | --quantity 1 --rate JPY=1/100                              | Net profit 18.18
