@@ -133,7 +133,7 @@ class Run:
 
     def step(self, until: int = NEVER) -> bool:
         """Goes on to the next events, but not beyond a time. Returns False if the market or the strategy has ended."""
-        desk = self._desk
+        desk = self._present or self._desk
         if self._ended or desk.stopped:
             return False
         wake = desk.wake if desk.wake < until else until
@@ -149,11 +149,12 @@ class Run:
             self._send(b"\n")
         line = self._lines.readline()
         self._steps += 1
-        self._checksum = zlib.crc32(line, self._checksum)
-        time, *events = self._parse(line)
+        if self._answers_kept is None:
+            self._checksum = zlib.crc32(line, self._checksum)
+        time, *events = _decode(line.decode())[0] if line[:1] == b"[" else self._parse(line)
         if time >= wake:
             self._wake = NEVER
-        self._ended = bool(events) and events[-1][0] == "end"
+        self._ended = events[-1][0] == "end" if events else False
         desk.deliver(time, events)
         return not (self._ended or desk.stopped)
 

@@ -16,6 +16,7 @@ public final class StrategyLink implements AutoCloseable {
 
     private final SocketChannel socket;
     private final ByteBuffer received = ByteBuffer.allocateDirect(1 << 16).flip();
+    private final ByteBuffer sent = ByteBuffer.allocateDirect(1 << 16);
     /** Odd while the market waits for the strategy. */
     private final AtomicLong turn = new AtomicLong(1);
 
@@ -40,9 +41,11 @@ public final class StrategyLink implements AutoCloseable {
     }
 
     /** Sends a line without its end, after which it is the strategy's turn. */
-    public void write(CharSequence text) {
+    public void write(String text) {
         turn.lazySet(turn.get() | 1);
-        ByteBuffer bytes = ByteBuffer.wrap((text + "\n").getBytes(StandardCharsets.UTF_8));
+        byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
+        ByteBuffer bytes = encoded.length < sent.capacity() ? sent.clear() : ByteBuffer.allocate(encoded.length + 1);
+        bytes.put(encoded).put((byte) '\n').flip();
         try {
             while (bytes.hasRemaining()) {
                 socket.write(bytes);
