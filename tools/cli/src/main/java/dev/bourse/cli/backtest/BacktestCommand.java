@@ -1,6 +1,5 @@
 package dev.bourse.cli.backtest;
 
-import picocli.CommandLine.ParameterException;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.InputFiles;
 import dev.bourse.cli.analyse.NamedEngines;
@@ -29,6 +28,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code bourse backtest}: lets a strategy trade against files, a recording of books, or the crowd. */
@@ -134,7 +134,8 @@ public final class BacktestCommand implements Callable<Integer> {
     private void refuseOptionsOfOthers() {
         boolean files = !input.paths().isEmpty();
         if (!isPython() && engines.size() != 1) {
-            throw new ParameterException(spec().commandLine(),
+            throw new ParameterException(
+                    spec().commandLine(),
                     "backtest needs --strategy with a .py file, or one --engine, './bourse backtest --help' shows how");
         }
         refuse(files, List.of("--replay"), "together with files");
