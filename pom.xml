@@ -33,11 +33,14 @@
     <module>verticles/marketdata</module>
     <module>verticles/gateway</module>
     <module>verticles/fix</module>
+    <module>verticles/binance</module>
     <module>verticles/reporting</module>
     <module>verticles/history</module>
     <module>verticles/simulator</module>
     <module>tools/simulation</module>
     <module>verticles/standalone</module>
+    <module>verticles/sandbox</module>
+    <module>tools/crashtest</module>
     <module>tools/cli/develop</module>
     <module>tools/cli</module>
     <module>tools/chaos</module>
@@ -176,6 +179,9 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-reporting</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-history</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-standalone</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-binance</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-sandbox</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-crashtest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-chaos</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-chaos-venues</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-bench</artifactId><version>${project.version}</version></dependency>

@@ -32,6 +32,14 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-sandbox</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-crashtest</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-simulation</artifactId>
     </dependency>
     <dependency>

@@ -64,6 +64,10 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-binance</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-reporting</artifactId>
     </dependency>
     <dependency>

@@ -1,0 +1,5 @@
+/** A door that is compatible with Binance's spot API. */
+@NullMarked
+package dev.bourse.binance;
+
+import org.jspecify.annotations.NullMarked;

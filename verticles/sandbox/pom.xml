@@ -1,0 +1,57 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.bourse</groupId>
+    <artifactId>bourse</artifactId>
+    <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>bourse-sandbox</artifactId>
+  <name>Bourse sandbox</name>
+
+  <properties>
+    <skipTests>${side-tests.skip}</skipTests>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-standalone</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-binance</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-platform</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Other people's clients, with which the tests of this module and of the crash test trade. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>binance-clients</id>
+            <phase>generate-test-resources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <executable>${maven.multiModuleProjectDirectory}/clients/binance/install</executable>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
