@@ -24,22 +24,29 @@ import org.slf4j.LoggerFactory;
 public final class FixGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(FixGroup.class);
 
-    private final GatewayGroup gateway;
-    private final boolean ownGateway;
+    private final Supplier<GatewayParts> gateway;
+    private final Optional<GatewayGroup> own;
     private volatile Health.Status liveness = Health.Status.up("running");
     private volatile Supplier<Future<?>> stop = Future::succeededFuture;
     private volatile Optional<HostPort> bound = Optional.empty();
 
     /** Starts a gateway of its own, which has no other port. */
     public FixGroup() {
-        gateway = new GatewayGroup();
-        ownGateway = true;
+        GatewayGroup started = new GatewayGroup();
+        gateway = started::parts;
+        own = Optional.of(started);
     }
 
     /** Uses a gateway of this process, which is deployed before this group and stopped after it. */
     public FixGroup(GatewayGroup gateway) {
-        this.gateway = gateway;
-        ownGateway = false;
+        this.gateway = gateway::parts;
+        own = Optional.empty();
+    }
+
+    /** Uses a gateway that runs already, and is stopped after this group. */
+    public FixGroup(GatewayParts parts) {
+        gateway = () -> parts;
+        own = Optional.empty();
     }
 
     @Override
@@ -50,9 +57,9 @@ public final class FixGroup implements Group {
     @Override
     public void check(Settings settings) {
         FixOptions.from(settings);
-        if (ownGateway) {
+        if (own.isPresent()) {
             folder(settings);
-            gateway.check(settings);
+            own.get().check(settings);
         }
     }
 
@@ -64,21 +71,21 @@ public final class FixGroup implements Group {
     /** Starts without a cluster. */
     public Future<?> deploy(Clock clock, Telemetry telemetry, Settings settings) {
         FixOptions options = FixOptions.from(settings);
-        Future<?> ready = ownGateway
-                ? gateway.deployWithoutPorts(clock, telemetry, settings, folder(settings))
+        Future<?> ready = own.isPresent()
+                ? own.get().deployWithoutPorts(clock, telemetry, settings, folder(settings))
                 : Future.succeededFuture();
         return ready.compose(deployed -> onGateway(() -> {
-                    GatewayParts parts = gateway.parts();
-                    FixService market = new MarketService(parts, clock, telemetry);
+                    GatewayParts parts = gateway.get();
+                    FixService market = new MarketService(parts, telemetry);
                     FixAcceptor acceptor = new FixAcceptor(parts, options, List.of(market), clock, telemetry);
                     stop = () -> onGateway(acceptor::stop);
                     Future<?> checked = acceptor.checkStore();
                     telemetry.health().live("fix", () -> liveness);
-                    if (ownGateway) {
+                    if (own.isPresent()) {
                         checked.onFailure(unfit -> liveness = Health.Status.down(String.valueOf(unfit.getMessage())));
                     }
                     // A process of its own starts without the exchange, and ends later if the stores do not fit.
-                    return ownGateway ? acceptor.listen() : checked.compose(fit -> acceptor.listen());
+                    return own.isPresent() ? acceptor.listen() : checked.compose(fit -> acceptor.listen());
                 }))
                 .onSuccess(port -> {
                     bound = Optional.of(options.address().withPort(port));
@@ -98,7 +105,8 @@ public final class FixGroup implements Group {
 
     @Override
     public Future<?> stop() {
-        return stop.get().transform(stopped -> ownGateway ? gateway.stop().mapEmpty() : Future.succeededFuture());
+        return stop.get()
+                .transform(stopped -> own.isPresent() ? own.get().stop().mapEmpty() : Future.succeededFuture());
     }
 
     private static Path folder(Settings settings) {
@@ -106,9 +114,6 @@ public final class FixGroup implements Group {
     }
 
     private <T> Future<T> onGateway(Supplier<Future<T>> work) {
-        return Future.future(done -> gateway.parts()
-                .context()
-                .runOnContext(called ->
-                        Future.succeededFuture().compose(begun -> work.get()).onComplete(done)));
+        return gateway.get().call(work);
     }
 }

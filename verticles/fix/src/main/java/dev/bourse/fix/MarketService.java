@@ -16,7 +16,6 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
-import dev.bourse.platform.time.Clock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
@@ -56,14 +55,14 @@ final class MarketService implements FixService {
     private @Nullable ModelHost<MarketModel> host;
     private boolean running;
 
-    MarketService(GatewayParts gateway, Clock clock, Telemetry telemetry) {
+    MarketService(GatewayParts gateway, Telemetry telemetry) {
         context = gateway.context();
         exchange = gateway.exchange();
         hosts = () -> new ModelHost<>(
                 gateway.outputs(),
                 new ModelSnapshots("fixmarket", gateway.snapshots()),
                 () -> new MarketModel(LIMITS, new MarketListener() {}),
-                clock,
+                gateway.marketClock(),
                 2);
         postponed = telemetry.counter("fix.market.postponed", "rounds of market data that slow FIX clients skipped");
     }

@@ -50,7 +50,7 @@ public final class GatewayGroup implements Group {
     public static final String MARKET = "The market is ";
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayGroup.class);
-    private static final String NAME = "gateway";
+    static final String NAME = "gateway";
     private static final int WORKERS = 4;
     private static final int STORED_OUTPUTS = 1_000_000;
 
@@ -159,13 +159,13 @@ public final class GatewayGroup implements Group {
             case SEQUENCER -> {
                 ModelSnapshots snapshots = snapshots(options.model().snapshots(), telemetry);
                 SequencerLink link = link(options, address, snapshots, clock, telemetry);
-                yield new GatewayServer.ExchangeAccess(link, link, snapshots, readers);
+                yield new GatewayServer.ExchangeAccess(link, link, snapshots, readers, clock);
             }
             case IN_PROCESS -> {
                 LOG.warn("the exchange runs inside this process without a journal, its data is lost at the end");
                 InProcessExchange exchange = new InProcessExchange(clock, STORED_OUTPUTS);
                 yield new GatewayServer.ExchangeAccess(
-                        exchange, exchange, snapshots(SnapshotOptions.none(), telemetry), exchange::read);
+                        exchange, exchange, snapshots(SnapshotOptions.none(), telemetry), exchange::read, clock);
             }
         };
     }

@@ -6,7 +6,10 @@ import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.restore.StoreChecks;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.function.Supplier;
 
 /**
  * The parts of a running gateway, with which another module offers a further protocol. Use them on its context.
@@ -14,6 +17,7 @@ import io.vertx.core.Context;
  * @param outputs opens further readers of the exchange's outputs, on any thread
  * @param snapshots for further models, which share the folder
  * @param stores checks that a further store belongs to the exchange
+ * @param marketClock the time of the exchange, which differs from that of clients only in a sandbox
  */
 public record GatewayParts(
         Context context,
@@ -23,4 +27,11 @@ public record GatewayParts(
         SnapshotOptions snapshots,
         AccountAccess accounts,
         ClientAdmission admission,
-        StoreChecks stores) {}
+        StoreChecks stores,
+        Clock marketClock) {
+    /** Does some work on the context. Thread-safe. */
+    public <T> Future<T> call(Supplier<Future<T>> work) {
+        return Future.future(done -> context.runOnContext(
+                called -> Future.succeededFuture().compose(begun -> work.get()).onComplete(done)));
+    }
+}

@@ -1,6 +1,7 @@
 package dev.bourse.gateway;
 
 import dev.bourse.exchange.follow.ModelSnapshots;
+import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.accounts.AccountsFeature;
@@ -20,8 +21,10 @@ import dev.bourse.gateway.firms.FirmsFeature;
 import dev.bourse.gateway.market.MarketDefinition;
 import dev.bourse.gateway.market.MarketFeature;
 import dev.bourse.gateway.market.MarketUpdate;
+import dev.bourse.gateway.memory.MemoryStores;
 import dev.bourse.gateway.port.CheckedStore;
 import dev.bourse.gateway.port.Exchange;
+import dev.bourse.gateway.port.GatewayStores;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.gateway.proposals.ProposalsFeature;
@@ -31,6 +34,7 @@ import dev.bourse.gateway.restore.RedisStore;
 import dev.bourse.gateway.restore.StoreChecks;
 import dev.bourse.gateway.restore.UsersStore;
 import dev.bourse.gateway.routing.RoutingFeature;
+import dev.bourse.gateway.storage.Folder;
 import dev.bourse.gateway.storage.GatewayDatabase;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.gateway.trading.TradingFeature;
@@ -38,6 +42,7 @@ import dev.bourse.gateway.users.RandomIds;
 import dev.bourse.gateway.users.SimulatedAccounts;
 import dev.bourse.gateway.users.UsersFeature;
 import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
@@ -51,6 +56,7 @@ import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -67,7 +73,10 @@ public final class GatewayServer extends VerticleBase {
     private static final Duration REDIS_TIMEOUT = Duration.ofSeconds(5);
 
     private final GatewayOptions options;
-    private final Storage storage;
+    private final GatewayStores stores;
+    private final Secret secret;
+    private final Optional<DurableStores> durable;
+    private final Function<Vertx, Future<Contract>> contracts;
     private final ExchangeAccess access;
     private final Clock clock;
     private final Telemetry telemetry;
@@ -75,7 +84,7 @@ public final class GatewayServer extends VerticleBase {
     private final Optional<Node> node;
     private @Nullable OutputQueue queue;
     private @Nullable ExchangeService exchangeService;
-    private @Nullable GatewayDatabase database;
+    private @Nullable Authentication authentication;
     private @Nullable UsersFeature users;
     private volatile @Nullable UsersStore ofUsers;
 
@@ -92,9 +101,17 @@ public final class GatewayServer extends VerticleBase {
      * @param commands accepts commands
      * @param outputs sends the outputs to the model
      * @param snapshots snapshots of the model
+     * @param clock the time of the exchange
      */
     record ExchangeAccess(
-            Exchange commands, Outputs outputs, ModelSnapshots snapshots, FollowedOutputs.Source readers) {}
+            Exchange commands,
+            Outputs outputs,
+            ModelSnapshots snapshots,
+            FollowedOutputs.Source readers,
+            Clock clock) {}
+
+    /** The stores that outlive the process, and so can get out of step with the exchange. */
+    private record DurableStores(GatewayDatabase database, Folder folder) {}
 
     /** @param node the member of the cluster in this process */
     GatewayServer(
@@ -106,12 +123,52 @@ public final class GatewayServer extends VerticleBase {
             SecureRandom random,
             Optional<Node> node) {
         this.options = options;
-        this.storage = storage;
+        secret = storage.secret();
+        GatewayDatabase database = new GatewayDatabase(
+                storage.database(),
+                secret,
+                RandomIds.next(random),
+                options.identity().signatures().maxNonces(),
+                options.storage().auditRetention(),
+                clock);
+        database.measure(telemetry);
+        stores = database;
+        durable = Optional.of(new DurableStores(database, storage.folder()));
+        contracts = own -> Contract.read(own, GatewayApi.GROUP);
         this.access = access;
         this.clock = clock;
         this.telemetry = telemetry;
         this.random = random;
         this.node = node;
+    }
+
+    /** A gateway that keeps nothing outside its process. */
+    GatewayServer(
+            GatewayOptions options,
+            MemoryStores stores,
+            Contract contract,
+            ExchangeAccess access,
+            Clock clock,
+            Telemetry telemetry) {
+        this.options = options;
+        this.stores = stores;
+        this.access = access;
+        this.clock = clock;
+        this.telemetry = telemetry;
+        secret = stores.secret();
+        durable = Optional.empty();
+        contracts = own -> Future.succeededFuture(contract);
+        random = new SecureRandom();
+        node = Optional.empty();
+    }
+
+    /** Begins a session without a password. Call it on the gateway's context. */
+    JsonObject beginSession(String user) {
+        return Objects.requireNonNull(users).beginSession(user);
+    }
+
+    Authentication authentication() {
+        return Objects.requireNonNull(authentication);
     }
 
     GatewayParts parts() {
@@ -179,15 +236,7 @@ public final class GatewayServer extends VerticleBase {
     public Future<?> start() {
         ExchangeService exchange = new ExchangeService(
                 context, vertx, access.commands(), options.model().limits(), telemetry);
-        GatewayDatabase stores = new GatewayDatabase(
-                storage.database(),
-                storage.secret(),
-                RandomIds.next(random),
-                options.identity().signatures().maxNonces(),
-                options.storage().auditRetention(),
-                clock);
-        stores.measure(telemetry);
-        database = stores;
+
         Users known = new Users(!options.market().simulated());
         AccountAccess accounts = new AccountAccess(known, exchange);
         Audit audit = new Audit(stores.audit(), known, exchange, clock);
@@ -198,9 +247,10 @@ public final class GatewayServer extends VerticleBase {
                 accounts,
                 audit,
                 clock,
+                access.clock(),
                 telemetry,
                 options.market().simulated());
-        UsersFeature identity = new UsersFeature(gateway, options.identity(), stores, storage.secret(), random);
+        UsersFeature identity = new UsersFeature(gateway, options.identity(), stores, secret, random);
         users = identity;
         ClientAdmission admission =
                 ClientAdmission.of(vertx, options, known, identity.signatures(), audit, clock, telemetry);
@@ -209,43 +259,50 @@ public final class GatewayServer extends VerticleBase {
                 exchange,
                 access.commands(),
                 access.readers(),
-                options.model().snapshots(),
+                durable.isPresent() ? options.model().snapshots() : SnapshotOptions.none(),
                 accounts,
                 admission,
-                new StoreChecks(gateway, stores.audit(), options.storage().accepted()));
-        ofUsers = new UsersStore(gateway, identity.changes(), stores.market(), stores.audit());
+                new StoreChecks(gateway, stores.audit(), options.storage().accepted()),
+                access.clock());
+        durable.ifPresent(kept -> ofUsers =
+                new UsersStore(gateway, identity.changes(), kept.database().market(), stores.audit()));
         follow(exchange);
         return options.servesApi()
-                ? Contract.read(vertx, GatewayApi.GROUP).compose(contract -> serve(contract, gateway, identity, stores))
-                : load(identity, stores, Optional.empty(), () -> {});
+                ? contracts.apply(vertx).compose(contract -> serve(contract, gateway, identity))
+                : load(identity, Optional.empty(), () -> {});
     }
 
     /** Loads the users, begins to store what changes, and asks the exchange whether these are its stores. */
-    private Future<Void> load(
-            UsersFeature identity, GatewayDatabase stores, Optional<RedisLink> redis, Runnable closeUnauthenticated) {
-        List<CheckedStore> checked = new ArrayList<>(List.of(Objects.requireNonNull(ofUsers)));
-        redis.ifPresent(link -> checked.add(new RedisStore(link, options.redis().orElseThrow(), random)));
+    private Future<Void> load(UsersFeature identity, Optional<RedisLink> redis, Runnable closeUnauthenticated) {
         return identity.follow(closeUnauthenticated)
-                .compose(loaded -> stores.resume(vertx, storage.folder()))
-                .onSuccess(resumed -> {
-                    stores.start(vertx);
-                    parts().exchange()
-                            .begin(options.market(), () -> parts().stores().watch(checked));
-                })
+                .compose(loaded -> whenDurable(kept -> kept.database()
+                        .resume(vertx, kept.folder())
+                        .onSuccess(resumed -> kept.database().start(vertx))))
+                .onSuccess(resumed ->
+                        parts().exchange().begin(options.market(), () -> whenDurable(kept -> checkStores(redis))))
                 // An exchange in this process answers at once, so the first call need not be refused.
                 .compose(begun -> options.exchange() == GatewayOptions.ExchangeKind.IN_PROCESS
                         ? parts().exchange().declared()
                         : Future.succeededFuture());
     }
 
-    private Future<?> serve(Contract contract, FeatureContext gateway, UsersFeature identity, GatewayDatabase stores) {
+    private Future<Void> checkStores(Optional<RedisLink> redis) {
+        List<CheckedStore> checked = new ArrayList<>(List.of(Objects.requireNonNull(ofUsers)));
+        redis.ifPresent(link -> checked.add(new RedisStore(link, options.redis().orElseThrow(), random)));
+        return parts().stores().watch(checked).mapEmpty();
+    }
+
+    private Future<Void> whenDurable(Function<DurableStores, Future<Void>> step) {
+        return durable.map(step).orElseGet(Future::succeededFuture);
+    }
+
+    private Future<?> serve(Contract contract, FeatureContext gateway, UsersFeature identity) {
         Optional<RedisLink> redis = options.redis()
                 .map(address -> RedisLink.open(vertx, address, REDIS_TIMEOUT, connection -> Future.succeededFuture()));
         ProcessSurvey survey = new ProcessSurvey(
                 vertx, options.redis(), node.map(own -> own.vertx().eventBus()));
         TradingFeature trading = new TradingFeature(gateway, parts().admission().rates());
-        RoutingFeature routing =
-                new RoutingFeature(gateway, options.routing(), stores.parents(), storage.secret(), node);
+        RoutingFeature routing = new RoutingFeature(gateway, options.routing(), stores.parents(), secret, node);
         long maxUnverifiedBytes = options.identity().registration().maxUnverifiedBytes();
         AccountsFeature accounts =
                 new AccountsFeature(gateway, identity.changes(), stores, options.services(), maxUnverifiedBytes);
@@ -275,19 +332,19 @@ public final class GatewayServer extends VerticleBase {
         calls.putIndependent(Call.RECORD_READ, reads::record);
         redis.ifPresent(link -> new ReportedCommands(link, stores.audit()).start(vertx));
         features.forEach(feature -> feature.addTo(calls));
-        update = definition -> MarketUpdate.apply(gateway, calls, stores.market(), definition);
-        Authentication authentication =
-                new Authentication(identity.sessions(), identity.signatures(), options.services());
+        durable.ifPresent(kept -> update =
+                definition -> MarketUpdate.apply(gateway, calls, kept.database().market(), definition));
+        authentication = new Authentication(identity.sessions(), identity.signatures(), options.services());
         return openDoors(
                 calls,
                 gateway,
                 trading.events(),
                 authentication,
-                closeUnauthenticated -> load(identity, stores, redis, closeUnauthenticated)
+                closeUnauthenticated -> load(identity, redis, closeUnauthenticated)
                         .compose(loaded -> applyFile())
                         .onSuccess(loaded -> routing.start())
                         .onSuccess(loaded -> accounts.start())
-                        .compose(loaded -> identity.ensureOperator(storage.folder())));
+                        .compose(loaded -> whenDurable(kept -> identity.ensureOperator(kept.folder()))));
     }
 
     /** @param prepare see {@link Doors#open} */
@@ -313,7 +370,7 @@ public final class GatewayServer extends VerticleBase {
         Counter orders = telemetry.counter("gateway.warm.up.orders", "orders of the warm-up, on a market of its own");
         return options.warmUp().isZero()
                 ? Future.succeededFuture()
-                : new WarmUp(options.warmUp(), Objects.requireNonNull(database).audit(), clock, random)
+                : new WarmUp(options.warmUp(), stores.audit(), clock, random)
                         .run(vertx)
                         .onSuccess(orders::add)
                         .mapEmpty();
@@ -333,7 +390,7 @@ public final class GatewayServer extends VerticleBase {
             queue.close();
         }
         // Stores the changes that the database does not have yet.
-        return database == null ? Future.succeededFuture() : database.stop(vertx, storage.folder());
+        return whenDurable(kept -> kept.database().stop(vertx, kept.folder()));
     }
 
     private void follow(ExchangeService service) {

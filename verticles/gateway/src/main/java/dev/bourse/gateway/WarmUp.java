@@ -96,9 +96,10 @@ final class WarmUp extends VerticleBase {
         signatures = new Signatures(
                 users,
                 secret,
+                Map.of(),
                 options.identity().signatures().window(),
                 options.identity().signatures().maxNonces(),
-                new Alone());
+                SeenSignatures.NONE);
     }
 
     /** Returns the number of accepted orders. It does not fail, because a cold gateway is better than none. */
@@ -158,6 +159,7 @@ final class WarmUp extends VerticleBase {
                 new AccountAccess(users, exchange),
                 audit,
                 clock,
+                clock,
                 telemetry,
                 /* simulated= */ true);
         ClientAdmission admission = ClientAdmission.of(vertx, options, users, signatures, audit, clock, telemetry);
@@ -165,7 +167,7 @@ final class WarmUp extends VerticleBase {
                 exchange,
                 contract,
                 audit,
-                new Alone(),
+                new NoSecondFactors(),
                 telemetry.hop("gateway"),
                 new CallsInProgress(users, options.model().limits().maxInFlight()));
         TradingFeature trading = new TradingFeature(gateway, admission.rates());
@@ -195,16 +197,8 @@ final class WarmUp extends VerticleBase {
                 account == 1, sessions.begin(name, name, now).accessToken(), name, signatures.secretOf(name));
     }
 
-    /** This market has no other gateway that could have seen a signature, and no user with a second factor. */
-    private static final class Alone implements SeenSignatures, SecondFactorCheck {
-
-        @Override
-        public boolean contains(long high, long low) {
-            return false;
-        }
-
-        @Override
-        public void add(long high, long low, long untilMillis) {}
+    /** This market has no user with a second factor. */
+    private static final class NoSecondFactors implements SecondFactorCheck {
 
         @Override
         public void requireEnrolled(Call call, Principal principal) {}

@@ -104,6 +104,7 @@ final class Packages {
             "gateway.market",
             "gateway.console",
             "gateway.inprocess",
+            "gateway.memory",
             "gateway.storage",
             "gateway.link",
             "gateway.port",

@@ -4,7 +4,7 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.port.DestinationStore;
-import dev.bourse.gateway.storage.GatewayDatabase;
+import dev.bourse.gateway.port.GatewayStores;
 import dev.bourse.gateway.users.UserChanges;
 import dev.bourse.gateway.webhooks.ServiceOptions;
 import dev.bourse.gateway.webhooks.Webhooks;
@@ -25,7 +25,7 @@ public final class AccountsFeature implements Feature {
     public AccountsFeature(
             FeatureContext gateway,
             UserChanges changes,
-            GatewayDatabase stores,
+            GatewayStores stores,
             ServiceOptions.Both services,
             long maxUnverifiedBytes) {
         this.gateway = gateway;

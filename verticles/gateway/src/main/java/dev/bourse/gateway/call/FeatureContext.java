@@ -11,6 +11,8 @@ import io.vertx.core.Vertx;
  *
  * @param exchange sends commands, and has the read model
  * @param accounts decides which accounts a caller may use
+ * @param clock the time of clients: signatures, sessions, rate limits and heartbeats
+ * @param marketClock the time of the exchange, which differs only in a sandbox
  * @param simulated {@code market.simulated}: whether the money is play money
  */
 public record FeatureContext(
@@ -20,6 +22,7 @@ public record FeatureContext(
         AccountAccess accounts,
         Audit audit,
         Clock clock,
+        Clock marketClock,
         Telemetry telemetry,
         boolean simulated) {
     /** The owner of the context. */

@@ -29,7 +29,7 @@ public final class MarketFeature implements Feature {
         new ActionCalls(gateway.exchange()).addTo(calls);
         new TradeCalls(gateway.exchange(), trades).addTo(calls);
         new InterruptionCalls(gateway.exchange()).addTo(calls);
-        new CalendarCalls(gateway.exchange(), gateway.clock()).addTo(calls);
+        new CalendarCalls(gateway.exchange(), gateway.marketClock()).addTo(calls);
         new BookHashCalls(gateway.exchange(), gateway.users(), gateway.clock()).addTo(calls);
         redis.map(link -> new MarketCopy(gateway.exchange(), link))
                 .ifPresent(copy -> gateway.vertx().setPeriodic(COPY_INTERVAL_MILLIS, timer -> copy.update()));

@@ -47,6 +47,13 @@ public interface AuditLog {
         public Page {
             entries = List.copyOf(entries);
         }
+
+        /** The first entries of those that were found. One more than the limit shows that another page follows. */
+        public static Page first(int limit, List<AuditEntry> found) {
+            return found.size() > limit
+                    ? new Page(found.subList(0, limit), found.get(limit - 1).number())
+                    : new Page(found, 0);
+        }
     }
 
     /**

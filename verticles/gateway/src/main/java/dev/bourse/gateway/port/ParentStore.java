@@ -1,5 +1,7 @@
 package dev.bourse.gateway.port;
 
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +22,25 @@ public interface ParentStore {
     record Draft(int account, int firm, String clientOrderId, String request, String content, long time) {}
 
     /** The id of a new order, or of the one that the same request has created before. */
-    record Added(long id, boolean repeated) {}
+    record Added(long id, boolean repeated) {
+        /**
+         * The answer to a draft whose client order id an earlier order has. Rejects another request than that one's.
+         */
+        public static Added again(long id, String earlierRequest, Draft draft) {
+            if (!earlierRequest.equals(draft.request())) {
+                throw Problem.of(
+                                ErrorCode.DUPLICATE_CLIENT_ORDER_ID,
+                                "The account used the client order id for another parent order, " + id)
+                        .field("clientOrderId");
+            }
+            return new Added(id, true);
+        }
+    }
+
+    /** The error for an account that has no room. */
+    static Problem tooMany(int maxOpen) {
+        return Problem.of(ErrorCode.TOO_MANY_PARENT_ORDERS, "An account can have " + maxOpen + " open parent orders");
+    }
 
     /** A decision as JSON with its seal, and the results of its child orders. */
     record Sealed(int number, String content, String seal, String results) {}

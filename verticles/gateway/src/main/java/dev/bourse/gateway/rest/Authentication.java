@@ -5,11 +5,14 @@ import dev.bourse.gateway.users.identity.Sessions;
 import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.gateway.users.identity.Signatures.Signed;
 import dev.bourse.gateway.webhooks.ServiceOptions;
+import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +70,14 @@ public final class Authentication {
     /** Returns true if the caller's session or key is still valid. */
     public boolean isValid(Principal principal, long nowMillis) {
         return sessions.isLive(principal, nowMillis) && signatures.isLive(principal, nowMillis);
+    }
+
+    /** The answer to a request that has begun a session. A page gets the refresh token as its cookie. */
+    public Reply welcome(HttpServerRequest request, JsonObject tokens) {
+        Reply reply = Reply.created(tokens);
+        return SessionCookie.of(request)
+                .map(cookie -> cookie.store(reply, this))
+                .orElse(reply);
     }
 
     /** A new refresh token in the form for a cookie. */

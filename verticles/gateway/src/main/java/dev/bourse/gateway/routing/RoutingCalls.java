@@ -65,7 +65,7 @@ final class RoutingCalls {
             ParentRunner runner) {
         exchange = gateway.exchange();
         accounts = gateway.accounts();
-        clock = gateway.clock();
+        clock = gateway.marketClock();
         simulated = gateway.simulated();
         this.store = store;
         this.maxOpen = maxOpen;

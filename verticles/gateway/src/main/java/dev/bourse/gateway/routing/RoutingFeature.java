@@ -34,7 +34,7 @@ public final class RoutingFeature implements Feature {
         this.options = options;
         this.store = store;
         ExchangeService exchange = gateway.exchange();
-        Clock clock = gateway.clock();
+        Clock clock = gateway.marketClock();
         AnalysisBooks books = options.web()
                 .map(web -> AnalysisBooks.ofWeb(gateway.vertx(), web, options.timeout()))
                 .or(() -> node.map(own -> AnalysisBooks.ofCluster(own, gateway.context(), options.timeout())))
@@ -42,7 +42,7 @@ public final class RoutingFeature implements Feature {
         OwnVenue own = new OwnVenue(exchange::model, exchange::submitAndApply, clock);
         venues = new Venues(own, Map.of(VenueQuotes.BOURSE, own), books, options, clock);
         records = new DecisionRecords(secret);
-        rights = new ParentRights(gateway.users(), gateway.accounts(), exchange::model, clock);
+        rights = new ParentRights(gateway.users(), gateway.accounts(), exchange::model, gateway.clock());
         runner = new ParentRunner(store, venues, records, rights::objection, clock, gateway.telemetry());
         scheduler =
                 new ParentScheduler(gateway.vertx(), store, runner, exchange::isCurrent, clock, gateway.telemetry());

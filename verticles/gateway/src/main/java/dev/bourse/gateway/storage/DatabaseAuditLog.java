@@ -101,10 +101,7 @@ final class DatabaseAuditLog implements AuditLog {
                 .map(rows -> {
                     List<AuditEntry> found = new ArrayList<>();
                     rows.forEach(row -> found.add(AuditRows.entry(row)));
-                    int limit = query.paging().limit();
-                    boolean more = found.size() > limit;
-                    List<AuditEntry> page = more ? found.subList(0, limit) : found;
-                    return new Page(page, more ? page.getLast().number() : 0);
+                    return Page.first(query.paging().limit(), found);
                 });
     }
 

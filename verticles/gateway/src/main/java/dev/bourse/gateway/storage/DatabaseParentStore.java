@@ -1,8 +1,6 @@
 package dev.bourse.gateway.storage;
 
 import dev.bourse.gateway.port.ParentStore;
-import dev.bourse.platform.http.problem.ErrorCode;
-import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.Tuple;
@@ -60,16 +58,9 @@ final class DatabaseParentStore implements ParentStore {
             Long id = row.getLong("parent");
             String earlier = row.getString("earlier_request");
             if (id == null) {
-                throw Problem.of(
-                        ErrorCode.TOO_MANY_PARENT_ORDERS, "An account can have " + maxOpen + " open parent orders");
+                throw ParentStore.tooMany(maxOpen);
             }
-            if (earlier != null && !earlier.equals(draft.request())) {
-                throw Problem.of(
-                                ErrorCode.DUPLICATE_CLIENT_ORDER_ID,
-                                "The account used the client order id for another parent order, " + id)
-                        .field("clientOrderId");
-            }
-            return new Added(id, earlier != null);
+            return earlier == null ? new Added(id, false) : Added.again(id, earlier, draft);
         });
     }
 

@@ -6,6 +6,7 @@ import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.gateway.port.DeliveryStore;
 import dev.bourse.gateway.port.DestinationStore;
 import dev.bourse.gateway.port.DocumentStore;
+import dev.bourse.gateway.port.GatewayStores;
 import dev.bourse.gateway.port.MarketStore;
 import dev.bourse.gateway.port.ParentStore;
 import dev.bourse.gateway.port.PreferenceStore;
@@ -42,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * What the gateways have in common: users and their documents, sessions, accepted signatures, and the audit log. A
  * change of one gateway is known to the others within half a second. Runs on the gateway's context.
  */
-public final class GatewayDatabase {
+public final class GatewayDatabase implements GatewayStores {
     /** The schema with the gateway's tables. */
     public static final String SCHEMA = "gateway";
 
@@ -155,40 +156,48 @@ public final class GatewayDatabase {
         return UNTIL_AVAILABLE.call(vertx, Tables::isUnavailable, call);
     }
 
+    @Override
     public UserStore users() {
         return users;
     }
 
-    /** @param listener receives the sessions of all gateways, with the number of the change */
+    @Override
     public SessionStore sessions(ObjLongConsumer<SessionState> listener) {
         sessionListener = listener;
         return sessions;
     }
 
+    @Override
     public SeenSignatures signatures() {
         return signatures;
     }
 
+    @Override
     public AuditLog audit() {
         return audit;
     }
 
+    @Override
     public DocumentStore documents() {
         return documents;
     }
 
+    @Override
     public ProposalStore proposals() {
         return proposals;
     }
 
+    @Override
     public DestinationStore destinations() {
         return destinations;
     }
 
+    @Override
     public DeliveryStore deliveries() {
         return new DatabaseDeliveryStore(tables, clock);
     }
 
+    @Override
     public PreferenceStore preferences() {
         return new DatabasePreferenceStore(tables);
     }
@@ -197,6 +206,7 @@ public final class GatewayDatabase {
         return new DatabaseMarketStore(tables, address);
     }
 
+    @Override
     public ParentStore parents() {
         return new DatabaseParentStore(tables);
     }

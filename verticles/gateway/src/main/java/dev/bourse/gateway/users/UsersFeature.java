@@ -7,9 +7,9 @@ import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.SecondFactorCheck;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.port.GatewayStores;
 import dev.bourse.gateway.port.SessionStore;
 import dev.bourse.gateway.storage.Folder;
-import dev.bourse.gateway.storage.GatewayDatabase;
 import dev.bourse.gateway.users.identity.Codes;
 import dev.bourse.gateway.users.identity.FirmMembership;
 import dev.bourse.gateway.users.identity.Sessions;
@@ -18,9 +18,12 @@ import dev.bourse.gateway.users.identity.User;
 import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +39,7 @@ public final class UsersFeature implements Feature {
 
     private final FeatureContext gateway;
     private final IdentityOptions options;
-    private final GatewayDatabase database;
+    private final GatewayStores stores;
     private final SecureRandom random;
     private final Users users;
     private final UserChanges changes;
@@ -47,29 +50,27 @@ public final class UsersFeature implements Feature {
     private final Codes codes;
     private final SecondFactors factors;
     private final UserCalls userCalls;
+    private @Nullable IdentityCalls identity;
     private @Nullable DemoCalls demo;
 
     /** @param secret signs sessions and derives the secrets of keys */
     public UsersFeature(
-            FeatureContext gateway,
-            IdentityOptions options,
-            GatewayDatabase database,
-            Secret secret,
-            SecureRandom random) {
+            FeatureContext gateway, IdentityOptions options, GatewayStores stores, Secret secret, SecureRandom random) {
         this.gateway = gateway;
         this.options = options;
-        this.database = database;
+        this.stores = stores;
         this.random = random;
         users = gateway.users();
-        changes = new UserChanges(users, database.users());
-        sessionStore = database.sessions((session, number) -> sessions().apply(session, number));
+        changes = new UserChanges(users, stores.users());
+        sessionStore = stores.sessions((session, number) -> sessions().apply(session, number));
         sessions = new Sessions(secret, users, options.sessions(), sessionStore::add);
         signatures = new Signatures(
                 users,
                 secret,
+                stores.givenSecrets(),
                 options.signatures().window(),
                 options.signatures().maxNonces(),
-                database.signatures());
+                stores.signatures());
         Telemetry telemetry = gateway.telemetry();
         passwords = new Passwords(
                 gateway.vertx().createSharedWorkerExecutor("gateway-passwords", PASSWORD_THREADS),
@@ -95,15 +96,14 @@ public final class UsersFeature implements Feature {
     @Override
     public void addTo(Calls calls) {
         Clock clock = gateway.clock();
-        IdentityCalls identity =
-                new IdentityCalls(gateway, changes, sessions, sessionStore, passwords, factors, random, options);
+        identity = new IdentityCalls(gateway, changes, sessions, sessionStore, passwords, factors, random, options);
         identity.addTo(calls);
         new SecondFactorCalls(users, changes, codes, factors, identity, clock).addTo(calls);
         userCalls.addTo(calls);
         demo = new DemoCalls(gateway, calls, changes, passwords, identity, random);
         demo.addTo();
         new KeyCalls(users, changes, signatures, random, clock, gateway.exchange()).addTo(calls);
-        new PreferenceCalls(database.preferences(), users, clock).addTo(calls);
+        new PreferenceCalls(stores.preferences(), users, clock).addTo(calls);
         gateway.vertx().setPeriodic(CLEANUP_INTERVAL_MILLIS, timer -> deleteUnverified());
         gateway.vertx().setPeriodic(EXPIRY_INTERVAL_MILLIS, timer -> factors.storeUnstored());
     }
@@ -118,7 +118,7 @@ public final class UsersFeature implements Feature {
                 .setPeriodic(
                         EXPIRY_INTERVAL_MILLIS,
                         timer -> sessions.expire(gateway.clock().retentionMillis()));
-        return database.users().follow(new UserChangeListener(users, sessions, gateway.clock(), closeUnauthenticated));
+        return stores.users().follow(new UserChangeListener(users, sessions, gateway.clock(), closeUnauthenticated));
     }
 
     /**
@@ -127,7 +127,7 @@ public final class UsersFeature implements Feature {
      */
     public Future<Void> ensureOperator(Folder folder) {
         new OperatorRecovery(
-                        gateway.vertx(), folder, users, changes, passwords, database.audit(), random, gateway.clock())
+                        gateway.vertx(), folder, users, changes, passwords, stores.audit(), random, gateway.clock())
                 .watch();
         // A password without its user hints at a lost database. It stays until the exchange has accepted this one.
         return gateway.vertx()
@@ -163,6 +163,14 @@ public final class UsersFeature implements Feature {
     /** Creates a member of a firm with the name and the password in a body. */
     public Future<User> createMember(Fields body, FirmMembership membership) {
         return userCalls.createMember(body, membership);
+    }
+
+    /** Starts a session for a user whom the caller has authenticated, once the calls are added. */
+    public JsonObject beginSession(String user) {
+        if (users.user(user).filter(User::enabled).isEmpty()) {
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "The user " + user + " does not exist or is disabled");
+        }
+        return Objects.requireNonNull(identity).begin(user);
     }
 
     /** The accounts of simulated traders, once the calls are added. */

@@ -5,6 +5,17 @@ package dev.bourse.gateway.users.identity;
  * replayed elsewhere. Two numbers of each signature are enough, because nobody can choose a signature.
  */
 public interface SeenSignatures {
+    /** For a gateway that has no other one beside it. */
+    SeenSignatures NONE = new SeenSignatures() {
+        @Override
+        public boolean contains(long high, long low) {
+            return false;
+        }
+
+        @Override
+        public void add(long high, long low, long untilMillis) {}
+    };
+
     /** Returns true if another gateway or an earlier run has accepted the signature. */
     boolean contains(long high, long low);
 

@@ -12,6 +12,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -25,6 +26,7 @@ public final class Signatures {
 
     private final Users users;
     private final Secret secret;
+    private final Map<String, Secret> given;
     private final long windowMillis;
     private final Nonces nonces;
     private final SeenSignatures seen;
@@ -40,14 +42,22 @@ public final class Signatures {
     public record Signed(String key, String timestamp, String nonce, String signature) {}
 
     /**
-     * @param secret the secrets of all keys are derived from it
+     * @param secret the secrets of keys are derived from it
+     * @param given the secrets that are not derived, by key
      * @param window largest difference between a request's timestamp and the clock
      * @param maxNonces maximum number of nonces in memory
      * @param seen signatures that other gateways or earlier runs have accepted
      */
-    public Signatures(Users users, Secret secret, Duration window, int maxNonces, SeenSignatures seen) {
+    public Signatures(
+            Users users,
+            Secret secret,
+            Map<String, Secret> given,
+            Duration window,
+            int maxNonces,
+            SeenSignatures seen) {
         this.users = users;
         this.secret = secret;
+        this.given = given;
         windowMillis = window.toMillis();
         // A timestamp can be one window ahead of the clock, so the request is valid for two windows.
         nonces = new Nonces(2 * windowMillis, maxNonces);
@@ -56,7 +66,7 @@ public final class Signatures {
 
     /** The secret of a key. Its owner gets it once. */
     public Secret secretOf(String key) {
-        return secret.derive("api-key:" + key);
+        return given.getOrDefault(key, secret.derive("api-key:" + key));
     }
 
     /** The text that is signed. */

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +54,7 @@ class SignaturesTest {
     }
 
     private Signatures signatures() {
-        return new Signatures(users, Secret.of(new byte[32]), Duration.ofSeconds(10), 100, seen);
+        return new Signatures(users, Secret.of(new byte[32]), Map.of(), Duration.ofSeconds(10), 100, seen);
     }
 
     @Test

@@ -1,0 +1,151 @@
+package dev.bourse.gateway;
+
+import dev.bourse.exchange.follow.ModelSnapshots;
+import dev.bourse.exchange.follow.SnapshotOptions;
+import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.gateway.memory.MemoryStores;
+import dev.bourse.gateway.port.Exchange;
+import dev.bourse.gateway.port.Outputs;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The gateway of a simulated market inside another program, on that program's Vert.x and exchange. It uses no file and
+ * no other server, and starts quickly enough to be replaced between two tests. Thread-safe.
+ */
+public final class EmbeddedGateway {
+    private static final Map<String, String> SETTINGS = Map.of(
+            "market.simulated", "true",
+            "gateway.exchange", "in-process",
+            "gateway.port", "0",
+            "gateway.binary", "true",
+            "gateway.binary-port", "0");
+
+    private final GatewayServer server;
+    private final GatewayOptions options;
+    private final MemoryStores stores;
+
+    /**
+     * The exchange behind the gateway.
+     *
+     * @param outputs is closed with the gateway
+     * @param clock the market's time of day, which may stand still or run fast
+     */
+    public record Core(Exchange commands, Outputs outputs, FollowedOutputs.Source readers, Clock clock) {}
+
+    /** Timeouts and rate limits go on while the market stands still. */
+    private record MarketTimeOfDay(Clock market, Clock wall) implements Clock {
+        @Override
+        public long nanos() {
+            return market.micros() * 1_000;
+        }
+
+        @Override
+        public long monotonicNanos() {
+            return wall.monotonicNanos();
+        }
+    }
+
+    private EmbeddedGateway(GatewayServer server, GatewayOptions options, MemoryStores stores) {
+        this.server = server;
+        this.options = options;
+        this.stores = stores;
+    }
+
+    /** Options with free ports on loopback, and with further settings. */
+    public static GatewayOptions options(Map<String, String> further) {
+        Map<String, String> all = new HashMap<>(SETTINGS);
+        all.putAll(further);
+        return GatewayOptions.from(Settings.of(all));
+    }
+
+    /**
+     * Completes when the gateway listens, and has all outputs so far.
+     *
+     * @param initial stays as it is, because the gateway works on a copy
+     * @param wall the time of clients
+     */
+    public static Future<EmbeddedGateway> deploy(
+            Vertx vertx,
+            GatewayOptions options,
+            Contract contract,
+            MemoryStores initial,
+            Core core,
+            Clock wall,
+            Telemetry telemetry) {
+        MemoryStores stores = initial.copy();
+        GatewayServer.ExchangeAccess access = new GatewayServer.ExchangeAccess(
+                core.commands(),
+                core.outputs(),
+                new ModelSnapshots(GatewayGroup.NAME, SnapshotOptions.none()),
+                core.readers(),
+                new MarketTimeOfDay(core.clock(), wall));
+        GatewayServer server = new GatewayServer(options, stores, contract, access, wall, telemetry);
+        EmbeddedGateway gateway = new EmbeddedGateway(server, options, stores);
+        return vertx.deployVerticle(server)
+                .compose(deployed -> gateway.parts()
+                        .call(gateway.parts().exchange()::caughtUp)
+                        .onFailure(behind -> gateway.undeploy()))
+                .map(gateway);
+    }
+
+    /** The parts for further protocols. */
+    public GatewayParts parts() {
+        return server.parts();
+    }
+
+    /** The port for REST and WebSocket. */
+    public int port() {
+        return server.port();
+    }
+
+    /** The port of the binary protocol. */
+    public int binaryPort() {
+        return server.binaryPort();
+    }
+
+    /** The address for other groups in this process. */
+    public GatewayEndpoint endpoint() {
+        return GatewayEndpoint.of(options, port());
+    }
+
+    /** The sessions that ended after the one with the given number. */
+    public Future<SessionSource.SignedStatement> ended(long after) {
+        return server.ended(after);
+    }
+
+    /** Completes when queries show this output. */
+    public Future<Void> reached(long output) {
+        return parts().call(() -> parts().exchange().reached(output));
+    }
+
+    /** The stores as they are now, from which a later gateway can start. */
+    public Future<MemoryStores> copyStores() {
+        return parts().call(() -> Future.succeededFuture(stores.copy()));
+    }
+
+    /** Begins a session without a password, and returns its tokens. The caller must have authenticated the user. */
+    public Future<JsonObject> signIn(String user) {
+        return parts().call(() -> Future.succeededFuture(server.beginSession(user)));
+    }
+
+    /** As {@link #signIn(String)}, with the answer that a login would give to the request. A page gets its cookie. */
+    public Future<Reply> signIn(String user, HttpServerRequest request) {
+        return signIn(user).map(tokens -> server.authentication().welcome(request, tokens));
+    }
+
+    /** Closes all ports and connections, and ends all timers. */
+    public Future<Void> undeploy() {
+        return parts().context().owner().undeploy(server.deploymentID());
+    }
+}
