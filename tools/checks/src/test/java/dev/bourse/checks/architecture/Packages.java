@@ -15,6 +15,9 @@ final class Packages {
             "chaos..",
             "cli..",
             "standalone..",
+            "sandbox.front",
+            // Reads durations as the settings have them.
+            "sandbox.fault",
             "exchange",
             "exchange.access",
             "exchange.archive",

@@ -16,8 +16,19 @@ public final class FixFramer {
     private static final int INCOMPLETE = 0;
     private static final int GARBLED = -1;
 
+    private final int maxBody;
     private String text = "";
     private int at;
+
+    /** For the messages of a client. */
+    public FixFramer() {
+        this(MAX_BODY);
+    }
+
+    /** @param maxBody a message with a larger BodyLength counts as garbled */
+    public FixFramer(int maxBody) {
+        this.maxBody = maxBody;
+    }
 
     /** Adds text, with one character for each byte. */
     public void add(String more) {
@@ -49,10 +60,10 @@ public final class FixFramer {
         }
         int index = field + 2;
         int length = 0;
-        while (index < limit && length <= MAX_BODY && Character.isDigit(text.charAt(index))) {
+        while (index < limit && length <= maxBody && Character.isDigit(text.charAt(index))) {
             length = 10 * length + text.charAt(index++) - '0';
         }
-        if (index >= limit || length > MAX_BODY || text.charAt(index) != FixBody.SEPARATOR) {
+        if (index >= limit || length > maxBody || text.charAt(index) != FixBody.SEPARATOR) {
             return GARBLED;
         }
         int end = index + 1 + length + FixFrames.TRAILER_LENGTH;

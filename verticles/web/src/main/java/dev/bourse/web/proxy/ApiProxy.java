@@ -31,6 +31,7 @@ import io.vertx.httpproxy.ProxyRequest;
 import io.vertx.httpproxy.ProxyResponse;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -79,11 +80,9 @@ public final class ApiProxy {
     }
 
     private void forward(RoutingContext context, Upstream upstream) {
-        if (upstreams.origin(upstream).isPresent()) {
-            HttpProxy.reverseProxy(calls)
-                    .origin(proxied -> request(upstream, proxied))
-                    .addInterceptor(new Interceptor(upstream, ConnectionGuard.of(context)), true)
-                    .handle(context.request());
+        Optional<Origin> origin = upstreams.origin(upstream);
+        if (origin.isPresent()) {
+            forward(context, upstream.group(), origin.get());
         } else {
             Responses.fail(
                     context,
@@ -94,8 +93,15 @@ public final class ApiProxy {
         }
     }
 
-    private Future<HttpClientRequest> request(Upstream upstream, ProxyContext proxied) {
-        Origin origin = upstreams.origin(upstream).orElseThrow();
+    /** Forwards a call or a WebSocket to an address. The name of its group is for error messages. */
+    public void forward(RoutingContext context, String group, Origin origin) {
+        HttpProxy.reverseProxy(calls)
+                .origin(proxied -> request(origin, proxied))
+                .addInterceptor(new Interceptor(group, ConnectionGuard.of(context)), true)
+                .handle(context.request());
+    }
+
+    private Future<HttpClientRequest> request(Origin origin, ProxyContext proxied) {
         URI address = URI.create(origin.text());
         boolean encrypted = address.getScheme().equals("https");
         RequestOptions options = new RequestOptions()
@@ -111,7 +117,7 @@ public final class ApiProxy {
     }
 
     /** Adjusts each request and its response. */
-    private record Interceptor(Upstream upstream, ConnectionGuard.Guarded connection) implements ProxyInterceptor {
+    private record Interceptor(String group, ConnectionGuard.Guarded connection) implements ProxyInterceptor {
         @Override
         public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
             MultiMap headers = context.request().headers();
@@ -183,17 +189,15 @@ public final class ApiProxy {
                 response.headers().remove(ConnectionGuard.USER);
             }
             if (response.proxiedResponse() == null && response.getStatusCode() != ErrorCode.BODY_TOO_LARGE.status()) {
-                refuse(
-                        response,
-                        Problem.of(ErrorCode.UNAVAILABLE, "The group " + upstream.group() + " does not answer"));
+                refuse(response, Problem.of(ErrorCode.UNAVAILABLE, "The group " + group + " does not answer"));
             }
             return context.isWebSocket() && response.getStatusCode() == 101 ? join(context) : response.send();
         }
 
         /** Connects both sockets with back-pressure, which the proxy library does not support. */
         private Future<Void> join(ProxyContext context) {
-            NetSocket group = context.response().proxiedResponse().netSocket();
-            group.pause();
+            NetSocket server = context.response().proxiedResponse().netSocket();
+            server.pause();
             HttpServerRequest request = context.request().proxiedRequest();
             request.response()
                     .setStatusCode(101)
@@ -203,10 +207,10 @@ public final class ApiProxy {
                     .onSuccess(client -> {
                         // The group knows whose WebSocket this is, and limits it.
                         connection.upgraded();
-                        client.pipeTo(group);
-                        group.pipeTo(client);
+                        client.pipeTo(server);
+                        server.pipeTo(client);
                     })
-                    .onFailure(failed -> group.close())
+                    .onFailure(failed -> server.close())
                     .mapEmpty();
         }
     }

@@ -1,0 +1,114 @@
+package dev.bourse.sandbox.fault;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * One item of a script. It is due from the nth event of its trigger on, and fires once, at the first such event on
+ * which it can have an effect. A number that its kind does not take is 0.
+ *
+ * @param duration how long it lasts on the wall clock
+ * @param percent how much of the open quantity trades, or how far the price jumps
+ * @param pieces the number of trades
+ */
+public record Fault(
+        FaultKind kind, FaultTrigger on, int nth, Duration duration, int percent, int pieces, Ending ending) {
+    private static final int MAX_NTH = 1_000_000;
+    private static final int MAX_PIECES = 100;
+    private static final int MAX_JUMP_PERCENT = 50;
+
+    /** How a timeout ends for the client. */
+    public enum Ending {
+        /** The venue says that it does not know the outcome. */
+        ERROR,
+        /** The connection breaks. */
+        CLOSE,
+        /** No answer ever comes. */
+        SILENCE
+    }
+
+    static Fault read(ScriptItem given) {
+        FaultKind kind = given.choice("fault", List.of(FaultKind.values()));
+        Map<String, Object> defaults = new HashMap<>(kind.defaults());
+        defaults.putAll(
+                Map.of("fault", kind.word(), "on", kind.triggers().getFirst().word(), "nth", 1));
+        ScriptItem item = given.completedBy(defaults);
+        Ending ending = item.has("ending") ? item.choice("ending", List.of(Ending.values())) : Ending.ERROR;
+        if (ending == Ending.SILENCE && given.has("duration")) {
+            throw given.invalid("duration", "none, because the ending silence lasts for ever");
+        }
+        return new Fault(
+                kind,
+                item.choice("on", kind.triggers()),
+                item.whole("nth", 1, MAX_NTH),
+                item.has("duration") && ending != Ending.SILENCE ? item.duration("duration") : Duration.ZERO,
+                item.has("percent") ? percent(item, kind) : 0,
+                item.has("pieces") ? item.whole("pieces", 2, MAX_PIECES) : 0,
+                ending);
+    }
+
+    private static int percent(ScriptItem item, FaultKind kind) {
+        return kind == FaultKind.PRICE_JUMP
+                ? item.whole("percent", -MAX_JUMP_PERCENT, MAX_JUMP_PERCENT)
+                : item.whole("percent", 1, 100);
+    }
+
+    /** The item of a script that gives this fault again. */
+    public Map<String, Object> write() {
+        Map<String, Object> item = new LinkedHashMap<>();
+        item.put("fault", kind.word());
+        item.put("on", on.word());
+        item.put("nth", nth);
+        Map<String, Object> further =
+                new TreeMap<>(Map.of("percent", percent, "pieces", pieces, "ending", ScriptItem.word(ending)));
+        if (ending != Ending.SILENCE) {
+            further.put("duration", duration.toMillis() + "ms");
+        }
+        further.keySet().retainAll(kind.defaults().keySet());
+        item.putAll(further);
+        return item;
+    }
+
+    /** What has happened when it fired, as a part of a sentence to the program's author. */
+    public String phrase() {
+        String subject = subject();
+        String stream =
+                on == FaultTrigger.UPDATE || on == FaultTrigger.BOOK ? "the market stream" : "your order stream";
+        return switch (kind) {
+            case LOST_ANSWER -> subject + " timed out but was executed";
+            case LOST_REQUEST -> subject + " timed out and was not executed";
+            case REFUSAL -> subject + " was refused with an error that invites a retry";
+            case FILL_BEFORE_ANSWER -> "a fill arrived before the answer to your order";
+            case FILL_CROSSES_CANCEL, FILL_CROSSES_REPLACE ->
+                subject + " crossed a " + (percent < 100 ? "partial fill" : "fill");
+            case FILL_IN_PIECES -> "a fill came in small pieces";
+            case LATE_REPORT -> subject + " came late";
+            case DOUBLED_REPORT -> subject + " came twice";
+            case MISSING_REPORT -> subject + " was lost";
+            case STREAM_GAP -> stream + " had a gap";
+            case STREAM_SILENCE -> stream + " fell silent";
+            case STREAM_CLOSE -> stream + " closed";
+            case STALE_ANSWER -> subject + " got a stale answer";
+            case RATE_LIMIT -> subject + " hit a rate limit";
+            case WRONG_CLOCK -> "the venue's clock fell behind yours";
+            case MAINTENANCE -> "the venue went into maintenance";
+            case HALT -> "trading was halted";
+            case PRICE_JUMP -> "the price " + (percent < 0 ? "fell" : "rose") + " by " + Math.abs(percent) + " %";
+            case FAILOVER -> "the venue failed over after it had executed " + subject;
+        };
+    }
+
+    private String subject() {
+        return switch (on) {
+            case ORDER, CANCEL, REPLACE, QUERY, REQUEST -> "your " + on.word();
+            case MARKET_QUERY -> "your query of the market";
+            case REPORT -> "a report of your order";
+            case FILL -> "the report of a fill";
+            case UPDATE, BOOK -> "an update of the market";
+        };
+    }
+}

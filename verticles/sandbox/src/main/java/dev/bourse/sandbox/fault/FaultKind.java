@@ -1,0 +1,90 @@
+package dev.bourse.sandbox.fault;
+
+import static dev.bourse.sandbox.fault.FaultTrigger.BOOK;
+import static dev.bourse.sandbox.fault.FaultTrigger.CANCEL;
+import static dev.bourse.sandbox.fault.FaultTrigger.FILL;
+import static dev.bourse.sandbox.fault.FaultTrigger.MARKET_QUERY;
+import static dev.bourse.sandbox.fault.FaultTrigger.ORDER;
+import static dev.bourse.sandbox.fault.FaultTrigger.QUERY;
+import static dev.bourse.sandbox.fault.FaultTrigger.REPLACE;
+import static dev.bourse.sandbox.fault.FaultTrigger.REPORT;
+import static dev.bourse.sandbox.fault.FaultTrigger.REQUEST;
+import static dev.bourse.sandbox.fault.FaultTrigger.UPDATE;
+
+import java.util.List;
+import java.util.Map;
+
+/** What can go wrong at a venue. {@code docs/guides/faults.md} says what a correct program does about each. */
+public enum FaultKind {
+    /** A request is executed, and times out. */
+    LOST_ANSWER,
+    /** A request times out in the same way, and is not executed. */
+    LOST_REQUEST,
+    /** A request is refused with an error that invites a retry. */
+    REFUSAL,
+    /** An order trades, and the report overtakes the answer. */
+    FILL_BEFORE_ANSWER,
+    /** An order trades while its cancel is on the way. */
+    FILL_CROSSES_CANCEL,
+    /** An order trades while its replace is on the way. */
+    FILL_CROSSES_REPLACE,
+    /** An order trades in many small pieces. */
+    FILL_IN_PIECES,
+    LATE_REPORT,
+    DOUBLED_REPORT,
+    MISSING_REPORT,
+    /** A stream loses a message, and all that follow within the duration. */
+    STREAM_GAP,
+    /** A stream stays open and sends nothing, and then catches up. */
+    STREAM_SILENCE,
+    /** A connection breaks in place of a message. */
+    STREAM_CLOSE,
+    /** A query gets its previous answer again, although the truth has changed. */
+    STALE_ANSWER,
+    RATE_LIMIT,
+    /** The venue's clock falls behind the client's. */
+    WRONG_CLOCK,
+    /** The venue closes all streams in order, and refuses requests for a while. */
+    MAINTENANCE,
+    HALT,
+    PRICE_JUMP,
+    /** A request is executed, all connections break before its answer, and the venue is away for a while. */
+    FAILOVER;
+
+    /** The name in a script. */
+    public String word() {
+        return ScriptItem.word(this);
+    }
+
+    /** The events that can set the fault off. The first is the default. */
+    public List<FaultTrigger> triggers() {
+        return switch (this) {
+            case LOST_ANSWER, FAILOVER -> List.of(ORDER, CANCEL, REPLACE);
+            case LOST_REQUEST, REFUSAL, RATE_LIMIT, WRONG_CLOCK, MAINTENANCE ->
+                List.of(ORDER, CANCEL, REPLACE, QUERY, MARKET_QUERY, REQUEST);
+            case FILL_BEFORE_ANSWER, FILL_IN_PIECES -> List.of(ORDER);
+            case FILL_CROSSES_CANCEL -> List.of(CANCEL);
+            case FILL_CROSSES_REPLACE -> List.of(REPLACE);
+            case LATE_REPORT, DOUBLED_REPORT, MISSING_REPORT -> List.of(FILL, REPORT);
+            case STREAM_GAP -> List.of(BOOK, UPDATE, FILL, REPORT);
+            case STREAM_SILENCE, STREAM_CLOSE -> List.of(REPORT, FILL, UPDATE, BOOK);
+            case STALE_ANSWER -> List.of(QUERY, MARKET_QUERY);
+            case HALT, PRICE_JUMP -> List.of(ORDER, CANCEL, REPLACE, MARKET_QUERY);
+        };
+    }
+
+    /** The further fields that the fault takes in a script, with their defaults. */
+    Map<String, Object> defaults() {
+        return switch (this) {
+            case LOST_ANSWER, LOST_REQUEST -> Map.of("duration", "200ms", "ending", "error");
+            case FILL_BEFORE_ANSWER -> Map.of("duration", "100ms", "percent", 100);
+            case FILL_CROSSES_CANCEL, FILL_CROSSES_REPLACE -> Map.of("percent", 100);
+            case FILL_IN_PIECES -> Map.of("percent", 50, "pieces", 10);
+            case STREAM_GAP -> Map.of("duration", "0ms");
+            case LATE_REPORT, STREAM_SILENCE, RATE_LIMIT -> Map.of("duration", "500ms");
+            case WRONG_CLOCK, MAINTENANCE, HALT, FAILOVER -> Map.of("duration", "300ms");
+            case PRICE_JUMP -> Map.of("percent", -2);
+            case REFUSAL, DOUBLED_REPORT, MISSING_REPORT, STREAM_CLOSE, STALE_ANSWER -> Map.of();
+        };
+    }
+}

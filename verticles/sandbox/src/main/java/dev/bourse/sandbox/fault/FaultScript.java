@@ -1,0 +1,104 @@
+package dev.bourse.sandbox.fault;
+
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/** The faults for one client. They are independent of each other, so any part of a script is a script. */
+public record FaultScript(List<Fault> faults) {
+    /** A venue on which nothing goes wrong. */
+    public static final FaultScript NONE = new FaultScript(List.of());
+
+    private static final int MAX_FAULTS = 1_000;
+    private static final int MIN_SEEDED = 3;
+    private static final int MAX_SEEDED = 6;
+
+    /** The races that cost most, which a seed draws twice as often. */
+    private static final List<FaultKind> RACES = List.of(
+            FaultKind.LOST_ANSWER,
+            FaultKind.FILL_BEFORE_ANSWER,
+            FaultKind.FILL_CROSSES_CANCEL,
+            FaultKind.DOUBLED_REPORT,
+            FaultKind.MISSING_REPORT);
+
+    public FaultScript {
+        faults = List.copyOf(faults);
+    }
+
+    /**
+     * Reads a list of maps, as a parser of JSON or YAML gives it.
+     *
+     * @throws Problem with the first field that is wrong
+     */
+    public static FaultScript read(List<?> items) {
+        if (items.size() > MAX_FAULTS) {
+            throw Problem.of(
+                            ErrorCode.INVALID_FIELD,
+                            "script has " + items.size() + " faults, allowed are " + MAX_FAULTS)
+                    .field("script");
+        }
+        List<Fault> faults = new ArrayList<>();
+        for (Object item : items) {
+            String path = "script[" + faults.size() + "]";
+            if (!(item instanceof Map<?, ?> fields)) {
+                throw Problem.of(
+                                ErrorCode.INVALID_FIELD,
+                                path + " is '" + item + "', allowed is an object with the field fault")
+                        .field(path);
+            }
+            faults.add(Fault.read(new ScriptItem(path, fields)));
+        }
+        return new FaultScript(faults);
+    }
+
+    /** The form that {@link #read} takes. */
+    public List<Map<String, Object>> write() {
+        return faults.stream().map(Fault::write).toList();
+    }
+
+    /**
+     * A few faults of different kinds. They come early and are short, so that a program that runs for seconds meets
+     * them and can recover.
+     */
+    public static FaultScript ofSeed(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        List<FaultKind> kinds = new ArrayList<>(List.of(FaultKind.values()));
+        kinds.addAll(RACES);
+        List<Map<String, Object>> items = new ArrayList<>();
+        for (int left = random.nextInt(MIN_SEEDED, MAX_SEEDED + 1); left > 0; left--) {
+            FaultKind kind = oneOf(kinds, random);
+            kinds.removeIf(kind::equals);
+            items.add(draw(kind, random));
+        }
+        return read(items);
+    }
+
+    private static Map<String, Object> draw(FaultKind kind, SplittableRandom random) {
+        // Any request would hit a program while it starts, when nothing is at stake.
+        List<FaultTrigger> triggers = kind.triggers().stream()
+                .filter(on -> on != FaultTrigger.REQUEST)
+                .toList();
+        FaultTrigger on = random.nextBoolean() ? triggers.getFirst() : oneOf(triggers, random);
+        int nth = on == FaultTrigger.UPDATE || on == FaultTrigger.BOOK
+                ? random.nextInt(2, 12)
+                : oneOf(List.of(1, 1, 1, 1, 2, 2, 2, 3, 3, 5), random);
+        Map<String, Object> item = new HashMap<>(Map.of("fault", kind.word(), "on", on.word(), "nth", nth));
+        if (kind.defaults().containsKey("percent")) {
+            item.put(
+                    "percent",
+                    oneOf(kind == FaultKind.PRICE_JUMP ? List.of(-2, -1, 1, 2) : List.of(50, 100, 100), random));
+        }
+        if (kind.defaults().containsKey("ending")) {
+            item.put("ending", oneOf(List.of("error", "error", "error", "close"), random));
+        }
+        return item;
+    }
+
+    private static <T> T oneOf(List<T> choices, SplittableRandom random) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

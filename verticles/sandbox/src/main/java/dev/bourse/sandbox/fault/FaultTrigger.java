@@ -1,0 +1,30 @@
+package dev.bourse.sandbox.fault;
+
+/** The events of one client that a fault can count. Time is not among them, so that a failure repeats. */
+public enum FaultTrigger {
+    /** A request for a new order. */
+    ORDER,
+    /** A request to cancel one order or several. */
+    CANCEL,
+    /** A request to replace or amend an order. */
+    REPLACE,
+    /** A question about the client's orders, trades or balances. */
+    QUERY,
+    /** A question about books, trades, candles or tickers. */
+    MARKET_QUERY,
+    /** Any request, also a login or a subscription. */
+    REQUEST,
+    /** A message of a stream about one of the client's orders. */
+    REPORT,
+    /** A report of a trade. */
+    FILL,
+    /** A message of a market stream. */
+    UPDATE,
+    /** An update that changes an order book. */
+    BOOK;
+
+    /** The name in a script. */
+    public String word() {
+        return ScriptItem.word(this);
+    }
+}

@@ -1,0 +1,84 @@
+package dev.bourse.sandbox.fault;
+
+import dev.bourse.platform.config.Durations;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The fields of one fault, as a parser of JSON or YAML has read them. A wrong one is a {@code Problem} with its name.
+ *
+ * @param path where the item stands, such as {@code script[2]}
+ */
+record ScriptItem(String path, Map<?, ?> fields) {
+    private static final Duration MAX_DURATION = Duration.ofHours(1);
+
+    static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Adds the missing fields, and refuses those without a default. */
+    ScriptItem completedBy(Map<String, Object> defaults) {
+        for (Object name : fields.keySet()) {
+            if (!defaults.containsKey(String.valueOf(name))) {
+                String allowed = String.join(", ", new TreeSet<>(defaults.keySet()));
+                throw Problem.of(
+                                ErrorCode.UNKNOWN_FIELD,
+                                "%s.%s is not a field of %s, allowed are %s"
+                                        .formatted(path, name, fields.get("fault"), allowed))
+                        .field(path + "." + name);
+            }
+        }
+        Map<Object, Object> all = new HashMap<>(defaults);
+        all.putAll(fields);
+        return new ScriptItem(path, all);
+    }
+
+    boolean has(String name) {
+        return fields.containsKey(name);
+    }
+
+    <E extends Enum<E>> E choice(String name, List<E> allowed) {
+        return allowed.stream()
+                .filter(constant -> word(constant).equals(fields.get(name)))
+                .findFirst()
+                .orElseThrow(() -> invalid(
+                        name, allowed.stream().map(ScriptItem::word).collect(Collectors.joining(", ", "one of ", ""))));
+    }
+
+    /** A number other than 0. */
+    int whole(String name, int min, int max) {
+        String text = String.valueOf(fields.get(name));
+        int value = text.matches("-?\\d{1,9}") ? Integer.parseInt(text) : 0;
+        if (value == 0 || value < min || value > max) {
+            throw invalid(name, "a whole number from " + min + " to " + max + (min < 0 ? " other than 0" : ""));
+        }
+        return value;
+    }
+
+    Duration duration(String name) {
+        try {
+            Duration duration = Durations.parse(String.valueOf(fields.get(name)));
+            if (duration.compareTo(MAX_DURATION) <= 0) {
+                return duration;
+            }
+        } catch (IllegalArgumentException ignored) {
+            // The message below covers it.
+        }
+        throw invalid(name, "a time with its unit of up to 1h, such as 300ms");
+    }
+
+    Problem invalid(String name, String allowed) {
+        String value = has(name) ? "'" + fields.get(name) + "'" : "missing";
+        return Problem.of(
+                        has(name) ? ErrorCode.INVALID_FIELD : ErrorCode.MISSING_FIELD,
+                        "%s.%s is %s, allowed is %s".formatted(path, name, value, allowed))
+                .field(path + "." + name);
+    }
+}

@@ -1,0 +1,57 @@
+package dev.bourse.sandbox.fault;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Both sides of what one client and the venue have told each other, without credentials and market streams.
+ *
+ * @param entries the newest entries, in the order of their times
+ * @param dropped the number of older ones
+ * @param fired all faults of the present script that have fired
+ */
+public record Transcript(List<TranscriptEntry> entries, long dropped, List<TranscriptEntry.Fired> fired) {
+    static final int MAX_ENTRIES = 30_000;
+    private static final int MAX_TEXT = 400;
+
+    /** As much of a text as an entry keeps, with the separators of FIX made visible. */
+    public static String shortened(String text) {
+        return (text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "...").replace('\001', '|');
+    }
+
+    /** Collects a transcript. Not thread-safe. */
+    public static final class Recorder {
+        private final Deque<TranscriptEntry> entries = new ArrayDeque<>();
+        private final List<TranscriptEntry.Fired> fired = new ArrayList<>();
+        private long dropped;
+
+        /** Adds an entry, which may push the oldest one out. */
+        public void add(TranscriptEntry entry) {
+            if (entries.size() == MAX_ENTRIES) {
+                entries.removeFirst();
+                dropped++;
+            }
+            entries.add(entry);
+            if (entry instanceof TranscriptEntry.Fired fault) {
+                fired.add(fault);
+            }
+        }
+
+        /** Begins the list of fired faults anew. */
+        public void beginScript() {
+            fired.clear();
+        }
+
+        /** A copy. It is sorted, because a fault in the market is known to have fired only after its effects. */
+        public Transcript transcript() {
+            Comparator<TranscriptEntry> byTime = Comparator.comparingLong(TranscriptEntry::micros);
+            return new Transcript(
+                    entries.stream().sorted(byTime).toList(),
+                    dropped,
+                    fired.stream().sorted(byTime).toList());
+        }
+    }
+}

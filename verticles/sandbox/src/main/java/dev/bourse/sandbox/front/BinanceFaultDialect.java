@@ -1,0 +1,236 @@
+package dev.bourse.sandbox.front;
+
+import static dev.bourse.sandbox.front.JsonDialect.number;
+import static dev.bourse.sandbox.front.JsonDialect.object;
+import static dev.bourse.sandbox.front.JsonDialect.text;
+
+import dev.bourse.platform.time.Clock;
+import dev.bourse.sandbox.fault.ClientProtocol;
+import dev.bourse.sandbox.fault.ClientRequest;
+import dev.bourse.sandbox.fault.ClientRequest.Action;
+import dev.bourse.sandbox.fault.StreamReport;
+import dev.bourse.sandbox.fault.VenueAnswer;
+import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The messages and errors of Binance's spot API. */
+final class BinanceFaultDialect implements JsonDialect {
+    /** The calls of REST, and after them the methods of the WebSocket API. */
+    private static final Map<Action, Pattern> ACTIONS = Map.of(
+            Action.ORDER, calls("POST", "order|order/oco|orderList/\\w+", "order\\.place|orderList\\.place.*"),
+            Action.CANCEL,
+                    calls("DELETE", "order|orderList|openOrders", "order(List)?\\.cancel|openOrders\\.cancelAll"),
+            Action.REPLACE, calls("POST|PUT", "order/(cancelReplace|amend/.*)", "order\\.(cancelReplace|amend\\..*)"),
+            Action.QUERY,
+                    calls(
+                            "GET",
+                            "account|myTrades|order(List)?|(open|all)Order(s|List)",
+                            "(account|order.*|openOrder.*)\\.status|allOrder.*|myTrades"),
+            Action.MARKET_QUERY,
+                    calls(
+                            "GET",
+                            "depth|trades|(agg|historical)Trades|klines|uiKlines|avgPrice|ticker.*",
+                            "depth|trades\\..*|klines|uiKlines|avgPrice|ticker.*"),
+            Action.TIME, calls("GET", "time", "time"));
+
+    private static final Set<String> CREDENTIALS = Set.of("apiKey", "timestamp", "recvWindow", "signature");
+
+    /** A timestamp can have milliseconds or microseconds. */
+    private static final long MIN_MICROS = 100_000_000_000_000L;
+
+    /** Both legs of a one-cancels-other list are one order in the core, and their ids differ only in this bit. */
+    private static final long STOP_LEG = 1L << 52;
+
+    private final Clock clock;
+
+    BinanceFaultDialect(Clock clock) {
+        this.clock = clock;
+    }
+
+    private static Pattern calls(String verbs, String paths, String methods) {
+        return Pattern.compile("(%s) /api/v3/(%s)|(v3/)?(%s)".formatted(verbs, paths, methods));
+    }
+
+    @Override
+    public ClientProtocol rest() {
+        return ClientProtocol.BINANCE_REST;
+    }
+
+    @Override
+    public ClientProtocol socket(String path) {
+        return path.startsWith("/ws-api") ? ClientProtocol.BINANCE_SOCKET : ClientProtocol.BINANCE_MARKET_STREAM;
+    }
+
+    @Override
+    public String key(MultiMap headers) {
+        return Objects.toString(headers.get("X-MBX-APIKEY"), "");
+    }
+
+    @Override
+    public ParsedRequest restRequest(HttpServerRequest request, Buffer body) {
+        JsonObject fields = JsonDialect.form(body.toString()).mergeIn(JsonDialect.form(request.query()));
+        return request(request.method() + " " + request.path(), fields, key(request.headers()));
+    }
+
+    @Override
+    public Optional<ParsedRequest> socketRequest(JsonObject message) {
+        JsonObject fields = object(message, "params");
+        return Optional.of(text(message, "method"))
+                .filter(method -> !method.isEmpty())
+                .map(method -> request(method, fields, text(fields, "apiKey")));
+    }
+
+    private static ParsedRequest request(String name, JsonObject fields, String key) {
+        Action action = ACTIONS.entrySet().stream()
+                .filter(calls -> calls.getValue().matcher(name).matches())
+                .map(Map.Entry::getKey)
+                .findAny()
+                .orElse(Action.OTHER);
+        boolean places = action == Action.ORDER || action == Action.REPLACE;
+        ClientRequest request = new ClientRequest(
+                action,
+                name,
+                text(fields, "symbol"),
+                text(fields, "side"),
+                text(fields, "quantity", "newQty"),
+                text(fields, "price"),
+                places ? text(fields, "newClientOrderId", "listClientOrderId") : "",
+                inCore(text(fields, "orderId", "cancelOrderId", "orderListId")),
+                action == Action.ORDER
+                        ? ""
+                        : text(fields, "origClientOrderId", "cancelOrigClientOrderId", "listClientOrderId"));
+        Map<String, Object> asked = new TreeMap<>(fields.getMap());
+        asked.keySet().removeAll(CREDENTIALS);
+        long timestamp = number(text(fields, "timestamp"));
+        return new ParsedRequest(request, key, timestamp < MIN_MICROS ? timestamp : timestamp / 1_000, name + asked);
+    }
+
+    private static String inCore(String orderId) {
+        return number(orderId) < STOP_LEG ? orderId : String.valueOf(number(orderId) - STOP_LEG);
+    }
+
+    @Override
+    public String orderId(JsonObject result) {
+        // A replace whose cancel has failed can still have placed its order.
+        for (String part : List.of("data", "newOrderResponse", "amendedOrder")) {
+            if (result.containsKey(part)) {
+                return orderId(object(result, part));
+            }
+        }
+        return inCore(text(result, "orderId", "orderListId"));
+    }
+
+    @Override
+    public Optional<VenueAnswer> socketAnswer(JsonObject message) {
+        if (message.containsKey("result")) {
+            return Optional.of(answer(200, Json.encode(message.getValue("result"))));
+        }
+        return message.containsKey("id")
+                ? Optional.of(
+                        answer(message.getInteger("status", 400), Json.encode(message.getValue("error", message))))
+                : Optional.empty();
+    }
+
+    @Override
+    public String resultField() {
+        return "result";
+    }
+
+    @Override
+    public StreamMessage pushed(ClientProtocol protocol, JsonObject message, String text) {
+        if (protocol == ClientProtocol.BINANCE_MARKET_STREAM) {
+            JsonObject data = message.containsKey("stream") ? object(message, "data") : message;
+            return StreamMessage.ofMarket(text, text(data, "e").equals("depthUpdate"));
+        }
+        JsonObject event = object(message, "event");
+        if (!text(event, "e").equals("executionReport")) {
+            return StreamMessage.other(text);
+        }
+        boolean fill = text(event, "x").equals("TRADE");
+        String clientOrderId = text(event, text(event, "C").isEmpty() ? "c" : "C");
+        return StreamMessage.ofOrder(
+                text,
+                new StreamReport(
+                        text(event, "x"),
+                        inCore(text(event, "i")),
+                        clientOrderId,
+                        fill ? text(event, "l") : "",
+                        fill ? text(event, "L") : ""));
+    }
+
+    @Override
+    public ErrorAnswer restError(VenueError error) {
+        return switch (error) {
+            case TIMEOUT ->
+                error(
+                        504,
+                        -1007,
+                        "Timeout waiting for response from backend server."
+                                + " Send status unknown; execution status unknown.");
+            case TRY_AGAIN -> error(503, -1001, "Internal error; unable to process your request. Please try again.");
+            case RATE_LIMIT -> error(429, -1003, "Too many requests queued.");
+            case TIMESTAMP_AHEAD ->
+                error(400, -1021, "Timestamp for this request was 1000ms ahead of the server's time.");
+            case UNAVAILABLE ->
+                error(
+                        503,
+                        -1008,
+                        "Server is currently overloaded with other requests. Please try again in a few minutes.");
+        };
+    }
+
+    private static ErrorAnswer error(int status, int code, String message) {
+        return new ErrorAnswer(status, "application/json", JsonObject.of("code", code, "msg", message));
+    }
+
+    @Override
+    public JsonObject socketError(@Nullable Object id, VenueError error, Duration retryAfter) {
+        ErrorAnswer answer = restError(error);
+        if (error == VenueError.RATE_LIMIT) {
+            long now = clock.millis();
+            answer.body()
+                    .put(
+                            "data",
+                            JsonObject.of(
+                                    "serverTime",
+                                    now,
+                                    "retryAfter",
+                                    now + 1_000 * JsonDialect.wholeSeconds(retryAfter)));
+        }
+        return JsonObject.of("id", id, "status", answer.status(), "error", answer.body());
+    }
+
+    @Override
+    public Optional<JsonObject> shutdownNotice(String path) {
+        JsonObject event = JsonObject.of("e", "serverShutdown", "E", clock.millis());
+        if (socket(path) == ClientProtocol.BINANCE_SOCKET) {
+            return Optional.of(JsonObject.of("event", event));
+        }
+        return Optional.of(
+                path.startsWith("/stream") ? JsonObject.of("stream", "!serverShutdown", "data", event) : event);
+    }
+
+    @Override
+    public String content(String text) {
+        return text.replaceAll("\"(update|open|close)Time\":\\d+", "");
+    }
+
+    @Override
+    public String setBack(String text, Duration lag) {
+        long time = number(text(JsonDialect.parse(text), "serverTime"));
+        return JsonObject.of("serverTime", time - lag.toMillis() * (time < MIN_MICROS ? 1 : 1_000))
+                .encode();
+    }
+}

@@ -1,0 +1,117 @@
+package dev.bourse.sandbox.front;
+
+import dev.bourse.sandbox.fault.ClientProtocol;
+import io.vertx.core.Future;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** A WebSocket or a FIX connection of a client, on which messages can be held back in their order. */
+abstract class ClientStream {
+    /** A venue drops a client that is so far behind. */
+    private static final int MAX_HELD_CHARACTERS = 16 << 20;
+
+    private final ClientProtocol protocol;
+    private final Deque<Runnable> held = new ArrayDeque<>();
+    private FaultInjector owner;
+    private long heldCharacters;
+    private int holds;
+    private long gapEndNanos;
+    private boolean open = true;
+
+    ClientStream(ClientProtocol protocol, FaultInjector owner) {
+        this.protocol = protocol;
+        this.owner = owner;
+    }
+
+    /** Gives a message to the client, if it is still there. */
+    abstract void send(String text);
+
+    /** Gives it a message for the second time. */
+    void sendAgain(String text) {
+        send(text);
+    }
+
+    /** Lets a message get lost on the way. */
+    void lose(String text) {}
+
+    /** Announces the end as the protocol does, and closes. */
+    abstract void shutDown();
+
+    /** Closes both sides, without a word to the client. */
+    abstract void closeSockets();
+
+    final ClientProtocol protocol() {
+        return protocol;
+    }
+
+    final FaultInjector owner() {
+        return owner;
+    }
+
+    /** A connection belongs to the trader of its port, until it shows the key of another. */
+    final void belongTo(FaultInjector trader) {
+        if (!trader.equals(owner)) {
+            owner.disconnected(this, /* byClient= */ true);
+            owner = trader;
+            owner.connected(this);
+        }
+    }
+
+    final boolean isOpen() {
+        return open;
+    }
+
+    final boolean isHeld() {
+        return holds > 0 && open;
+    }
+
+    final void loseAllUntil(long nanos) {
+        gapEndNanos = nanos;
+    }
+
+    final boolean losesAt(long nanos) {
+        return nanos < gapEndNanos;
+    }
+
+    final void holdUntil(Future<?> end) {
+        holds++;
+        end.onComplete(ended -> {
+            holds--;
+            release();
+        });
+    }
+
+    /** Runs the sending of a message now, or after those that are held. */
+    final void inTurn(String text, Runnable sending) {
+        held.add(sending);
+        heldCharacters += text.length();
+        if (heldCharacters > MAX_HELD_CHARACTERS) {
+            abort();
+        }
+        release();
+    }
+
+    final void abort() {
+        if (end(/* byClient= */ false)) {
+            closeSockets();
+        }
+    }
+
+    /** Notes that the connection ends. False if it had ended before. */
+    final boolean end(boolean byClient) {
+        if (!open) {
+            return false;
+        }
+        open = false;
+        release();
+        owner.disconnected(this, byClient);
+        return true;
+    }
+
+    private void release() {
+        while (!isHeld() && !held.isEmpty()) {
+            heldCharacters = 0;
+            held.removeFirst().run();
+        }
+    }
+}

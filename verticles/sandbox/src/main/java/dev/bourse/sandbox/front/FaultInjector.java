@@ -1,0 +1,431 @@
+package dev.bourse.sandbox.front;
+
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import dev.bourse.sandbox.fault.ClientProtocol;
+import dev.bourse.sandbox.fault.ClientRequest;
+import dev.bourse.sandbox.fault.ClientRequest.Action;
+import dev.bourse.sandbox.fault.Fault;
+import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.FaultSchedule;
+import dev.bourse.sandbox.fault.FaultScript;
+import dev.bourse.sandbox.fault.FaultTrigger;
+import dev.bourse.sandbox.fault.Transcript;
+import dev.bourse.sandbox.fault.TranscriptEntry;
+import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
+import dev.bourse.sandbox.fault.VenueAnswer;
+import dev.bourse.sandbox.fault.VenueAnswer.Outcome;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Makes the faults of one trader happen, whatever the protocol, and writes the transcript. It lasts for one generation,
+ * and runs on the front's context.
+ */
+final class FaultInjector {
+    private static final Logger LOG = LoggerFactory.getLogger(FaultInjector.class);
+
+    /** Little enough that the doors, whose clock is right, accept a client that has adjusted to the wrong one. */
+    private static final Duration CLOCK_LAG = Duration.ofSeconds(2);
+
+    private static final long TOLERATED_AHEAD_MILLIS = 1_000;
+
+    /** A client may have a connection for reports without having subscribed to them. */
+    private static final Duration MAX_WAIT_FOR_REPORT = Duration.ofSeconds(2);
+
+    private static final int MAX_KEPT_ANSWERS = 64;
+
+    private final Context context;
+    private final Clock clock;
+    private final long account;
+    private final Backends backends;
+    private final Transcript.Recorder recorder = new Transcript.Recorder();
+    private final Set<ClientStream> streams = new LinkedHashSet<>();
+    private final Map<VenueError, Long> refusingUntilNanos = new EnumMap<>(VenueError.class);
+    private final SequencedMap<String, String> previousAnswers = new LinkedHashMap<>();
+    private final Set<Promise<Void>> delays = new LinkedHashSet<>();
+    private FaultSchedule schedule = new FaultSchedule(FaultScript.NONE);
+    private Promise<Void> nextFill = Promise.promise();
+    private String lastSymbol = "";
+    private long calls;
+
+    FaultInjector(Context context, Clock clock, long account, Backends backends) {
+        this.context = context;
+        this.clock = clock;
+        this.account = account;
+        this.backends = backends;
+    }
+
+    /** Replaces the script, and ends what still lasts of the former one. */
+    void inject(FaultScript script) {
+        schedule = new FaultSchedule(script);
+        refusingUntilNanos.clear();
+        previousAnswers.clear();
+        streams.forEach(stream -> stream.loseAllUntil(0));
+        List.copyOf(delays).forEach(Promise::tryComplete);
+        recorder.beginScript();
+    }
+
+    Transcript transcript() {
+        return recorder.transcript();
+    }
+
+    /** How long the venue is still away for this trader, so that no stream can be opened. */
+    Duration outage() {
+        return remaining(VenueError.UNAVAILABLE);
+    }
+
+    void connected(ClientStream stream) {
+        streams.add(stream);
+        recorder.add(new TranscriptEntry.Connected(clock.micros(), stream.protocol()));
+    }
+
+    void disconnected(ClientStream stream, boolean byClient) {
+        streams.remove(stream);
+        recorder.add(new TranscriptEntry.Disconnected(clock.micros(), stream.protocol(), byClient));
+    }
+
+    void abortStreams() {
+        List.copyOf(streams).forEach(ClientStream::abort);
+    }
+
+    /** Takes a request. Completes when it is forwarded or withheld, so that the next of its connection may follow. */
+    Future<?> handle(ClientProtocol protocol, ParsedRequest parsed, ClientCall call) {
+        ClientRequest request = parsed.request();
+        recorder.add(new TranscriptEntry.Requested(clock.micros(), ++calls, protocol, request));
+        if (!request.symbol().isEmpty()) {
+            lastSymbol = request.symbol();
+        }
+        return new CallInFlight(calls, parsed, call, schedule.count(request.triggers())).start();
+    }
+
+    /** Takes a message that the venue has sent by itself. */
+    void push(ClientStream stream, StreamMessage message) {
+        FaultSchedule.Due due = schedule.count(message.triggers());
+        fire(due, 0, FaultKind.STREAM_SILENCE).ifPresent(fault -> stream.holdUntil(after(fault.duration())));
+        if (fire(due, 0, FaultKind.STREAM_CLOSE).isPresent()) {
+            lose(stream, message);
+            stream.abort();
+        } else if (isLost(stream, message, due)) {
+            lose(stream, message);
+        } else {
+            pass(stream, message, due);
+        }
+        if (message.triggers().contains(FaultTrigger.FILL)) {
+            Promise<Void> awaited = nextFill;
+            nextFill = Promise.promise();
+            awaited.complete();
+        }
+    }
+
+    private boolean isLost(ClientStream stream, StreamMessage message, FaultSchedule.Due due) {
+        if (stream.losesAt(clock.monotonicNanos())) {
+            return !message.triggers().isEmpty();
+        }
+        Optional<Fault> loss = fire(due, 0, FaultKind.STREAM_GAP, FaultKind.MISSING_REPORT);
+        loss.ifPresent(fault -> stream.loseAllUntil(endOf(fault)));
+        return loss.isPresent();
+    }
+
+    private void lose(ClientStream stream, StreamMessage message) {
+        record(stream, message, Handling.WITHHELD);
+        stream.inTurn(message.text(), () -> stream.lose(message.text()));
+    }
+
+    private void pass(ClientStream stream, StreamMessage message, FaultSchedule.Due due) {
+        Optional<Future<Void>> delay = fire(due, 0, FaultKind.LATE_REPORT).map(fault -> after(fault.duration()));
+        boolean twice = fire(due, 0, FaultKind.DOUBLED_REPORT).isPresent();
+        Runnable delivery = () -> {
+            record(stream, message, stream.isOpen() ? Handling.DELIVERED : Handling.WITHHELD);
+            stream.send(message.text());
+            if (twice && stream.isOpen()) {
+                record(stream, message, Handling.REPEATED);
+                stream.sendAgain(message.text());
+            }
+        };
+        if (delay.isPresent() || stream.isHeld()) {
+            record(stream, message, Handling.DELAYED);
+        }
+        // The other protocols number their reports, and a correct program relies on their order.
+        if (delay.isPresent() && stream.protocol() == ClientProtocol.BINANCE_SOCKET) {
+            delay.get().onComplete(over -> stream.inTurn(message.text(), delivery));
+        } else {
+            delay.ifPresent(stream::holdUntil);
+            stream.inTurn(message.text(), delivery);
+        }
+    }
+
+    /** Adds a message to the transcript, if it is a report. */
+    void record(ClientStream stream, StreamMessage message, Handling handling) {
+        message.report()
+                .ifPresent(report -> recorder.add(
+                        new TranscriptEntry.Reported(clock.micros(), stream.protocol(), report, handling)));
+    }
+
+    private Optional<Fault> fire(FaultSchedule.Due due, long call, FaultKind... kinds) {
+        Optional<Fault> taken = due.take(kinds);
+        taken.ifPresent(fault -> recorder.add(new TranscriptEntry.Fired(clock.micros(), call, fault)));
+        return taken;
+    }
+
+    private long endOf(Fault fault) {
+        return clock.monotonicNanos() + fault.duration().toNanos();
+    }
+
+    private Duration remaining(VenueError error) {
+        return Duration.ofNanos(Math.max(0, refusingUntilNanos.getOrDefault(error, 0L) - clock.monotonicNanos()));
+    }
+
+    /** Completes after a time, or earlier if the script is replaced. */
+    private Future<Void> after(Duration duration) {
+        Promise<Void> over = Promise.promise();
+        long timer = context.owner().setTimer(Math.max(1, duration.toMillis()), fired -> over.tryComplete());
+        delays.add(over);
+        return over.future().andThen(ended -> {
+            delays.remove(over);
+            context.owner().cancelTimer(timer);
+        });
+    }
+
+    private <T> Future<T> inMarket(Function<FaultMarket, Future<T>> action) {
+        return Future.fromCompletionStage(action.apply(backends.market()).toCompletionStage(), context);
+    }
+
+    /** One request on its way to the venue and back, with the faults that it has made due. */
+    private final class CallInFlight {
+        private final long number;
+        private final ParsedRequest parsed;
+        private final ClientRequest request;
+        private final ClientCall call;
+        private final FaultSchedule.Due due;
+        private final String symbol = lastSymbol;
+
+        CallInFlight(long number, ParsedRequest parsed, ClientCall call, FaultSchedule.Due due) {
+            this.number = number;
+            this.parsed = parsed;
+            this.request = parsed.request();
+            this.call = call;
+            this.due = due;
+        }
+
+        Future<?> start() {
+            if (meetsLastingRefusal() || isStopped()) {
+                return Future.succeededFuture();
+            }
+            FaultMarket.Target named = new FaultMarket.Target(
+                    account, request.symbol(), request.orderId(), request.originalClientOrderId());
+            return attempt(fault -> fill(named, fault), FaultKind.FILL_CROSSES_CANCEL, FaultKind.FILL_CROSSES_REPLACE)
+                    .compose(done -> attempt(this::jump, FaultKind.PRICE_JUMP))
+                    .compose(done -> attempt(this::halt, FaultKind.HALT))
+                    .andThen(done -> forward());
+        }
+
+        private boolean meetsLastingRefusal() {
+            boolean ahead = parsed.signedMillis() > clock.millis() - CLOCK_LAG.toMillis() + TOLERATED_AHEAD_MILLIS;
+            Optional<VenueError> lasting = Stream.of(
+                            VenueError.UNAVAILABLE, VenueError.RATE_LIMIT, VenueError.TIMESTAMP_AHEAD)
+                    .filter(error -> remaining(error).isPositive() && (ahead || error != VenueError.TIMESTAMP_AHEAD))
+                    .findFirst();
+            lasting.ifPresent(this::refuse);
+            return lasting.isPresent();
+        }
+
+        /** Fires one of the faults that keep the request from the venue. */
+        private boolean isStopped() {
+            if (beginsRefusing(FaultKind.MAINTENANCE, VenueError.UNAVAILABLE)) {
+                List.copyOf(streams).forEach(ClientStream::shutDown);
+                return true;
+            }
+            if (beginsRefusing(FaultKind.RATE_LIMIT, VenueError.RATE_LIMIT)
+                    || (parsed.signedMillis() != 0 && beginsRefusing(FaultKind.WRONG_CLOCK, VenueError.TIMESTAMP_AHEAD))
+                    || beginsRefusing(FaultKind.REFUSAL, VenueError.TRY_AGAIN)) {
+                return true;
+            }
+            Optional<Fault> lost = fire(due, number, FaultKind.LOST_REQUEST);
+            lost.ifPresent(fault -> {
+                call.withhold();
+                timeOut(fault);
+            });
+            return lost.isPresent();
+        }
+
+        private boolean beginsRefusing(FaultKind kind, VenueError error) {
+            Optional<Fault> fired = fire(due, number, kind);
+            fired.ifPresent(fault -> {
+                refusingUntilNanos.put(error, endOf(fault));
+                refuse(error);
+            });
+            return fired.isPresent();
+        }
+
+        private void refuse(VenueError error) {
+            call.withhold();
+            Duration retryAfter = error == VenueError.TIMESTAMP_AHEAD ? Duration.ZERO : remaining(error);
+            end(Outcome.REFUSED, () -> call.fail(error, retryAfter));
+        }
+
+        private void forward() {
+            Future<Void> filled = nextFill.future();
+            call.forward().onFailure(broken -> disconnect()).onSuccess(answer -> {
+                recorder.add(new TranscriptEntry.Answered(
+                        clock.micros(),
+                        number,
+                        new VenueAnswer(answer.outcome(), answer.orderId(), shown(answer, answer.text()))));
+                if (!answer.isAccepted()) {
+                    deliver(answer, answer.text());
+                    return;
+                }
+                FaultMarket.Target placed = new FaultMarket.Target(account, request.symbol(), answer.orderId(), "");
+                attempt(fault -> fillAndWait(placed, fault, filled), FaultKind.FILL_BEFORE_ANSWER)
+                        .andThen(done -> conclude(answer))
+                        .onComplete(done -> attempt(fault -> fill(placed, fault), FaultKind.FILL_IN_PIECES));
+            });
+        }
+
+        private void conclude(VenueAnswer answer) {
+            Optional<Fault> lost = fire(due, number, FaultKind.LOST_ANSWER, FaultKind.FAILOVER);
+            if (lost.isEmpty()) {
+                deliver(answer, distort(answer.text()));
+            } else if (lost.get().kind() == FaultKind.LOST_ANSWER) {
+                timeOut(lost.get());
+            } else {
+                refusingUntilNanos.put(VenueError.UNAVAILABLE, endOf(lost.get()));
+                disconnect();
+                abortStreams();
+            }
+        }
+
+        private String distort(String text) {
+            return switch (request.action()) {
+                case TIME -> remaining(VenueError.TIMESTAMP_AHEAD).isPositive() ? call.setBack(text, CLOCK_LAG) : text;
+                case QUERY, MARKET_QUERY -> perhapsStale(text);
+                case ORDER, CANCEL, REPLACE, OTHER -> text;
+            };
+        }
+
+        private String perhapsStale(String text) {
+            if (parsed.question().isEmpty() || !schedule.awaits(FaultKind.STALE_ANSWER)) {
+                return text;
+            }
+            String previous = previousAnswers.putLast(parsed.question(), text);
+            if (previousAnswers.size() > MAX_KEPT_ANSWERS) {
+                previousAnswers.pollFirstEntry();
+            }
+            if (previous == null || call.content(previous).equals(call.content(text))) {
+                return text;
+            }
+            return fire(due, number, FaultKind.STALE_ANSWER).isPresent() ? previous : text;
+        }
+
+        private void timeOut(Fault fault) {
+            switch (fault.ending()) {
+                case ERROR ->
+                    after(fault.duration())
+                            .onComplete(
+                                    over -> end(Outcome.UNKNOWN, () -> call.fail(VenueError.TIMEOUT, Duration.ZERO)));
+                case CLOSE -> after(fault.duration()).onComplete(over -> disconnect());
+                case SILENCE ->
+                    end(Outcome.UNKNOWN, () -> {
+                        call.leaveUnanswered();
+                        return "no answer";
+                    });
+            }
+        }
+
+        private void deliver(VenueAnswer answer, String text) {
+            end(answer.outcome(), () -> {
+                call.answer(text);
+                return shown(answer, text);
+            });
+        }
+
+        private void disconnect() {
+            end(Outcome.UNKNOWN, () -> {
+                call.disconnect();
+                return "the connection broke";
+            });
+        }
+
+        private void end(Outcome outcome, Supplier<String> ending) {
+            long micros = clock.micros();
+            boolean awaited = call.isAwaited();
+            String text = ending.get();
+            recorder.add(
+                    awaited
+                            ? new TranscriptEntry.Received(micros, number, outcome, text)
+                            : new TranscriptEntry.Received(
+                                    micros, number, Outcome.UNKNOWN, "the connection had ended"));
+        }
+
+        /** The results of other calls can have tokens and secrets. */
+        private String shown(VenueAnswer answer, String text) {
+            return request.action() == Action.OTHER && answer.isAccepted() ? "" : Transcript.shortened(text);
+        }
+
+        /** Tries a fault in the market, if one is due. It has fired only if it had an effect. Never fails. */
+        private Future<Void> attempt(Function<Fault, Future<Boolean>> effect, FaultKind... kinds) {
+            Fault fault = due.take(kinds).orElse(null);
+            if (fault == null) {
+                return Future.succeededFuture();
+            }
+            long micros = clock.micros();
+            FaultSchedule script = schedule;
+            return Future.succeededFuture(fault)
+                    .compose(effect)
+                    .onFailure(failure -> LOG.atLevel(failure instanceof Problem ? Level.DEBUG : Level.WARN)
+                            .log("the fault {} had no effect: {}", fault.kind().word(), failure.toString()))
+                    .otherwise(false)
+                    .onSuccess(happened -> {
+                        if (happened && script.equals(schedule)) {
+                            recorder.add(new TranscriptEntry.Fired(micros, number, fault));
+                        } else {
+                            due.putBack(fault);
+                        }
+                    })
+                    .mapEmpty();
+        }
+
+        private Future<Boolean> fill(FaultMarket.Target order, Fault fault) {
+            return inMarket(market -> market.fill(order, fault.percent(), Math.max(1, fault.pieces())));
+        }
+
+        /** An order that has traded by itself needs no help, but only an answer that waits for its report. */
+        private Future<Boolean> fillAndWait(FaultMarket.Target order, Fault fault, Future<Void> reported) {
+            return fill(order, fault).compose(traded -> {
+                boolean listens =
+                        streams.stream().anyMatch(stream -> stream.protocol().hasReports());
+                Future<?> overtaken =
+                        traded && listens ? Future.any(reported, after(MAX_WAIT_FOR_REPORT)) : Future.succeededFuture();
+                return overtaken.compose(done -> after(fault.duration())).map(over -> traded || reported.isComplete());
+            });
+        }
+
+        private Future<Boolean> jump(Fault fault) {
+            return inMarket(market -> market.jump(symbol, fault.percent()).map(true));
+        }
+
+        private Future<Boolean> halt(Fault fault) {
+            return inMarket(market -> market.halt(symbol)).onSuccess(halted -> {
+                if (halted) {
+                    after(fault.duration()).onComplete(over -> backends.market().resume(symbol));
+                }
+            });
+        }
+    }
+}

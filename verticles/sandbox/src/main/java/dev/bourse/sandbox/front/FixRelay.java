@@ -1,0 +1,315 @@
+package dev.bourse.sandbox.front;
+
+import dev.bourse.fix.message.FixBody;
+import dev.bourse.fix.message.FixFramer;
+import dev.bourse.fix.message.FixFrames;
+import dev.bourse.platform.time.Clock;
+import dev.bourse.sandbox.fault.ClientProtocol;
+import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
+import dev.bourse.sandbox.fault.VenueAnswer;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.net.NetSocket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+import quickfix.MessageUtils;
+import quickfix.field.MsgType;
+import quickfix.field.PossDupFlag;
+import quickfix.field.SendingTime;
+import quickfix.field.Text;
+import quickfix.field.Username;
+
+/**
+ * One FIX connection, joined message by message to one of the door. The session layer stays the door's: a withheld
+ * request reaches it as a Heartbeat with the same number, and a lost report comes back by the client's ResendRequest.
+ */
+final class FixRelay extends ClientStream {
+    private static final int MAX_VENUE_BODY = 16 << 20;
+    private static final int MAX_UNANSWERED = 1_000;
+    private static final int MAX_SESSIONS = 1_000;
+
+    private final NetSocket client;
+    private final NetSocket door;
+    private final Clock clock;
+    private final Map<String, FaultInjector> byKey;
+    private final SequencedMap<String, RelayedFixSession> sessions;
+    private final FlowControl flow;
+    private final FixFramer ofClient = new FixFramer();
+    private final FixFramer ofDoor = new FixFramer(MAX_VENUE_BODY);
+    private final Deque<FixCall> unanswered = new ArrayDeque<>();
+    private RelayedFixSession session = new RelayedFixSession();
+    private String sessionName = "";
+    private @Nullable Headers headers;
+    private int connection;
+
+    /** How messages that the front writes begin, once the door has accepted the Logon. */
+    private record Headers(FixFrames toClient, FixFrames toDoor) {
+        static Headers of(RelayedFixMessage logonOfDoor) {
+            return new Headers(
+                    new FixFrames(MessageUtils.getSessionID(logonOfDoor.text())),
+                    new FixFrames(MessageUtils.getReverseSessionID(logonOfDoor.text())));
+        }
+    }
+
+    /** @param nobody owns the connection until its Logon shows the key of a trader */
+    FixRelay(
+            NetSocket client,
+            NetSocket door,
+            Clock clock,
+            FaultInjector nobody,
+            Map<String, FaultInjector> byKey,
+            SequencedMap<String, RelayedFixSession> sessions) {
+        super(ClientProtocol.FIX, nobody);
+        this.client = client;
+        this.door = door;
+        this.clock = clock;
+        this.byKey = byKey;
+        this.sessions = sessions;
+        flow = new FlowControl(client, door, this::isOpen);
+    }
+
+    void start() {
+        owner().connected(this);
+        read(client, ofClient, this::readClient);
+        read(door, ofDoor, () -> {
+            for (String text; isOpen() && (text = ofDoor.next()) != null; ) {
+                fromDoor(new RelayedFixMessage(text));
+            }
+        });
+        flow.start();
+    }
+
+    private void read(NetSocket socket, FixFramer framer, Runnable messages) {
+        socket.handler(bytes -> {
+            if (isOpen()) {
+                framer.add(bytes.toString(StandardCharsets.ISO_8859_1));
+                messages.run();
+            }
+        });
+        socket.exceptionHandler(broken -> socket.close());
+        socket.endHandler(ended -> {
+            if (end(socket.equals(client))) {
+                closeSockets();
+            }
+        });
+    }
+
+    private void readClient() {
+        for (String text; isOpen() && !flow.isWaiting() && (text = ofClient.next()) != null; ) {
+            fromClient(new RelayedFixMessage(text));
+        }
+    }
+
+    private void fromClient(RelayedFixMessage message) {
+        boolean first = sessionName.isEmpty();
+        if (first) {
+            String key = message.get(Username.FIELD);
+            sessionName = key + " " + MessageUtils.getSessionID(message.text());
+            session = sessions.getOrDefault(sessionName, session);
+            belongTo(byKey.getOrDefault(key, owner()));
+        }
+        boolean resent = message.isSet(PossDupFlag.FIELD);
+        if (resent
+                && headers != null
+                && session.isWithheld(message.sequence())
+                && !message.type().equals(MsgType.SEQUENCE_RESET)) {
+            write(door, headers.toDoor().gapFill(message.sequence(), message.sequence() + 1, clock.millis()));
+            return;
+        }
+        FixFaultDialect.request(message, session)
+                .filter(request -> !resent && (first || headers != null))
+                .ifPresentOrElse(
+                        request -> flow.waitFor(
+                                owner().handle(protocol(), request, new FixCall(message)), this::readClient),
+                        () -> write(door, session.forVenue(message).text()));
+    }
+
+    private void fromDoor(RelayedFixMessage message) {
+        if (message.type().equals(MsgType.LOGON)) {
+            headers = Headers.of(message);
+            connection = session.logOn(message.sequence() == 1);
+            sessions.putLast(sessionName, session);
+            if (sessions.size() > MAX_SESSIONS) {
+                sessions.pollFirstEntry();
+            }
+        }
+        if (headers != null && message.isSet(PossDupFlag.FIELD)) {
+            FixFrames frames = headers.toClient();
+            inTurn(
+                    message.text(),
+                    () -> session.resend(message, frames, clock.millis()).forEach(this::resend));
+            return;
+        }
+        if (headers != null) {
+            session.arrived(message);
+        }
+        unanswered.stream()
+                .filter(call -> FixFaultDialect.answers(message, call.request))
+                .findFirst()
+                .ifPresentOrElse(
+                        call -> call.complete(message), () -> owner().push(this, FixFaultDialect.pushed(message)));
+    }
+
+    private void resend(String text) {
+        if (isOpen()) {
+            owner().record(this, FixFaultDialect.pushed(new RelayedFixMessage(text)), Handling.DELIVERED);
+            write(client, text);
+        }
+    }
+
+    private void write(NetSocket socket, String text) {
+        if (isOpen()) {
+            socket.write(text, StandardCharsets.ISO_8859_1.name());
+            flow.adjust();
+        }
+    }
+
+    /** The refusal of a Logon is outside of the session's numbers. */
+    private String numbered(String text) {
+        return headers != null && session.isLatest(connection)
+                ? session.number(new RelayedFixMessage(text)).text()
+                : text;
+    }
+
+    private String framed(FixBody body) {
+        return Objects.requireNonNull(headers).toClient().frame(body, 0, clock.millis());
+    }
+
+    private void sendInTurn(String text) {
+        inTurn(text, () -> send(text));
+    }
+
+    @Override
+    void send(String text) {
+        write(client, numbered(text));
+    }
+
+    @Override
+    void sendAgain(String text) {
+        send(framed(FixFrames.possibleResend(text)));
+    }
+
+    @Override
+    void lose(String text) {
+        var _ = numbered(text);
+    }
+
+    @Override
+    void shutDown() {
+        logOut("maintenance");
+    }
+
+    private void logOut(String reason) {
+        if (headers != null) {
+            sendInTurn(framed(new FixBody(MsgType.LOGOUT).put(Text.FIELD, reason)));
+        }
+        abort();
+    }
+
+    @Override
+    void closeSockets() {
+        client.close();
+        door.close();
+        while (!unanswered.isEmpty()) {
+            unanswered.removeFirst().answered.fail("the connection has ended");
+        }
+    }
+
+    private final class FixCall implements ClientCall {
+        private final RelayedFixMessage request;
+        private final Promise<VenueAnswer> answered = Promise.promise();
+        private @Nullable RelayedFixMessage answer;
+
+        FixCall(RelayedFixMessage request) {
+            this.request = request;
+        }
+
+        void complete(RelayedFixMessage message) {
+            unanswered.remove(this);
+            answer = message;
+            answered.complete(FixFaultDialect.answer(message));
+        }
+
+        @Override
+        public Future<VenueAnswer> forward() {
+            if (!isOpen()) {
+                return Future.failedFuture("the connection has ended");
+            }
+            if (unanswered.size() == MAX_UNANSWERED) {
+                unanswered.removeFirst();
+            }
+            unanswered.add(this);
+            write(door, session.forVenue(request).text());
+            return answered.future();
+        }
+
+        @Override
+        public void withhold() {
+            if (headers != null) {
+                session.withhold(request.sequence());
+                write(door, headers.toDoor().frame(new FixBody(MsgType.HEARTBEAT), request.sequence(), clock.millis()));
+            }
+        }
+
+        @Override
+        public boolean isAwaited() {
+            return isOpen();
+        }
+
+        @Override
+        public void answer(String text) {
+            RelayedFixMessage present = Objects.requireNonNull(answer);
+            RelayedFixMessage given =
+                    new RelayedFixMessage(text).with(SendingTime.FIELD, present.get(SendingTime.FIELD));
+            for (int tag : FixFaultDialect.QUERY_IDS) {
+                given = given.with(tag, present.get(tag));
+            }
+            sendInTurn(given.text());
+        }
+
+        @Override
+        public String fail(VenueError error, Duration retryAfter) {
+            if (headers == null) {
+                abort();
+                return "the connection broke";
+            }
+            if (error == VenueError.TIMEOUT) {
+                // FIX has no message for an unknown outcome.
+                leaveUnanswered();
+                return "no answer";
+            }
+            String reason = FixFaultDialect.reason(error, retryAfter);
+            sendInTurn(framed(FixFaultDialect.rejection(request, error, session).put(Text.FIELD, reason)));
+            if (error == VenueError.TIMESTAMP_AHEAD) {
+                logOut(reason);
+            }
+            return reason;
+        }
+
+        @Override
+        public void leaveUnanswered() {
+            if (answer != null) {
+                sendInTurn(framed(new FixBody(MsgType.HEARTBEAT)));
+            }
+        }
+
+        @Override
+        public void disconnect() {
+            abort();
+            if (answer != null) {
+                lose(answer.text());
+            }
+        }
+
+        @Override
+        public String content(String text) {
+            return FixFaultDialect.content(text);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.bourse.sandbox.front;
+
+import io.vertx.core.Future;
+import io.vertx.core.http.WebSocketBase;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.streams.ReadStream;
+import io.vertx.core.streams.WriteStream;
+import java.util.function.BooleanSupplier;
+
+/** Back-pressure between the two sockets of a relay, which cannot simply pipe them. */
+final class FlowControl {
+    private final End client;
+    private final End door;
+    private final BooleanSupplier open;
+    private boolean waiting;
+
+    private record End(ReadStream<?> in, WriteStream<?> out) {
+        boolean isFull() {
+            return !(out instanceof WebSocketBase socket && socket.isClosed()) && out.writeQueueFull();
+        }
+
+        void read(boolean wanted) {
+            if (wanted) {
+                in.resume();
+            } else {
+                in.pause();
+            }
+        }
+    }
+
+    FlowControl(WebSocketBase client, WebSocketBase door, BooleanSupplier open) {
+        this(new End(client, client), new End(door, door), open);
+    }
+
+    FlowControl(NetSocket client, NetSocket door, BooleanSupplier open) {
+        this(new End(client, client), new End(door, door), open);
+    }
+
+    private FlowControl(End client, End door, BooleanSupplier open) {
+        this.client = client;
+        this.door = door;
+        this.open = open;
+    }
+
+    void start() {
+        client.out().drainHandler(drained -> adjust());
+        door.out().drainHandler(drained -> adjust());
+        adjust();
+    }
+
+    boolean isWaiting() {
+        return waiting;
+    }
+
+    /** Reads nothing from the client while a fault holds a request back, so that no other overtakes it. */
+    void waitFor(Future<?> forwarded, Runnable afterwards) {
+        if (forwarded.isComplete()) {
+            return;
+        }
+        waiting = true;
+        adjust();
+        forwarded.onComplete(done -> {
+            waiting = false;
+            afterwards.run();
+            adjust();
+        });
+    }
+
+    /**
+     * Follows each write. A client that does not read is not heard either, because the front also answers by itself.
+     */
+    void adjust() {
+        if (open.getAsBoolean()) {
+            door.read(!client.isFull());
+            client.read(!waiting && !door.isFull() && !client.isFull());
+        }
+    }
+}

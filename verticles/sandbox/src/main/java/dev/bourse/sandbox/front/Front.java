@@ -1,0 +1,365 @@
+package dev.bourse.sandbox.front;
+
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.http.ConnectionGuard;
+import dev.bourse.platform.http.HttpListener;
+import dev.bourse.platform.http.HttpOptions;
+import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.Requests;
+import dev.bourse.platform.http.Responses;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import dev.bourse.sandbox.fault.FaultScript;
+import dev.bourse.sandbox.fault.Transcript;
+import dev.bourse.web.proxy.ApiProxy;
+import dev.bourse.web.proxy.Upstreams;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.http.UpgradeRejectedException;
+import io.vertx.core.http.WebSocket;
+import io.vertx.core.http.WebSocketClient;
+import io.vertx.core.http.WebSocketClientOptions;
+import io.vertx.core.http.WebSocketConnectOptions;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetSocket;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Listens on the addresses of a sandbox, and passes what arrives to the doors of the present generation. A request
+ * belongs to the trader whose key it has. Market data needs no key, so each trader also has a port of its own. Once the
+ * front is deployed, any thread may call it.
+ */
+public final class Front extends VerticleBase {
+    private static final int MAX_CONNECTIONS = ConnectionGuard.Limits.SHARE;
+    private static final int MAX_DOOR_MESSAGE_BYTES = 16 << 20;
+
+    /** Shorter than the time after which any door closes an idle connection. */
+    private static final int KEEP_ALIVE_SECONDS = 5;
+
+    private final Options options;
+    private final Consumer<Router> control;
+    private final Clock clock = Clock.SYSTEM;
+    private final JsonDialect binance = new BinanceFaultDialect(clock);
+    private final JsonDialect bourse = new BourseFaultDialect();
+    private final ConnectionGuard guard;
+    private final Map<String, Integer> ports = new ConcurrentHashMap<>();
+    private volatile int fixPort;
+    private volatile int binaryPort;
+    private Promise<Attachment> attached = Promise.promise();
+
+    /** A trader who can have faults. */
+    public record Client(String name, long account, String key) {}
+
+    /**
+     * Where the front listens. A port of 0 is any free one.
+     *
+     * @param port for HTTP, and the port of the first client. The others get free ones
+     */
+    public record Options(String host, int port, int fixPort, int binaryPort, HttpOptions http, List<Client> clients) {}
+
+    /** The ways to the doors. */
+    private record Connectors(ApiProxy proxy, HttpClient calls, WebSocketClient sockets, NetClient tcp) {}
+
+    /** All that ends with a generation. */
+    private final class Attachment {
+        final Backends backends;
+        final FaultInjector nobody;
+        final Map<String, FaultInjector> byName = new LinkedHashMap<>();
+        final Map<String, FaultInjector> byKey = new HashMap<>();
+        final SequencedMap<String, RelayedFixSession> fixSessions = new LinkedHashMap<>();
+        final Set<NetSocket> binaryClients = new HashSet<>();
+
+        Attachment(Backends backends) {
+            this.backends = backends;
+            nobody = new FaultInjector(context, clock, 0, backends);
+            for (Client client : options.clients()) {
+                FaultInjector trader = new FaultInjector(context, clock, client.account(), backends);
+                byName.put(client.name(), trader);
+                byKey.put(client.key(), trader);
+            }
+        }
+
+        Future<Integer> port(Door door) {
+            return Future.fromCompletionStage(backends.port(door).toCompletionStage(), context);
+        }
+
+        FaultInjector trader(String name) {
+            FaultInjector trader = byName.get(name);
+            if (trader == null) {
+                throw Problem.of(
+                                ErrorCode.UNKNOWN_USER,
+                                "trader is '" + name + "', allowed are " + String.join(", ", byName.keySet()))
+                        .field("trader");
+            }
+            return trader;
+        }
+
+        void close() {
+            for (FaultInjector trader : byName.values()) {
+                trader.abortStreams();
+                trader.inject(FaultScript.NONE);
+            }
+            nobody.abortStreams();
+            List.copyOf(binaryClients).forEach(NetSocket::close);
+        }
+    }
+
+    /** @param control adds the routes that come before those of the doors, once for each HTTP port */
+    public Front(Options options, Consumer<Router> control) {
+        this.options = options;
+        this.control = control;
+        guard = new ConnectionGuard(
+                ConnectionGuard.Limits.of(options.http().proxies(), MAX_CONNECTIONS, MAX_CONNECTIONS),
+                clock,
+                reason -> {});
+    }
+
+    /** The main HTTP port. */
+    public int port() {
+        return port(options.clients().getFirst().name());
+    }
+
+    /** The HTTP port on which requests without a key count as this trader's. */
+    public int port(String trader) {
+        return Objects.requireNonNull(ports.get(trader), trader);
+    }
+
+    public int fixPort() {
+        return fixPort;
+    }
+
+    public int binaryPort() {
+        return binaryPort;
+    }
+
+    /** Serves from a generation, without faults and with empty transcripts. */
+    public Future<Void> attach(Backends backends) {
+        return onContext(() -> {
+            release();
+            attached.complete(new Attachment(backends));
+            return Future.succeededFuture();
+        });
+    }
+
+    /** Closes the traders' lasting connections. New requests wait for the next generation. */
+    public Future<Void> detach() {
+        return onContext(() -> {
+            release();
+            return Future.succeededFuture();
+        });
+    }
+
+    /** Gives a trader a new script, whose counts begin now. What still lasts of the former one ends. */
+    public Future<Void> inject(String trader, FaultScript script) {
+        return onContext(() -> attached.future().compose(present -> {
+            present.trader(trader).inject(script);
+            return Future.succeededFuture();
+        }));
+    }
+
+    /** What has passed between a trader and the present generation. */
+    public Future<Transcript> transcript(String trader) {
+        return onContext(
+                () -> attached.future().map(present -> present.trader(trader).transcript()));
+    }
+
+    private <T> Future<T> onContext(Supplier<Future<T>> action) {
+        return Future.future(done -> context.runOnContext(now -> action.get().onComplete(done)));
+    }
+
+    private void release() {
+        if (attached.future().isComplete()) {
+            attached.future().onSuccess(Attachment::close);
+            attached = Promise.promise();
+        }
+    }
+
+    @Override
+    public Future<?> start() {
+        Connectors connectors = new Connectors(
+                new ApiProxy(vertx, Upstreams.NONE, MAX_CONNECTIONS),
+                vertx.createHttpClient(
+                        new HttpClientOptions().setKeepAliveTimeout(KEEP_ALIVE_SECONDS),
+                        new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxWaitQueueSize(0)),
+                vertx.createWebSocketClient(new WebSocketClientOptions()
+                        .setMaxConnections(MAX_CONNECTIONS)
+                        .setMaxFrameSize(MAX_DOOR_MESSAGE_BYTES)
+                        .setMaxMessageSize(MAX_DOOR_MESSAGE_BYTES)),
+                vertx.createNetClient());
+        List<Future<?>> listening = new ArrayList<>();
+        for (Client client : options.clients()) {
+            listening.add(listenForHttp(client.name(), listening.isEmpty() ? options.port() : 0, connectors));
+        }
+        listening.add(
+                listenForTcp(Door.FIX, options.fixPort(), connectors.tcp()).onSuccess(port -> fixPort = port));
+        listening.add(listenForTcp(Door.BINARY, options.binaryPort(), connectors.tcp())
+                .onSuccess(port -> binaryPort = port));
+        return Future.all(listening);
+    }
+
+    @Override
+    public Future<?> stop() {
+        release();
+        return Future.succeededFuture();
+    }
+
+    private Future<?> listenForHttp(String trader, int port, Connectors connectors) {
+        Router router = Router.router(vertx);
+        control.accept(router);
+        router.route().handler(request -> route(request, trader, connectors));
+        // The doors have lower limits, and refuse in their own words.
+        HttpServerOptions server = HttpListener.bounded(new HostPort(options.host(), port))
+                .setMaxInitialLineLength(RestRelay.MAX_BODY_BYTES)
+                .setMaxWebSocketFrameSize(RestRelay.MAX_BODY_BYTES)
+                .setMaxWebSocketMessageSize(RestRelay.MAX_BODY_BYTES);
+        return new HttpListener(vertx, "sandbox", server, options.http())
+                .addressSetting("--port")
+                .guard(guard)
+                .start(router)
+                .onSuccess(started -> ports.put(trader, started.actualPort()));
+    }
+
+    private void route(RoutingContext routing, String traderOfPort, Connectors connectors) {
+        Door door = Door.of(routing.normalizedPath());
+        HttpServerRequest request = routing.request().pause();
+        JsonDialect dialect = door == Door.BINANCE ? binance : bourse;
+        attached.future()
+                .compose(present -> present.port(door).compose(port -> {
+                    FaultInjector trader =
+                            present.byKey.getOrDefault(dialect.key(request.headers()), present.trader(traderOfPort));
+                    if (passesUntouched(request, door)) {
+                        connectors
+                                .proxy()
+                                .forward(
+                                        routing,
+                                        door.name().toLowerCase(Locale.ROOT),
+                                        new Origin("http://" + Backends.HOST + ":" + port));
+                    } else if (!request.canUpgradeToWebSocket()) {
+                        new RestRelay(routing, dialect, connectors.calls(), port).start(trader);
+                    } else if (trader.outage().isPositive()) {
+                        RestRelay.refuse(
+                                request.resume().response(),
+                                dialect.restError(VenueError.UNAVAILABLE),
+                                trader.outage());
+                    } else {
+                        return upgrade(
+                                routing,
+                                connectors.sockets(),
+                                port,
+                                (client, socket) -> new SocketRelay(
+                                                dialect,
+                                                client,
+                                                ConnectionGuard.of(routing),
+                                                socket,
+                                                trader,
+                                                present.byKey)
+                                        .start());
+                    }
+                    return Future.succeededFuture();
+                }))
+                .onFailure(failure -> fail(routing, failure));
+    }
+
+    /** The page must show the truth while a program is deceived, and an upload is no trading. */
+    private static boolean passesUntouched(HttpServerRequest request, Door door) {
+        boolean ofBrowser =
+                Objects.toString(request.getHeader(HttpHeaders.USER_AGENT), "").startsWith("Mozilla/")
+                        && !request.headers().contains("Bourse-Key");
+        return door == Door.PAGE
+                || (door != Door.BINANCE && ofBrowser)
+                || JsonDialect.number(request.getHeader(HttpHeaders.CONTENT_LENGTH)) > RestRelay.MAX_BODY_BYTES;
+    }
+
+    /** Asks the door first, so that its refusal reaches the client. */
+    private static Future<Void> upgrade(
+            RoutingContext routing, WebSocketClient sockets, int port, BiConsumer<ServerWebSocket, WebSocket> relay) {
+        Requests.checkHandshake(routing.request());
+        WebSocketConnectOptions target = new WebSocketConnectOptions()
+                .setHost(Backends.HOST)
+                .setPort(port)
+                .setURI(routing.request().uri())
+                .setAllowOriginHeader(false)
+                .setHeaders(RestRelay.forwardedHeaders(routing));
+        return sockets.connect(target).compose(door -> {
+            door.pause();
+            return routing.request()
+                    .toWebSocket()
+                    .onSuccess(client -> relay.accept(client, door))
+                    .onFailure(left -> door.resume().close())
+                    .mapEmpty();
+        });
+    }
+
+    private static void fail(RoutingContext routing, Throwable failure) {
+        if (!routing.request().isEnded()) {
+            routing.request().resume();
+        }
+        if (failure instanceof UpgradeRejectedException refusal) {
+            RestRelay.respond(
+                    routing.response(),
+                    refusal.getStatus(),
+                    refusal.getHeaders(),
+                    Objects.toString(refusal.getBody(), ""));
+        } else {
+            Responses.fail(
+                    routing,
+                    failure instanceof Problem
+                            ? failure
+                            : Problem.of(
+                                    ErrorCode.UNAVAILABLE,
+                                    "The sandbox cannot pass the request on: " + failure.getMessage()));
+        }
+    }
+
+    private Future<Integer> listenForTcp(Door door, int port, NetClient doors) {
+        return vertx.createNetServer()
+                .connectHandler(client -> guard.connected(client).ifPresent(admitted -> {
+                    client.pause().exceptionHandler(broken -> client.close());
+                    attached.future()
+                            .compose(present -> present.port(door)
+                                    .compose(behind -> doors.connect(behind, Backends.HOST)
+                                            .onSuccess(socket -> join(door, client, socket, present))))
+                            .onFailure(absent -> client.close());
+                }))
+                .listen(port, options.host())
+                .map(NetServer::actualPort)
+                .recover(failure ->
+                        Future.failedFuture(StartFailure.cannotListen("--port", options.host(), port, failure)));
+    }
+
+    private void join(Door door, NetSocket client, NetSocket behind, Attachment present) {
+        if (door == Door.FIX) {
+            new FixRelay(client, behind, clock, present.nobody, present.byKey, present.fixSessions).start();
+        } else {
+            present.binaryClients.add(client);
+            Future.join(client.pipeTo(behind), behind.pipeTo(client))
+                    .onComplete(ended -> present.binaryClients.remove(client));
+        }
+    }
+}

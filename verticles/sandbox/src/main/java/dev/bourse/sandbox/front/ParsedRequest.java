@@ -1,0 +1,12 @@
+package dev.bourse.sandbox.front;
+
+import dev.bourse.sandbox.fault.ClientRequest;
+
+/**
+ * A request with those parts that faults need, and that do not belong into a transcript.
+ *
+ * @param key its API key, or empty
+ * @param signedMillis the client's time in it, or 0
+ * @param question the same for all queries that ask the same, and empty if an earlier answer cannot be given again
+ */
+record ParsedRequest(ClientRequest request, String key, long signedMillis, String question) {}

@@ -1,0 +1,85 @@
+package dev.bourse.sandbox.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FaultScriptTest {
+    @Test
+    void aHundredSeedsHaveEachKindSeveralTimesAtTheFirstEvents() {
+        Map<FaultKind, Long> early = LongStream.rangeClosed(1, 100)
+                .mapToObj(FaultScript::ofSeed)
+                .flatMap(script -> script.faults().stream())
+                .filter(fault -> fault.nth() <= 3)
+                .collect(Collectors.groupingBy(Fault::kind, Collectors.counting()));
+
+        assertThat(early).containsOnlyKeys(FaultKind.values());
+        assertThat(early.values()).allMatch(count -> count >= 5);
+    }
+
+    @Test
+    void aScriptSurvivesJson() {
+        for (int seed = 0; seed < 100; seed++) {
+            assertThat(read(Json.encode(FaultScript.ofSeed(seed).write()))).isEqualTo(FaultScript.ofSeed(seed));
+        }
+        FaultScript silent = read("[{'fault':'lost-answer','ending':'silence'}]");
+        assertThat(FaultScript.read(silent.write())).isEqualTo(silent);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {}                                 | script[0].fault is missing, allowed is one of lost-answer,
+            7                                  | script[0] is '7', allowed is an object
+            {'fault':'halt','on':'fill'}       | script[0].on is 'fill', allowed is one of order,
+            {'fault':'halt','nth':null}        | script[0].nth is 'null', allowed is a whole number from 1
+            {'fault':'halt','duration':'2h'}   | script[0].duration is '2h', allowed is a time
+            {'fault':'refusal','pieces':3}     | script[0].pieces is not a field of refusal, allowed are fault, nth, on
+            {'fault':'price-jump','percent':0} | script[0].percent is '0', allowed is a whole number from -50
+            """)
+    void aWrongFieldIsRefusedByName(String item, String message) {
+        assertThatThrownBy(() -> read("[" + item + "]"))
+                .isInstanceOf(Problem.class)
+                .hasMessageStartingWith(message);
+    }
+
+    @Test
+    void aFaultIsDueFromItsEventOnUntilItHasFired() {
+        FaultSchedule schedule = new FaultSchedule(read("[{'fault':'refusal','on':'cancel','nth':2}]"));
+        Set<FaultTrigger> cancel = Set.of(FaultTrigger.CANCEL);
+
+        assertThat(schedule.count(cancel).take(FaultKind.REFUSAL)).isEmpty();
+        FaultSchedule.Due second = schedule.count(cancel);
+        assertThat(schedule.count(Set.of(FaultTrigger.ORDER)).take(FaultKind.REFUSAL))
+                .isEmpty();
+        assertThat(schedule.count(cancel).take(FaultKind.REFUSAL)).isPresent();
+        assertThat(second.take(FaultKind.REFUSAL)).isEmpty();
+    }
+
+    @Test
+    void aFullTranscriptDropsItsOldestEntriesAndKeepsWhatHasFired() {
+        Transcript.Recorder recorder = new Transcript.Recorder();
+        TranscriptEntry.Fired fired =
+                new TranscriptEntry.Fired(0, 0, FaultScript.ofSeed(1).faults().getFirst());
+        recorder.add(fired);
+        IntStream.rangeClosed(1, Transcript.MAX_ENTRIES)
+                .forEach(time -> recorder.add(new TranscriptEntry.Connected(time, ClientProtocol.FIX)));
+
+        assertThat(recorder.transcript().dropped()).isOne();
+        assertThat(recorder.transcript().fired()).containsExactly(fired);
+    }
+
+    private static FaultScript read(String json) {
+        return FaultScript.read(new JsonArray(json.replace('\'', '"')).getList());
+    }
+}

@@ -1,0 +1,204 @@
+package dev.bourse.sandbox.front;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.HttpOptions;
+import dev.bourse.sandbox.fault.FaultScript;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.UpgradeRejectedException;
+import io.vertx.core.http.WebSocket;
+import io.vertx.core.http.WebSocketClient;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetSocket;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The front before doors that only say who they are and what they got. */
+class FrontTest {
+    private static Vertx vertx;
+    private static Front front;
+    private static HttpClient http;
+    private static WebSocketClient sockets;
+    private static NetClient tcp;
+    private static final Map<Door, Future<Integer>> DOORS = new EnumMap<>(Door.class);
+
+    @BeforeAll
+    static void start() throws TimeoutException {
+        vertx = Vertx.vertx();
+        http = vertx.createHttpClient();
+        sockets = vertx.createWebSocketClient();
+        tcp = vertx.createNetClient();
+        for (Door door : List.of(Door.BINANCE, Door.GATEWAY, Door.MARKETDATA, Door.PAGE)) {
+            DOORS.put(
+                    door,
+                    vertx.createHttpServer()
+                            .requestHandler(request -> echo(door, request))
+                            .listen(0, Backends.HOST)
+                            .map(server -> server.actualPort()));
+        }
+        DOORS.put(
+                Door.BINARY,
+                vertx.createNetServer()
+                        .connectHandler(socket -> socket.pipeTo(socket))
+                        .listen(0, Backends.HOST)
+                        .map(NetServer::actualPort));
+        List<Front.Client> traders = List.of(new Front.Client("alice", 1, "a"), new Front.Client("bob", 2, "b"));
+        front = new Front(
+                new Front.Options(Backends.HOST, 0, 0, 0, HttpOptions.from(Settings.of(Map.of())), traders),
+                router -> router.get("/v1/sandbox").handler(context -> context.end("control")));
+        await(vertx.deployVerticle(front));
+    }
+
+    private static void echo(Door door, HttpServerRequest request) {
+        if (request.path().endsWith("refused")) {
+            request.response().setStatusCode(400).end("no such stream");
+        } else if (request.canUpgradeToWebSocket()) {
+            request.toWebSocket()
+                    .onSuccess(socket -> socket.textMessageHandler(text -> {
+                        socket.writeTextMessage(door + " " + text);
+                        socket.close((short) 4002, "expired");
+                    }));
+        } else {
+            request.body().onSuccess(body -> request.response().end(door + " " + request.uri() + " " + body.length()));
+        }
+    }
+
+    @BeforeEach
+    void attach() throws TimeoutException {
+        await(front.attach(DOORS::get));
+    }
+
+    @AfterAll
+    static void stop() throws TimeoutException {
+        await(vertx.close());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/api/v3/order?a=%zz,BINANCE,5",
+        "/sapi/v1/x,BINANCE,0",
+        "/v1/order,GATEWAY,5",
+        "/v1/account/documents/1,GATEWAY,99000",
+        "/v1/marketdata/trades,MARKETDATA,0",
+        "/v1/analysis/news,PAGE,5",
+        "/apis,PAGE,0",
+        "/,PAGE,0"
+    })
+    void thePathChoosesTheDoor(String uri, Door door, int bytes) throws TimeoutException {
+        assertThat(await(send(to("alice", uri).setMethod(HttpMethod.POST), "x".repeat(bytes))))
+                .isEqualTo("200 " + door + " " + uri + " " + bytes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/ws/btcusdt@trade,BINANCE", "/v1/stream,GATEWAY", "/eventbus/websocket,PAGE"})
+    void aWebSocketPassesWithItsCloseCode(String uri, Door door) throws TimeoutException {
+        WebSocket socket = await(sockets.connect(front.port(), Backends.HOST, uri));
+        List<String> messages = new CopyOnWriteArrayList<>();
+        await(Future.<Void>future(closed -> socket.textMessageHandler(messages::add)
+                .closeHandler(closed::complete)
+                .writeTextMessage("{no json")));
+
+        assertThat(messages).containsExactly(door + " {no json");
+        assertThat(socket.closeStatusCode()).isEqualTo((short) 4002);
+    }
+
+    @Test
+    void aDoorCanRefuseAWebSocket() {
+        assertThatThrownBy(() -> await(sockets.connect(front.port(), Backends.HOST, "/ws/refused")))
+                .isInstanceOfSatisfying(
+                        UpgradeRejectedException.class,
+                        refusal -> assertThat(refusal.getStatus() + " " + refusal.getBody())
+                                .isEqualTo("400 no such stream"));
+    }
+
+    @Test
+    void foreignPagesAndHostNamesAreRefused() throws TimeoutException {
+        assertThat(await(send(to("bob", "/api/v3/ping").putHeader("Origin", "http://example.org"), "")))
+                .startsWith("403");
+        assertThat(await(send(to("bob", "/api/v3/ping").putHeader("Host", "example.org"), "")))
+                .startsWith("421");
+    }
+
+    @Test
+    void betweenGenerationsConnectionsEndAndRequestsWait() throws TimeoutException {
+        WebSocket stream = await(sockets.connect(front.port(), Backends.HOST, "/ws"));
+        NetSocket binary = await(tcp.connect(front.binaryPort(), Backends.HOST));
+        await(Future.<Buffer>future(echoed -> binary.handler(echoed::complete).write("x")));
+        Future<?> closed = Future.all(
+                Future.<Void>future(end -> stream.closeHandler(end::complete)),
+                Future.<Void>future(end -> binary.closeHandler(end::complete)));
+
+        await(front.detach());
+        await(closed);
+        Future<String> waiting = send(to("alice", "/v1/time"), "");
+        assertThat(await(send(to("alice", "/v1/sandbox"), ""))).isEqualTo("200 control");
+        await(front.attach(door -> DOORS.get(Door.PAGE)));
+
+        assertThat(await(waiting)).startsWith("200 PAGE");
+    }
+
+    @Test
+    void aFaultFollowsTheKeyThenThePortAndSparesThePage() throws TimeoutException {
+        await(front.inject(
+                "alice", FaultScript.read(List.of(Map.of("fault", "maintenance", "on", "request", "duration", "1h")))));
+
+        assertThat(await(send(to("alice", "/api/v3/depth"), ""))).startsWith("503");
+        assertThat(await(send(to("bob", "/v1/account").putHeader("Bourse-Key", "a"), "")))
+                .startsWith("503");
+        assertThat(await(send(to("bob", "/api/v3/depth"), ""))).startsWith("200");
+        assertThat(await(send(to("alice", "/api/v3/account").putHeader("X-MBX-APIKEY", "b"), "")))
+                .startsWith("200");
+        assertThat(await(send(to("alice", "/v1/account").putHeader("User-Agent", "Mozilla/5.0"), "")))
+                .startsWith("200");
+        assertThatThrownBy(() -> await(sockets.connect(front.port(), Backends.HOST, "/ws")))
+                .hasMessageContaining("503");
+    }
+
+    @Test
+    void theTranscriptHasNoCredentials() throws TimeoutException {
+        await(send(to("alice", "/v1/session?secret").setMethod(HttpMethod.POST), "{\"password\":\"secret\"}"));
+
+        assertThat(await(front.transcript("alice")).toString())
+                .contains("POST /v1/session")
+                .doesNotContain("secret");
+    }
+
+    private static RequestOptions to(String trader, String uri) {
+        return new RequestOptions()
+                .setHost(Backends.HOST)
+                .setPort(front.port(trader))
+                .setURI(uri);
+    }
+
+    private static Future<String> send(RequestOptions options, String body) {
+        return http.request(options).compose(request -> {
+            Future<String> answer = request.response()
+                    .compose(response -> response.body().map(text -> response.statusCode() + " " + text));
+            request.end(body);
+            return answer;
+        });
+    }
+
+    private static <T> T await(Future<T> future) throws TimeoutException {
+        return future.await(1, TimeUnit.MINUTES);
+    }
+}
