@@ -17,6 +17,8 @@ public final class MarketDefinition {
     /** The assets, then the instruments, in the order of the file. */
     final List<Listing> listings;
 
+    private final List<byte[]> commands;
+
     /**
      * An asset or an instrument of the file.
      *
@@ -32,9 +34,15 @@ public final class MarketDefinition {
             Listed wanted,
             Set<String> named) {}
 
-    MarketDefinition(MarketFile file, List<Listing> listings) {
+    MarketDefinition(MarketFile file, List<Listing> listings, List<byte[]> commands) {
         this.file = file;
         this.listings = List.copyOf(listings);
+        this.commands = List.copyOf(commands);
+    }
+
+    /** The commands that list all of it on a core without assets. */
+    public List<byte[]> commands() {
+        return commands;
     }
 
     /** Reads the file of the setting {@code market}. Empty without one, or with faults, which the settings get. */

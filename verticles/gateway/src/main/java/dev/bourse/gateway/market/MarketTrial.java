@@ -54,6 +54,7 @@ final class MarketTrial {
     private final ReadModel model = new ReadModel(new ReadModel.Bounds(1, 1), event -> {});
     private final Commands commands = new Commands();
     private final List<Listing> listings = new ArrayList<>();
+    private final List<byte[]> applied = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
     /** The line of each listing by its kind and symbol, also if it has faults. */
     private final Map<String, Integer> lines = new HashMap<>();
@@ -73,7 +74,9 @@ final class MarketTrial {
         trial.items(file, "instruments").forEach(trial::instrument);
         trial.faults.sort(Comparator.comparingInt(Fault::line));
         trial.faults.forEach(fault -> faults.accept(file.at(fault.line()) + fault.text()));
-        return trial.faults.isEmpty() ? Optional.of(new MarketDefinition(file, trial.listings)) : Optional.empty();
+        return trial.faults.isEmpty()
+                ? Optional.of(new MarketDefinition(file, trial.listings, trial.applied))
+                : Optional.empty();
     }
 
     private List<Entry> items(MarketFile file, String section) {
@@ -196,6 +199,7 @@ final class MarketTrial {
         if (!rejections.isEmpty()) {
             throw rejections.getFirst();
         }
+        applied.add(command);
     }
 
     /** A mapping of the file as the body of a call. It has the values that the contract allows. */

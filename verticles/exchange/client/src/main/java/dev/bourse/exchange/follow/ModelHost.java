@@ -382,6 +382,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
             number = applied;
             since = model.since();
             caughtUp |= subscription.isAtBeginning()
+                    || subscription.hasAll()
                     || (number > 0 && (now - readAt > QUIET_NANOS || isPresent() || (!caughtUp && keepsPace(now))));
             if (snapshots.isDue(last.number())) {
                 snapshots.take(model, last, () -> {});

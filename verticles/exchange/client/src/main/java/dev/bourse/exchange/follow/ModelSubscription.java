@@ -196,6 +196,11 @@ public final class ModelSubscription implements AutoCloseable {
         return begun && next == 1 && current != null && current.end() == 1;
     }
 
+    /** See {@link FollowedOutputs#hasAll}. */
+    boolean hasAll() {
+        return outputs != null && outputs.hasAll();
+    }
+
     /** Returns how many outputs were purged before the follower received them. */
     public long missed() {
         return missed.get();

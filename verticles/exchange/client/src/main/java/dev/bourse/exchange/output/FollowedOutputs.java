@@ -55,6 +55,11 @@ public interface FollowedOutputs extends AutoCloseable {
         return false;
     }
 
+    /** Returns whether the last poll has reached the newest output. Only a source beside the core can know that. */
+    default boolean hasAll() {
+        return false;
+    }
+
     /** Returns whether no further output comes, so that the next one needs another subscription. */
     default boolean hasEnded() {
         return false;

@@ -115,6 +115,11 @@ public final class ReconnectingOutputs implements FollowedOutputs {
     }
 
     @Override
+    public boolean hasAll() {
+        return open != null && open.hasAll();
+    }
+
+    @Override
     public long time() {
         return time;
     }
