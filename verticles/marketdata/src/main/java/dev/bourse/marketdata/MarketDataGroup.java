@@ -4,16 +4,12 @@ import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.marketdata.market.BookSnapshot;
 import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.market.MarketListener;
 import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.multicast.EmbeddedMediaDriver;
 import dev.bourse.marketdata.multicast.MulticastSender;
 import dev.bourse.marketdata.multicast.NoMulticast;
-import dev.bourse.marketdata.publish.LatestSnapshots;
-import dev.bourse.marketdata.publish.TradeBatch;
-import dev.bourse.marketdata.reader.MarketLatency;
 import dev.bourse.marketdata.reader.MarketReader;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
@@ -23,15 +19,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /**
  * The market data group: a thread that maintains the market, a media driver for multicast, and a server with its own
  * Vert.x.
  */
 public final class MarketDataGroup extends ServiceGroup {
-    private static final String NAME = "marketdata";
-    private static final int TRADE_BATCHES = 8_192;
+    static final String NAME = "marketdata";
 
     private final Source source;
     private final boolean multicastByDefault;
@@ -75,7 +69,8 @@ public final class MarketDataGroup extends ServiceGroup {
         MarketDataOptions options = MarketDataOptions.from(settings, multicastByDefault);
         return vertx.executeBlocking(() -> open(node, settings, options))
                 .compose(market -> listen(vertx, node.clock(), options.address(), options.sessions(), sessions -> {
-                    MarketDataServer server = new MarketDataServer(vertx, node, options, market, sessions);
+                    MarketDataServer server = new MarketDataServer(
+                            vertx, node.vertx().eventBus(), node.clock(), node.telemetry(), options, market, sessions);
                     settings.follow(MarketDataOptions::requests, server::changeRequests);
                     return server.start();
                 }));
@@ -90,8 +85,6 @@ public final class MarketDataGroup extends ServiceGroup {
         FollowedOutputs.Source outputs = source.open(settings, options);
         ModelSnapshots snapshots =
                 new ModelSnapshots(NAME, options.journal().isPresent() ? SnapshotOptions.none() : options.snapshots());
-        OneToOneConcurrentArrayQueue<TradeBatch> trades = new OneToOneConcurrentArrayQueue<>(TRADE_BATCHES);
-        LatestSnapshots latest = new LatestSnapshots(options.maxInstruments(), BookSnapshot.MAX_DEPTH, trades::offer);
         MarketLimits limits =
                 MarketLimits.DEFAULTS.withCalendar(options.calendar()).withLevels(options.pastLevels());
         MarketReader.Sender sender;
@@ -108,20 +101,9 @@ public final class MarketDataGroup extends ServiceGroup {
             markets = () -> new MarketModel(limits, new MarketListener() {});
             sender = new NoMulticast();
         }
-        MarketReader reader = new MarketReader(
-                outputs,
-                snapshots,
-                markets,
-                latest,
-                sender,
-                node.clock(),
-                new MarketLatency(node.clock(), node.telemetry()),
-                options.clients().interval().toNanos());
-        closeOnStop(node, reader);
-        reader.start();
-        reader.measure(node.telemetry());
-        node.telemetry().gauge("marketdata.instruments", "published instruments", latest::size);
-        node.telemetry().gauge("marketdata.trades.untold", "trades not sent to WebSocket clients", latest::undelivered);
-        return new MarketDataServer.Market(reader, latest, trades);
+        MarketDataServer.Market market = MarketDataServer.Market.start(
+                outputs, snapshots, markets, sender, options, node.clock(), node.telemetry());
+        closeOnStop(node, market.reader());
+        return market;
     }
 }

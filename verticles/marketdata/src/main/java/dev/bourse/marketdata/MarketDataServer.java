@@ -1,8 +1,12 @@
 package dev.bourse.marketdata;
 
+import dev.bourse.exchange.follow.ModelSnapshots;
+import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.marketdata.market.BookSnapshot;
+import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;
+import dev.bourse.marketdata.reader.MarketLatency;
 import dev.bourse.marketdata.reader.MarketReader;
 import dev.bourse.marketdata.rest.Entitlements;
 import dev.bourse.marketdata.rest.InstrumentLookup;
@@ -11,7 +15,6 @@ import dev.bourse.marketdata.rest.MarketQueries;
 import dev.bourse.marketdata.socket.StreamEndpoint;
 import dev.bourse.marketdata.stream.ClientSessions;
 import dev.bourse.platform.access.SessionReader;
-import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractRouter;
@@ -26,12 +29,14 @@ import dev.bourse.platform.time.Clock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -75,18 +80,56 @@ final class MarketDataServer {
      * @param latest the newest snapshot of each instrument
      * @param trades the trades that were not sent to clients yet
      */
-    record Market(MarketReader reader, LatestSnapshots latest, OneToOneConcurrentArrayQueue<TradeBatch> trades) {}
+    record Market(MarketReader reader, LatestSnapshots latest, OneToOneConcurrentArrayQueue<TradeBatch> trades) {
+
+        private static final int TRADE_BATCHES = 8_192;
+
+        /** Starts the market's thread. */
+        static Market start(
+                FollowedOutputs.Source outputs,
+                ModelSnapshots snapshots,
+                Supplier<MarketModel> markets,
+                MarketReader.Sender sender,
+                MarketDataOptions options,
+                Clock clock,
+                Telemetry telemetry) {
+            OneToOneConcurrentArrayQueue<TradeBatch> trades = new OneToOneConcurrentArrayQueue<>(TRADE_BATCHES);
+            LatestSnapshots latest =
+                    new LatestSnapshots(options.maxInstruments(), BookSnapshot.MAX_DEPTH, trades::offer);
+            MarketReader reader = new MarketReader(
+                    outputs,
+                    snapshots,
+                    markets,
+                    latest,
+                    sender,
+                    clock,
+                    new MarketLatency(clock, telemetry),
+                    options.clients().interval().toNanos());
+            reader.start();
+            reader.measure(telemetry);
+            telemetry.gauge("marketdata.instruments", "published instruments", latest::size);
+            telemetry.gauge("marketdata.trades.untold", "trades not sent to WebSocket clients", latest::undelivered);
+            return new Market(reader, latest, trades);
+        }
+    }
 
     /** Call it on the server's event loop. */
-    MarketDataServer(Vertx vertx, Node node, MarketDataOptions options, Market market, SessionReader sessionReader) {
+    MarketDataServer(
+            Vertx vertx,
+            EventBus cluster,
+            Clock clock,
+            Telemetry telemetry,
+            MarketDataOptions options,
+            Market market,
+            SessionReader sessionReader) {
         this.vertx = vertx;
         this.options = options;
         this.market = market;
         this.sessionReader = sessionReader;
         eventLoop = vertx.getOrCreateContext();
-        clock = node.clock();
-        telemetry = node.telemetry();
-        history = new MarketQueries(market.reader(), node.vertx().eventBus(), vertx);
+        this.clock = clock;
+        this.telemetry = telemetry;
+        history = new MarketQueries(market.reader(), cluster, vertx);
         lookup = new InstrumentLookup(market.latest());
         entitlements = new Entitlements(
                 options.depthKeys(), sessionReader, clock, BookSnapshot.MAX_DEPTH, options.openDepth());
@@ -110,7 +153,8 @@ final class MarketDataServer {
         return Contract.read(vertx, MarketDataApi.GROUP).map(this::router);
     }
 
-    private Router router(Contract contract) {
+    /** The same with a contract that has been read. */
+    Router router(Contract contract) {
 
         SocketServer<StreamEndpoint.Client> sockets = new SocketServer<>(
                 MarketDataApi.GROUP, contract, options.clients().sockets(), clock, telemetry, streamEndpoint);

@@ -11,6 +11,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The newest candles of one instrument and period, in a ring of fixed size that is allocated once. The last candle is
@@ -38,6 +39,7 @@ public final class CandleRing {
 
     private boolean inProgress;
     private long end;
+    private Supplier<List<Candle>> past = List::of;
 
     /**
      * Creates an empty ring.
@@ -52,6 +54,11 @@ public final class CandleRing {
         this.capacity = capacity;
         this.calendar = calendar;
         fields = new long[capacity * Candle.FIELDS];
+    }
+
+    /** Lets {@link #between} begin with invented candles, until the ring is full or its prices are converted. */
+    public void beginWith(Supplier<List<Candle>> invented) {
+        past = invented;
     }
 
     public Period period() {
@@ -115,6 +122,7 @@ public final class CandleRing {
     }
 
     void refine(long factor) {
+        past = List::of;
         for (int at = 0; at < fields.length; at += Candle.FIELDS) {
             for (int price = OPEN; price <= CLOSE; price++) {
                 fields[at + price] *= factor;
@@ -128,6 +136,7 @@ public final class CandleRing {
 
     /** Converts all candles into new shares. Prices are rounded down and volumes up, and the turnover stays. */
     void split(Adjustment split) {
+        past = List::of;
         for (int at = 0; at < size() * Candle.FIELDS; at += Candle.FIELDS) {
             for (int price = at + OPEN; price <= at + CLOSE; price++) {
                 fields[price] = split.pastPrice(fields[price]);
@@ -207,6 +216,11 @@ public final class CandleRing {
     /** The candles that start at {@code fromMicros} or later and before {@code toMicros}, oldest first. */
     public List<Candle> between(long fromMicros, long toMicros) {
         List<Candle> found = new ArrayList<>();
+        if (!hasOverwritten() && (started == 0 || fromMicros < fields[START])) {
+            past.get().stream()
+                    .filter(candle -> candle.start() >= fromMicros && candle.start() < toMicros)
+                    .forEach(found::add);
+        }
         for (int position = size() - 1; position >= 0; position--) {
             long start = fields[at(started - 1 - position) + START];
             if (start >= fromMicros && start < toMicros && newest(position).trades() > 0) {

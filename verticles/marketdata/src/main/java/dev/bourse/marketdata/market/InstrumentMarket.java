@@ -73,6 +73,9 @@ public final class InstrumentMarket {
         this.definition = definition;
         symbols = List.of(definition.symbol());
         candles = new Candles(limits.candles(), limits.calendar());
+        for (Period period : Period.values()) {
+            candles.ring(period).beginWith(() -> limits.past().of(definition.symbol(), period));
+        }
         trades = new TradeRing(limits.trades());
         history = new BookHistory(limits.books());
         pastLevels = limits.levels();

@@ -92,11 +92,16 @@ public final class MarketReader extends ModelHost<MarketModel> {
         }
         long now = nanoTime();
         if (now - publishedAt >= intervalNanos) {
-            publishedAt = now;
-            market.advanceCandles(market.time());
-            latest.publish(market);
-            latency.published();
+            publish(market);
         }
+    }
+
+    /** Publishes what has changed without waiting for the interval. Call it in a query. */
+    public void publish(MarketModel market) {
+        publishedAt = nanoTime();
+        market.advanceCandles(market.time());
+        latest.publish(market);
+        latency.published();
     }
 
     @Override

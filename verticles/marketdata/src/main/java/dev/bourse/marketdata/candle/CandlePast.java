@@ -1,0 +1,15 @@
+package dev.bourse.marketdata.candle;
+
+import dev.bourse.market.bar.Period;
+import java.util.List;
+
+/** The candles that a simulated market invents for the time before its first trade. Safe for all threads. */
+@FunctionalInterface
+public interface CandlePast {
+
+    /** That of a real market. */
+    CandlePast NONE = (symbol, period) -> List.of();
+
+    /** All candles of an instrument, oldest first. They end before the first real one. */
+    List<Candle> of(String symbol, Period period);
+}
