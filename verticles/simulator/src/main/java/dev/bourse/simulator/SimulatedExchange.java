@@ -12,8 +12,11 @@ import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.risk.Shares;
 import dev.bourse.exchange.schedule.SchedulePlanner;
+import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.snapshot.ByteSnapshot;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,13 +25,15 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The core of the exchange with an order flow, in virtual time. Time moves only when the caller says so, and jumps from
  * one action to the next. The same flow and the same calls give the same outputs. Used by one thread.
  *
- * <p>Instrument {@code i} of the flow has the number {@code i + 1}. The core charges no fees here, counts money in
- * ticks times lots, and gives every account more than it can spend. What a trader can afford is a matter of its broker.
+ * <p>Without a {@link Setup}, instrument {@code i} of the flow has the number {@code i + 1}. The core charges no fees
+ * here, counts money in ticks times lots, and gives every account more than it can spend. What a trader can afford is a
+ * matter of its broker.
  */
 public final class SimulatedExchange implements FlowCommands {
     private static final int MONEY = 1;
@@ -47,10 +52,20 @@ public final class SimulatedExchange implements FlowCommands {
     private final List<Consumer<Headline>> readers = new ArrayList<>();
     private final OrderFlow flow;
     private final CommandTap journal;
+    private final @Nullable Setup setup;
     private final SchedulePlanner planner;
     private OutputDecoder[] decoders = {};
     private long now;
     private long nextPlan;
+
+    /**
+     * A market with real assets, fees and further traders, in place of the plain one.
+     *
+     * @param listing commands that add the assets, and the flow's instruments in their order
+     * @param reserved how many accounts from number 1 the caller opens itself
+     * @param outputs receives all outputs from the first
+     */
+    public record Setup(List<byte[]> listing, int reserved, OutputConsumer outputs) {}
 
     /**
      * Lists the flow's instruments, opens the accounts and lets the flow join.
@@ -65,29 +80,54 @@ public final class SimulatedExchange implements FlowCommands {
 
     /** The same with a journal, from which another core can reach the same state. */
     public SimulatedExchange(OrderFlow flow, TradingCalendar calendar, long start, long seed, CommandTap journal) {
+        this(flow, calendar, start, seed, journal, null);
+    }
+
+    /** The same in a market that the caller has described. */
+    public SimulatedExchange(OrderFlow flow, TradingCalendar calendar, long start, long seed, Setup setup) {
+        this(flow, calendar, start, seed, (command, length, time) -> {}, setup);
+    }
+
+    private SimulatedExchange(
+            OrderFlow flow,
+            TradingCalendar calendar,
+            long start,
+            long seed,
+            CommandTap journal,
+            @Nullable Setup setup) {
+        this.setup = setup;
         this.journal = journal;
         this.flow = flow;
         this.planner = new SchedulePlanner(calendar);
         this.now = start;
         observe(new Refusals());
-        setUp(seed);
+        if (setup == null) {
+            list(seed);
+        } else {
+            setup.listing().forEach(this::send);
+            send(writer.seedAuctions(0, seed, ~seed));
+        }
+        List<Integer> accounts = IntStream.range(ownAccount() - flow.accounts(), ownAccount())
+                .boxed()
+                .toList();
+        accounts.forEach(this::open);
+        open(ownAccount());
         plan();
         send(writer.tick(0));
         decoders = new OutputDecoder[0];
-        List<FlowStart.Listed> listed = IntStream.rangeClosed(
-                        1, flow.instruments().size())
-                .mapToObj(id -> new FlowStart.Listed(
-                        id,
-                        flow.instruments().get(id - 1).referencePrice(),
-                        Phase.valueOf(view.book(id).phase().name())))
-                .toList();
-        List<Integer> accounts =
-                IntStream.rangeClosed(1, flow.accounts()).boxed().toList();
+        List<FlowStart.Listed> listed = new ArrayList<>();
+        for (FlowInstrument instrument : flow.instruments()) {
+            int id = view.instrumentId(listed.size());
+            listed.add(new FlowStart.Listed(
+                    id,
+                    instrument.referencePrice(),
+                    Phase.valueOf(view.book(id).phase().name())));
+        }
         flow.join(new FlowStart(start, calendar, listed, accounts));
         observe(flow);
     }
 
-    private void setUp(long seed) {
+    private void list(long seed) {
         List<FlowInstrument> instruments = flow.instruments();
         // An account may use only a share of what is free.
         int holdings = 2 * (ownAccount() + Shares.OF_ACCOUNT) * (instruments.size() + 1);
@@ -103,18 +143,20 @@ public final class SimulatedExchange implements FlowCommands {
             send(writer.addInstrument(0, id, MONEY + id, MONEY, 0, 0, 1, 1, "S" + id));
             send(writer.setPriceBands(0, id, limit, limit, instrument.referencePrice()));
         }
-        for (int account = 1; account <= ownAccount(); account++) {
-            send(writer.openAccount(0, account));
-            send(writer.changeKyc(0, account, Kyc.VERIFIED));
-            for (int asset = MONEY; asset <= MONEY + instruments.size(); asset++) {
-                send(writer.deposit(0, account, asset, Money.MAX / ROOM / ownAccount(), asset));
-            }
+    }
+
+    private void open(int account) {
+        send(writer.openAccount(0, account));
+        send(writer.changeKyc(0, account, Kyc.VERIFIED));
+        for (int index = 0; index < view.assetCount(); index++) {
+            int asset = view.assetId(index);
+            send(writer.deposit(0, account, asset, Money.MAX / ROOM / (flow.accounts() + 1), asset));
         }
     }
 
-    /** The number of the one account that is not the flow's. */
+    /** The number of the one funded account that is not the flow's. */
     public int ownAccount() {
-        return flow.accounts() + 1;
+        return (setup == null ? 0 : setup.reserved()) + flow.accounts() + 1;
     }
 
     /** The flow's instruments. */
@@ -142,6 +184,15 @@ public final class SimulatedExchange implements FlowCommands {
     /** The books and accounts, which must not be changed. */
     public CoreView view() {
         return view;
+    }
+
+    /** A copy of the present state, which another thread may read. */
+    public ExchangeState copyState() {
+        ByteSnapshot saved = ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN);
+        core.transfer(saved);
+        ExchangeCore copy = new ExchangeCore(EXPECTED_ORDERS);
+        copy.transfer(ByteSnapshot.loading(saved.toByteArray(), ByteOrder.LITTLE_ENDIAN));
+        return copy.view().exchangeState();
     }
 
     /** How many commands the core has applied. */
@@ -187,8 +238,7 @@ public final class SimulatedExchange implements FlowCommands {
 
     /** Applies a command that has its own bytes, at the present time. */
     public void send(byte[] command) {
-        buffer.putBytes(0, command);
-        send(command.length);
+        apply(new UnsafeBuffer(command), command.length);
     }
 
     @Override
@@ -198,8 +248,12 @@ public final class SimulatedExchange implements FlowCommands {
 
     @Override
     public void send(int length) {
-        journal.accept(buffer, length, now);
-        core.apply(buffer, 0, length, now, outputs);
+        apply(buffer, length);
+    }
+
+    private void apply(DirectBuffer command, int length) {
+        journal.accept(command, length, now);
+        core.apply(command, 0, length, now, outputs);
     }
 
     @Override
@@ -208,6 +262,9 @@ public final class SimulatedExchange implements FlowCommands {
     }
 
     private void distribute(DirectBuffer output, int offset, int length) {
+        if (setup != null) {
+            setup.outputs().onOutput(output, offset, length);
+        }
         for (OutputDecoder decoder : decoders) {
             decoder.decode(output, offset);
         }

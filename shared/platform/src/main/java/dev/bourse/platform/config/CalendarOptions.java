@@ -39,8 +39,12 @@ public record CalendarOptions(TradingCalendar calendar) {
         return TradingCalendar.of(TradingCalendar.CONTINUOUS);
     }
 
-    /** @param source the file that has the text, and beside which a calendar file lies. Empty for a setting */
-    private static TradingCalendar of(String text, Path source, Consumer<String> faults) {
+    /**
+     * The calendar of a name, of a file, or of the lines of one.
+     *
+     * @param source the file that has the text, and beside which a calendar file lies. Empty for a setting
+     */
+    public static TradingCalendar of(String text, Path source, Consumer<String> faults) {
         try {
             return switch (text) {
                 case TradingCalendar.CONTINUOUS, TradingCalendar.US_EQUITIES, TradingCalendar.US_FUTURES ->

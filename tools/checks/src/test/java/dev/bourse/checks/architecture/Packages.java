@@ -18,6 +18,10 @@ final class Packages {
             "sandbox.front",
             // Reads durations as the settings have them.
             "sandbox.fault",
+            "sandbox",
+            "sandbox.control",
+            "sandbox.market",
+            "sandbox.scenario",
             "exchange",
             "exchange.access",
             "exchange.archive",
@@ -157,8 +161,8 @@ final class Packages {
         // The main thread of the commands for developers, while Maven runs.
         "dev.bourse.cli.develop.Workspace",
         "dev.bourse.cli.develop.TestCommand",
-        // A worker thread, which looks for a trade in the stored outputs.
-        "dev.bourse.gateway.inprocess.InProcessExchange",
+        // The thread of a model that starts from the market's state.
+        "dev.bourse.sandbox.market.SandboxMarket",
         // The thread of the simulated participants, and the one that starts their group.
         "dev.bourse.standalone.participants.GatewayMarket",
         // A worker thread, while a node starts.

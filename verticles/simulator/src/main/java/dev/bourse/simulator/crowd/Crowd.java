@@ -87,6 +87,15 @@ public final class Crowd extends OrderFlow {
         }
     }
 
+    /** Changes the value of a stock at once, as news does. Call it between two actions. */
+    public void shock(int instrumentId, double percent, long now, FlowCommands commands) {
+        StockCrowd crowd = find(instrumentId);
+        if (crowd != null && economy != null) {
+            economy.advanceTo(now);
+            crowd.shock(now, commands, percent / 100, Earnings.PROVOKED_ORDERS);
+        }
+    }
+
     /** Tells the crowd the tick table that an instrument had when it joined. */
     public void useTicks(int instrumentId, TickTable ticks) {
         StockCrowd crowd = find(instrumentId);

@@ -20,7 +20,7 @@ import java.util.OptionalLong;
  * The crowd, with its companies and its invented past. It lives by the machine's time, so that it keeps the hours of
  * the calendar. Without a given seed, each crowd draws a secret one that is stored nowhere.
  */
-final class CrowdParticipants implements Participants, Simulation {
+public final class CrowdParticipants implements Participants, Simulation {
     private final CrowdScenario scenario;
     private final OptionalLong seed;
     private final long origin;
@@ -30,7 +30,7 @@ final class CrowdParticipants implements Participants, Simulation {
     private Crowd crowd;
 
     /** @param firstStart when this exchange was first started. The past ends there, and events count from there */
-    CrowdParticipants(CrowdScenario scenario, OptionalLong seed, TradingCalendar calendar, Instant firstStart) {
+    public CrowdParticipants(CrowdScenario scenario, OptionalLong seed, TradingCalendar calendar, Instant firstStart) {
         this.scenario = scenario;
         this.seed = seed;
         origin = ChronoUnit.MICROS.between(Instant.EPOCH, firstStart);

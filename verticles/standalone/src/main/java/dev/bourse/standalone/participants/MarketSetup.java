@@ -17,9 +17,10 @@ import java.util.Currency;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Describes the instruments of an order flow as a market file would, and works out what its accounts lack. */
-final class MarketSetup {
+public final class MarketSetup {
     /** Amount up to which transfers are approved at once. */
     private static final String APPROVED = "10000";
     /** What an account has of each instrument, counted in its currency. */
@@ -41,6 +42,11 @@ final class MarketSetup {
      * @throws dev.bourse.platform.config.StartFailure if the exchange cannot list them
      */
     static MarketDefinition definition(List<FlowInstrument> flow) {
+        return definition(flow, instrument -> new JsonObject());
+    }
+
+    /** The same with further fields of a market file for each instrument, such as its fees. */
+    public static MarketDefinition definition(List<FlowInstrument> flow, Function<FlowInstrument, JsonObject> further) {
         Map<String, Integer> decimals = new LinkedHashMap<>();
         for (FlowInstrument each : flow) {
             int ofStep = places(each.tick().multiply(each.lot())) - DIVISOR_DECIMALS;
@@ -49,8 +55,9 @@ final class MarketSetup {
         List<String> currencies = List.copyOf(decimals.keySet());
         JsonArray instruments = new JsonArray();
         for (FlowInstrument each : flow) {
-            decimals.merge(base(each), places(each.lot()), Math::max);
-            instruments.add(instrument(each));
+            JsonObject listing = instrument(each).mergeIn(further.apply(each));
+            decimals.merge(listing.getString("base"), places(each.lot()), Math::max);
+            instruments.add(listing);
         }
         JsonArray assets = new JsonArray();
         decimals.forEach((symbol, places) -> {
@@ -78,7 +85,7 @@ final class MarketSetup {
     }
 
     /** The asset of BTC-USD is BTC. A stock has the symbol of its instrument. */
-    private static String base(FlowInstrument instrument) {
+    public static String base(FlowInstrument instrument) {
         String symbol = instrument.symbol();
         int length = symbol.length() - instrument.currency().length();
         return symbol.endsWith(instrument.currency()) && length >= 3

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * A recording, which each flow plays from its beginning. Its time waits whenever the exchange or the machine does, so
  * that no event is skipped and none comes in a rush. It has no invented past.
  */
-final class RecordedParticipants implements Participants, Simulation {
+public final class RecordedParticipants implements Participants, Simulation {
     private static final Logger LOG = LoggerFactory.getLogger(RecordedParticipants.class);
     /** How much a flow may have to catch up, in microseconds of the machine. */
     private static final long MAX_LAG = TimeUnit.SECONDS.toMicros(1);
@@ -27,7 +27,7 @@ final class RecordedParticipants implements Participants, Simulation {
     private ReplayFlow flow;
     private boolean over;
 
-    RecordedParticipants(MarketRecording recording) {
+    public RecordedParticipants(MarketRecording recording) {
         this.recording = recording;
         flow = ReplayFlow.fromJoining(recording, 1);
         instruments = flow.instruments();

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
  * The fields of one mapping in a scenario. A wrong value becomes a fault with its line, and counts as absent, so that
  * one reading finds all faults.
  */
-final class ScenarioFields {
+public final class ScenarioFields {
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,15}(\\.\\d{1,12})?");
     private static final int SHOWN_CHARACTERS = 40;
 
@@ -39,15 +40,21 @@ final class ScenarioFields {
     }
 
     /** Notes a fault at the line of a field, or at that of the mapping if it lacks the field. */
-    void fault(String name, String message) {
+    public void fault(String name, String message) {
         faults.accept(file.at(fields.getOrDefault(name, entry).line()) + message);
     }
 
-    boolean has(String name) {
+    /** The names of all fields. */
+    public Set<String> names() {
+        return fields.keySet();
+    }
+
+    public boolean has(String name) {
         return fields.containsKey(name);
     }
 
-    void require(String... names) {
+    /** Notes a fault for each of these fields that is missing. */
+    public void require(String... names) {
         for (String name : names) {
             if (!has(name)) {
                 fault(name, "the field " + name + " is missing");
@@ -56,15 +63,19 @@ final class ScenarioFields {
     }
 
     /** Refuses the fields that nobody has asked for. */
-    void refuseOthers() {
+    public void refuseOthers() {
         fields.keySet().stream()
                 .filter(name -> !asked.contains(name))
                 .forEach(
                         name -> fault(name, "the field " + shown(name) + " is not allowed here, allowed are " + asked));
     }
 
-    /** @param parser gives nothing for a text that is not allowed */
-    <T> Optional<T> value(String name, String allowed, Function<String, Optional<T>> parser) {
+    /**
+     * A single value.
+     *
+     * @param parser gives nothing for a text that is not allowed
+     */
+    public <T> Optional<T> value(String name, String allowed, Function<String, Optional<T>> parser) {
         asked.add(name);
         Entry field = fields.get(name);
         if (field == null) {
@@ -80,11 +91,11 @@ final class ScenarioFields {
         return value;
     }
 
-    Optional<String> text(String name, String pattern, String allowed) {
+    public Optional<String> text(String name, String pattern, String allowed) {
         return value(name, allowed, text -> Optional.of(text).filter(each -> each.matches(pattern)));
     }
 
-    Optional<BigDecimal> decimal(String name, String min, String max) {
+    public Optional<BigDecimal> decimal(String name, String min, String max) {
         return value(
                 name,
                 "a number from " + min + " to " + max,
@@ -119,6 +130,17 @@ final class ScenarioFields {
                     }
                 })
                 .orElse(Durations.parse(min));
+    }
+
+    /** A field that may have any form. */
+    public Optional<Entry> entry(String name) {
+        asked.add(name);
+        return Optional.ofNullable(fields.get(name));
+    }
+
+    /** The fields of a field. */
+    public Optional<ScenarioFields> mapping(String name) {
+        return entry(name).map(field -> new ScenarioFields(file, field, name, faults));
     }
 
     /** One text, or a list of them. */

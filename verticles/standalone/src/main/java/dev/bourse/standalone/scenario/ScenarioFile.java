@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads a scenario with the sections {@code instruments}, {@code crowd} and {@code events}. Each may be left out. */
 public final class ScenarioFile {
@@ -40,9 +41,37 @@ public final class ScenarioFile {
 
     private final MarketFile file;
     private final List<String> faults;
+    private final Extension<?> extension;
     private final Map<String, CrowdStock> stocks = new LinkedHashMap<>();
 
-    private ScenarioFile(MarketFile file, List<String> faults) {
+    /**
+     * Reads what a scenario has beyond the crowd.
+     *
+     * @param <T> the whole scenario
+     */
+    @FunctionalInterface
+    public interface Extension<T> {
+        /** The names of its sections. */
+        default List<String> sections() {
+            return List.of();
+        }
+
+        /** The stocks of a scenario that names none. */
+        default List<CrowdStock> usualStocks() {
+            return CrowdScenario.standard(CrowdScenario.STANDARD_STOCKS).stocks();
+        }
+
+        /** Reads further fields of an instrument. */
+        default FlowInstrument instrument(ScenarioFields fields, FlowInstrument plain) {
+            return plain;
+        }
+
+        /** Reads its sections. The result is dropped if the file has a fault. */
+        T complete(ScenarioFile file, CrowdScenario crowd);
+    }
+
+    private ScenarioFile(MarketFile file, List<String> faults, Extension<?> extension) {
+        this.extension = extension;
         this.file = file;
         this.faults = faults;
     }
@@ -53,12 +82,17 @@ public final class ScenarioFile {
      * @throws IllegalArgumentException with a line for each fault, which names file, line and reason
      */
     public static CrowdScenario read(Path path) {
+        return read(path, (file, crowd) -> crowd);
+    }
+
+    /** Reads a file with further sections like {@link #read(Path)}. */
+    public static <T> T read(Path path, Extension<T> extension) {
         try (InputStream in = Files.newInputStream(path)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw new IllegalArgumentException(path + " is too large for a scenario, allowed is 1 MiB");
             }
-            return parse(path.toString(), new String(bytes, StandardCharsets.UTF_8));
+            return parse(path.toString(), new String(bytes, StandardCharsets.UTF_8), extension);
         } catch (IOException unreadable) {
             String reason = Files.exists(path) ? " cannot be read: " + unreadable.getMessage() : " does not exist";
             throw new IllegalArgumentException("the scenario " + path + reason, unreadable);
@@ -67,6 +101,11 @@ public final class ScenarioFile {
 
     /** Reads the text of a file like {@link #read}. */
     public static CrowdScenario parse(String name, String text) {
+        return parse(name, text, (file, crowd) -> crowd);
+    }
+
+    /** Reads the text of a file with further sections. */
+    public static <T> T parse(String name, String text, Extension<T> extension) {
         List<String> lines = text.lines().toList();
         for (int index = 0; index < lines.size(); index++) {
             if (lines.get(index)
@@ -76,8 +115,11 @@ public final class ScenarioFile {
             }
         }
         List<String> faults = new ArrayList<>();
-        Optional<CrowdScenario> scenario = MarketFile.parse(name, text, SECTIONS, faults::add)
-                .map(parsed -> new ScenarioFile(parsed, faults).scenario());
+        List<String> sections =
+                Stream.concat(SECTIONS.stream(), extension.sections().stream()).toList();
+        Optional<T> scenario = MarketFile.parse(name, text, sections, faults::add)
+                .map(parsed -> new ScenarioFile(parsed, faults, extension))
+                .map(file -> extension.complete(file, file.scenario()));
         if (!faults.isEmpty()) {
             throw new IllegalArgumentException(faults.stream().limit(MAX_FAULTS).collect(Collectors.joining("\n"))
                     + (faults.size() > MAX_FAULTS ? "\nand " + (faults.size() - MAX_FAULTS) + " more faults" : ""));
@@ -89,9 +131,7 @@ public final class ScenarioFile {
         if (file.sections().containsKey("instruments")) {
             items("instruments", 1, CrowdScenario.MAX_STOCKS).forEach(this::addStock);
         } else {
-            CrowdScenario.standard(CrowdScenario.STANDARD_STOCKS)
-                    .stocks()
-                    .forEach(stock -> stocks.put(stock.symbol(), stock));
+            extension.usualStocks().forEach(stock -> stocks.put(stock.symbol(), stock));
         }
         CrowdMix mix = Optional.ofNullable(file.sections().get("crowd"))
                 .map(entry -> mix(new ScenarioFields(file, entry, "crowd", faults::add)))
@@ -101,7 +141,18 @@ public final class ScenarioFile {
         return new CrowdScenario(List.copyOf(stocks.values()), mix, events);
     }
 
-    private List<ScenarioFields> items(String section, int min, int max) {
+    /** The name of the file. */
+    public String name() {
+        return file.name();
+    }
+
+    /** The sections as fields, for those that have a single value. */
+    public ScenarioFields top() {
+        return new ScenarioFields(file, new Entry(1, file.sections()), "the file", faults::add);
+    }
+
+    /** The entries of a section that is a list, none if it is left out. */
+    public List<ScenarioFields> items(String section, int min, int max) {
         Entry entry = file.sections().get(section);
         if (entry == null) {
             return List.of();
@@ -132,7 +183,7 @@ public final class ScenarioFile {
                 .map(size -> steps(fields, "orderSize", size, lot, 1, MAX_ORDER_LOTS))
                 .orElse(CrowdStock.ORDER_SIZE);
         CrowdStock stock = new CrowdStock(
-                new FlowInstrument(symbol, CURRENCY, tick, lot, ticks, true),
+                extension.instrument(fields, new FlowInstrument(symbol, CURRENCY, tick, lot, ticks, true)),
                 fields.text("name", LINE, A_LINE).orElse(symbol),
                 fields.text("sector", LINE, A_LINE).orElse("Other"),
                 fields.number("activity", CrowdStock.ACTIVITY, "0.001", "100"),

@@ -1,0 +1,277 @@
+package dev.bourse.sandbox.market;
+
+import dev.bourse.exchange.account.FeeSchedule;
+import dev.bourse.exchange.core.CoreView;
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.MessageHeaderEncoder;
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.protocol.TickDecoder;
+import dev.bourse.exchange.session.Messages;
+import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.gateway.inprocess.OutputStore;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import dev.bourse.simulator.Headline;
+import dev.bourse.simulator.OrderFlow;
+import dev.bourse.simulator.SimulatedExchange;
+import dev.bourse.simulator.crowd.Crowd;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A simulated exchange that remembers what is done to it, so that it can be played again. Between two calls, all that
+ * is due at the present time has happened. So it makes no difference in which steps time has passed. Used by the
+ * market's thread.
+ */
+public final class DrivenMarket {
+
+    /** Bounds the memory of a market's course. */
+    private static final int MAX_INPUTS = 200_000;
+    /** Bounds the time of a restore. */
+    private static final long MAX_REPLAYED_COMMANDS = 20_000_000;
+    /** So many actions of the flow may keep a client's command waiting. */
+    private static final int SLICE = 100;
+    /** The gateway counts its own correlation ids from 1. */
+    static final long CORRELATION = 1L << 62;
+
+    private final byte[] written = new byte[CommandWriter.LONGEST];
+    private final UnsafeBuffer buffer = new UnsafeBuffer(written);
+    private final CommandWriter writer = new CommandWriter(buffer);
+    private final MarketBlueprint blueprint;
+    private final MarketCourse origin;
+    private final OutputStore log;
+    private final OrderFlow flow;
+    private final SimulatedExchange exchange;
+    private final WallTimers timers;
+    private final List<MarketCourse.Input> inputs = new ArrayList<>();
+    /** When halts end, by the number of the instrument. */
+    private final Map<Integer, Long> haltEnds = new TreeMap<>();
+
+    private boolean remembers;
+
+    /** Lists the instruments and opens the accounts. The flow waits for {@link #begin}. */
+    DrivenMarket(MarketBlueprint blueprint, MarketCourse origin, OutputStore log, Clock wall, Consumer<Headline> news) {
+        this.blueprint = blueprint;
+        this.origin = origin;
+        this.log = log;
+        flow = blueprint.flow(origin.seed(), origin.start());
+        exchange = new SimulatedExchange(
+                flow,
+                blueprint.calendar(),
+                blueprint.joining(origin.start()),
+                origin.seed(),
+                new SimulatedExchange.Setup(
+                        blueprint.listing(), blueprint.traders().size(), log::append));
+        exchange.read(news);
+        timers = new WallTimers(exchange, wall);
+        // Fees would drain the accounts that make the market.
+        for (int account = house() - flow.accounts(); account <= house(); account++) {
+            execute(writer.setFeeSchedule(0, account, FeeSchedule.FREE));
+        }
+        blueprint.traders().forEach(new Interventions(this)::open);
+    }
+
+    /**
+     * Plays the course with which the market was created. From here on, it remembers its inputs.
+     *
+     * @param betweenSlices lets the readers of the outputs keep up
+     */
+    void begin(Runnable betweenSlices) {
+        remembers = true;
+        for (MarketCourse.Input input : origin.inputs()) {
+            runUntil(input.time(), betweenSlices);
+            input.action().accept(this);
+        }
+        runUntil(origin.end(), betweenSlices);
+        timers.ofConnections().forEach(this::apply);
+    }
+
+    private void runUntil(long time, Runnable betweenSlices) {
+        do {
+            advance(time);
+            betweenSlices.run();
+        } while (now() < time);
+    }
+
+    /** The market so far. */
+    MarketCourse course() {
+        if (!remembers || exchange.commands() > MAX_REPLAYED_COMMANDS) {
+            throw Problem.of(
+                    ErrorCode.CONFLICT,
+                    "The market has run too long to be saved, allowed are " + MAX_INPUTS + " commands of clients and "
+                            + MAX_REPLAYED_COMMANDS + " in all. Reset it first");
+        }
+        return new MarketCourse(origin.seed(), origin.start(), List.copyOf(inputs), now());
+    }
+
+    private void remember(Consumer<DrivenMarket> action) {
+        remembers &= inputs.size() < MAX_INPUTS;
+        if (remembers) {
+            inputs.add(new MarketCourse.Input(now(), action));
+        } else {
+            inputs.clear();
+        }
+    }
+
+    /** Moves one slice of work towards a time. */
+    void advance(long time) {
+        long stop = haltEnds.values().stream().reduce(Math.min(time, timers.nextRenewal()), Math::min);
+        for (int actions = 0; actions < SLICE && exchange.step(stop); actions++) {
+            // Each step has moved the clock.
+        }
+        exchange.runUntil(now());
+        timers.renewIfDue();
+        haltEnds.forEach((instrument, end) -> {
+            if (end <= now() && phase(instrument) == Phase.HALTED) {
+                exchange.send(exchange.writer().changePhaseImmediately(0, instrument, scheduledPhase()));
+            }
+        });
+        haltEnds.values().removeIf(end -> end <= now());
+        exchange.runUntil(now());
+    }
+
+    /** Applies commands with nothing in between. */
+    List<CommittedAnswer> applyTogether(List<byte[]> commands) {
+        if (commands.stream().allMatch(DrivenMarket::isTick)) {
+            // A gateway asks so for the newest output. Nothing is due, and a query must leave no trace.
+            return Collections.nCopies(commands.size(), log.answer(exchange.commands(), () -> {}));
+        }
+        remember(market -> market.applyTogether(commands));
+        List<CommittedAnswer> answers = commands.stream()
+                .map(command -> log.answer(exchange.commands() + 1, () -> exchange.send(command)))
+                .toList();
+        answers.forEach(timers::follow);
+        finishWork();
+        return answers;
+    }
+
+    private static boolean isTick(byte[] command) {
+        return Messages.templateId(new UnsafeBuffer(command), 0) == TickDecoder.TEMPLATE_ID;
+    }
+
+    private CommittedAnswer apply(byte[] command) {
+        return applyTogether(List.of(command)).getFirst();
+    }
+
+    /** Work that a command had no budget for must not wait for a clock that may be paused. */
+    private void finishWork() {
+        while (view().hasBacklog()) {
+            exchange.send(exchange.writer().tick(0));
+        }
+        exchange.runUntil(now());
+    }
+
+    /** Cancels the orders of the timers that have run out on the wall clock. */
+    void expireTimers() {
+        timers.overdue().forEach(this::apply);
+    }
+
+    /** Tells a crowd that the value of an instrument has changed. */
+    void shock(int instrument, BigDecimal percent) {
+        if (flow instanceof Crowd crowd) {
+            remember(market -> market.shock(instrument, percent));
+            crowd.shock(instrument, percent.doubleValue(), now(), exchange);
+            finishWork();
+        }
+    }
+
+    void publish(Headline headline) {
+        remember(market -> market.publish(headline));
+        exchange.publish(headline);
+    }
+
+    /** Sets when the halt of an instrument ends, which can be {@link OrderFlow#NEVER}. */
+    void endHaltAt(int instrument, long time) {
+        remember(market -> market.endHaltAt(instrument, time));
+        haltEnds.put(instrument, time);
+    }
+
+    /** Writes the next command for {@link #send}. */
+    public CommandWriter writer() {
+        return writer;
+    }
+
+    /** Applies the command that the writer has written last, which has this length in bytes. */
+    public CommittedAnswer send(int length) {
+        buffer.putLong(Messages.HEADER, CORRELATION, MessageHeaderEncoder.BYTE_ORDER);
+        return apply(Arrays.copyOf(written, length));
+    }
+
+    /** As {@link #send}, and throws the {@link Problem} of a rejection. */
+    public void execute(int length) {
+        CommandOutcome.of(send(length), 0).rejection().ifPresent(reason -> {
+            throw Rejections.problem(reason);
+        });
+    }
+
+    /** The books and accounts, which must not be changed. */
+    public CoreView view() {
+        return exchange.view();
+    }
+
+    /** The market's time in microseconds since 1970. */
+    public long now() {
+        return exchange.now();
+    }
+
+    /** An account of nobody, which pays no fees and has more of each asset than it can spend. */
+    public int house() {
+        return exchange.ownAccount();
+    }
+
+    /** The number of an instrument. Throws a {@link Problem} if there is none with this symbol. */
+    public int instrument(String symbol) {
+        int id = view().instrumentId(symbol);
+        if (id < 0) {
+            throw Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "The instrument '" + symbol + "' does not exist")
+                    .field("symbol");
+        }
+        return id;
+    }
+
+    Phase phase(int instrument) {
+        return Phase.valueOf(view().book(instrument).phase().name());
+    }
+
+    /** The phase that the calendar has now. */
+    Phase scheduledPhase() {
+        return Phase.valueOf(blueprint
+                .calendar()
+                .at(Instant.EPOCH.plus(now(), ChronoUnit.MICROS))
+                .phase()
+                .name());
+    }
+
+    /** Whether an instrument collects orders for an auction. */
+    boolean hasAuction() {
+        return IntStream.range(0, view().instrumentCount())
+                .anyMatch(
+                        index -> view().book(view().instrumentId(index)).phase().collects());
+    }
+
+    MarketBlueprint blueprint() {
+        return blueprint;
+    }
+
+    long lastOutput() {
+        return log.last();
+    }
+
+    ExchangeState copyState() {
+        return exchange.copyState();
+    }
+}

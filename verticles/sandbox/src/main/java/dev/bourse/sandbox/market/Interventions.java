@@ -1,0 +1,187 @@
+package dev.bourse.sandbox.market;
+
+import static dev.bourse.exchange.matching.Side.BUY;
+import static dev.bourse.exchange.matching.Side.SELL;
+
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.core.CoreView;
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.message.TransferKey;
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.protocol.SelfTradePrevention;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.gateway.model.Asset;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.sandbox.scenario.SandboxTrader;
+import dev.bourse.simulator.Headline;
+import dev.bourse.simulator.OrderFlow;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/** What a test can do to a market and nobody can do to a real one. All of it consists of the core's usual commands. */
+final class Interventions {
+
+    /** Each of the most traders can have this of an asset, in its smallest units. */
+    private static final long MAX_BALANCE = Money.MAX / 64;
+
+    private static final BigDecimal LOWEST_PERCENT = new BigDecimal("-90");
+    private static final BigDecimal HIGHEST_PERCENT = new BigDecimal("1000");
+
+    private final DrivenMarket market;
+    private final CoreView view;
+    private final CommandWriter writer;
+
+    Interventions(DrivenMarket market) {
+        this.market = market;
+        view = market.view();
+        writer = market.writer();
+    }
+
+    void open(SandboxTrader trader) {
+        market.execute(writer.openAccount(0, trader.account()));
+        market.execute(writer.changeKyc(0, trader.account(), Kyc.VERIFIED));
+        trader.balances().forEach((asset, amount) -> {
+            try {
+                setBalance(trader.account(), asset, amount);
+            } catch (Problem refused) {
+                throw new StartFailure(
+                        "the balance of " + trader.name() + " in " + asset + ": " + refused.detail(), refused);
+            }
+        });
+    }
+
+    /** Sets what is available. What open orders hold stays held. */
+    void setBalance(int account, String symbol, BigDecimal amount) {
+        Asset asset = asset(symbol);
+        if (amount.signum() < 0 || amount.compareTo(asset.step().times(MAX_BALANCE)) > 0) {
+            throw Problem.of(
+                            ErrorCode.INVALID_FIELD,
+                            "amount is " + amount.toPlainString() + ", allowed is 0 to " + asset.text(MAX_BALANCE))
+                    .field("amount");
+        }
+        long lacking = asset.step().count("amount", amount.toPlainString()) - view.available(account, asset.id());
+        String reference = "sandbox " + market.lastOutput();
+        if (lacking > 0) {
+            market.execute(writer.deposit(0, account, asset.id(), lacking, reference, cost(asset, lacking)));
+        } else if (lacking < 0) {
+            // A withdrawal waits for a bank, and a halt stops it. The correction of a deposit is paid at once.
+            TransferKey deposit = new TransferKey(account, market.lastOutput() + 1, reference);
+            market.execute(writer.deposit(0, account, asset.id(), 1, reference));
+            market.execute(
+                    writer.correctTransfer(0, deposit, TransferType.WITHDRAWAL, 1 - lacking, reference + " back"));
+        }
+    }
+
+    /** Shares have cost the present price, so that they bring no profit. */
+    private long cost(Asset asset, long units) {
+        return market.blueprint()
+                .instrumentOf(asset.symbol())
+                .filter(traded -> view.instrumentId(traded.symbol()) >= 0)
+                .map(traded -> traded.price(price(market.instrument(traded.symbol())))
+                        .multiply(asset.step().times(units))
+                        .movePointRight(asset(traded.currency()).decimals())
+                        .min(BigDecimal.valueOf(MAX_BALANCE))
+                        .longValue())
+                .orElse(0L);
+    }
+
+    private Asset asset(String symbol) {
+        return IntStream.range(0, view.assetCount())
+                .map(view::assetId)
+                .filter(id -> view.assetSymbol(id).equals(symbol))
+                .mapToObj(id -> new Asset(id, symbol, view.assetDecimals(id)))
+                .findFirst()
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ASSET, "The asset '" + symbol + "' does not exist")
+                        .field("asset"));
+    }
+
+    /** A second halt only changes when the first one ends. */
+    void halt(String symbol, Optional<Duration> length) {
+        int instrument = market.instrument(symbol);
+        if (market.phase(instrument) != Phase.HALTED) {
+            market.execute(writer.changePhase(0, instrument, Phase.HALTED));
+        }
+        market.endHaltAt(
+                instrument,
+                length.map(given -> market.now() + TimeUnit.MICROSECONDS.convert(given))
+                        .orElse(OrderFlow.NEVER));
+    }
+
+    /** There is no reopening auction, for whose end a paused market would wait in vain. */
+    void unhalt(String symbol) {
+        int instrument = market.instrument(symbol);
+        if (market.phase(instrument) == Phase.HALTED) {
+            market.execute(writer.changePhaseImmediately(0, instrument, market.scheduledPhase()));
+            market.endHaltAt(instrument, OrderFlow.NEVER);
+        }
+    }
+
+    void news(String symbol, String headline, Optional<BigDecimal> percent) {
+        String listed = view.instrumentSymbol(market.instrument(symbol));
+        percent.ifPresent(change -> jump(listed, change));
+        market.publish(new Headline(market.now(), List.of(listed), headline));
+    }
+
+    /** The crowd moves its quotes, the house takes what is left in the way, and a trade shows the new price. */
+    void jump(String symbol, BigDecimal percent) {
+        int instrument = market.instrument(symbol);
+        if (percent.compareTo(LOWEST_PERCENT) < 0 || percent.compareTo(HIGHEST_PERCENT) > 0) {
+            throw Problem.of(
+                            ErrorCode.INVALID_FIELD,
+                            "percent is " + percent.toPlainString() + ", allowed is " + LOWEST_PERCENT + " to "
+                                    + HIGHEST_PERCENT)
+                    .field("percent");
+        }
+        OrderBook book = view.book(instrument);
+        long moved = BigDecimal.ONE
+                .add(percent.movePointLeft(2))
+                .multiply(BigDecimal.valueOf(price(instrument)))
+                .longValue();
+        long target = book.grid().ceil(Math.max(1, moved));
+        int band = book.guard().band();
+        int collar = book.guard().collar();
+        market.execute(writer.setPriceBands(0, instrument, 0, 0, target));
+        market.shock(instrument, percent);
+        if (market.phase(instrument) == Phase.CONTINUOUS) {
+            tradeUpTo(instrument, percent.signum() > 0, target);
+        }
+        market.execute(writer.setPriceBands(0, instrument, band, collar, CommandWriter.KEEP));
+    }
+
+    private void tradeUpTo(int instrument, boolean rises, long target) {
+        long[] lots = {1};
+        view.book(instrument).visitOrders(rises ? SELL : BUY, order -> {
+            if (rises ? order.price <= target : order.price >= target) {
+                lots[0] += order.remaining();
+            }
+        });
+        place(instrument, !rises, target, 1, TimeInForce.GTC);
+        place(instrument, rises, target, lots[0], TimeInForce.IOC);
+        market.send(writer.cancelAllOfAccount(0, market.house(), instrument));
+    }
+
+    private void place(int instrument, boolean buy, long price, long lots, TimeInForce timeInForce) {
+        writer.place(0, market.house(), instrument)
+                .side(buy ? Side.BUY : Side.SELL)
+                .timeInForce(timeInForce)
+                .selfTradePrevention(SelfTradePrevention.NONE)
+                .price(price)
+                .quantity(lots);
+        market.send(CommandWriter.PLACE);
+    }
+
+    /** The last price in ticks, or the reference price before the first trade. */
+    private long price(int instrument) {
+        return Math.max(1, view.book(instrument).guard().market());
+    }
+}

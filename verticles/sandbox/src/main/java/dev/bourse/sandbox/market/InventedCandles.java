@@ -1,0 +1,78 @@
+package dev.bourse.sandbox.market;
+
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.Period;
+import dev.bourse.marketdata.candle.Candle;
+import dev.bourse.marketdata.candle.CandlePast;
+import dev.bourse.marketdata.trade.Prices;
+import dev.bourse.simulator.FlowInstrument;
+import dev.bourse.web.proxy.Simulation;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** The past of a simulation in ticks and lots. A series is computed when somebody first asks for it. */
+final class InventedCandles implements CandlePast {
+
+    /** As many as a client can ask for at once. */
+    private static final int CANDLES = 1_000;
+
+    private static final int MAX_SERIES = 64;
+
+    private final Simulation simulation;
+    private final List<FlowInstrument> instruments;
+    private final SequencedMap<String, List<Candle>> series = new LinkedHashMap<>();
+
+    InventedCandles(Simulation simulation, List<FlowInstrument> instruments) {
+        this.simulation = simulation;
+        this.instruments = instruments;
+    }
+
+    @Override
+    public synchronized List<Candle> of(String symbol, Period period) {
+        if (series.size() > MAX_SERIES) {
+            series.pollFirstEntry();
+        }
+        return series.computeIfAbsent(
+                symbol + " " + period,
+                _ -> instruments.stream()
+                        .filter(instrument -> instrument.symbol().equals(symbol))
+                        .flatMap(instrument -> invent(instrument, period))
+                        .toList());
+    }
+
+    private Stream<Candle> invent(FlowInstrument of, Period period) {
+        return simulation
+                .past(of.symbol(), BarSize.parse(period.word()), Optional.empty(), Long.MAX_VALUE, CANDLES)
+                .stream()
+                .map(bar -> candle(of, bar));
+    }
+
+    private static Candle candle(FlowInstrument of, Bar bar) {
+        Bar.Prices prices = bar.prices().orElseThrow();
+        ToLongFunction<BigDecimal> ticks = price -> count(price, of.tick()).longValue();
+        BigInteger turnover = count(bar.totals().turnover(), of.tick().multiply(of.lot()));
+        return new Candle(
+                bar.start(),
+                new Prices(
+                        ticks.applyAsLong(prices.open()),
+                        ticks.applyAsLong(prices.high()),
+                        ticks.applyAsLong(prices.low()),
+                        ticks.applyAsLong(prices.close())),
+                count(bar.totals().volume(), of.lot()).longValue(),
+                turnover.shiftRight(Long.SIZE).longValue(),
+                turnover.longValue(),
+                bar.totals().trades());
+    }
+
+    private static BigInteger count(BigDecimal value, BigDecimal step) {
+        return value.divide(step, 0, RoundingMode.UNNECESSARY).toBigInteger();
+    }
+}

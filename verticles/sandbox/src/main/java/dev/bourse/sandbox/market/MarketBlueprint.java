@@ -1,0 +1,177 @@
+package dev.bourse.sandbox.market;
+
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.gateway.order.Commands;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.replay.MarketRecording;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.sandbox.scenario.SandboxScenario;
+import dev.bourse.sandbox.scenario.SandboxTrader;
+import dev.bourse.simulator.FlowInstrument;
+import dev.bourse.simulator.OrderFlow;
+import dev.bourse.simulator.crowd.Crowd;
+import dev.bourse.simulator.crowd.DayShape;
+import dev.bourse.simulator.replay.ReplayFlow;
+import dev.bourse.standalone.participants.CrowdParticipants;
+import dev.bourse.standalone.participants.MarketSetup;
+import dev.bourse.standalone.participants.RecordedParticipants;
+import dev.bourse.web.proxy.Simulation;
+import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** What all markets of one sandbox have in common. It is worked out once, so that a reset is cheap. Immutable. */
+public final class MarketBlueprint {
+
+    /** The crowd trades for so long before the start, so that there are books and trades. */
+    private static final long CROWD_LEAD = TimeUnit.SECONDS.toMicros(15);
+    /** An opening auction may end late. */
+    private static final long AFTER_OPENING = TimeUnit.MINUTES.toMicros(1);
+
+    private static final BigDecimal USUAL_WORTH = new BigDecimal("1000000");
+    private static final int MAX_ORDERS = 250_000;
+    /** A second of a paused market never ends, so this bounds the memory of its client order ids. */
+    private static final int IDS_PER_SECOND = 4_000_000;
+
+    private final SandboxScenario scenario;
+    private final Others others;
+    private final List<FlowInstrument> instruments;
+    private final List<byte[]> listing = new ArrayList<>();
+    private final List<SandboxTrader> traders = new ArrayList<>();
+
+    /** Who trades beside the sandbox's clients. */
+    public sealed interface Others {
+        /** The crowd of the scenario. */
+        record OfCrowd() implements Others {}
+
+        /** The orders of a recording. */
+        record Recorded(MarketRecording recording) implements Others {}
+
+        /** Nobody. */
+        record Absent() implements Others {}
+    }
+
+    /**
+     * Checks the market. Blocks.
+     *
+     * @param credentials draws the keys and secrets that the scenario leaves out
+     * @throws StartFailure if the exchange cannot list it
+     */
+    public MarketBlueprint(SandboxScenario scenario, Others others, Supplier<String> credentials) {
+        if (others instanceof Others.Recorded && scenario.hasMarket()) {
+            throw new StartFailure(
+                    "a recording has its own market, so its scenario may have only start, token and traders");
+        }
+        if (others instanceof Others.Absent && scenario.hasCrowd()) {
+            throw new StartFailure("an empty market has no crowd, so its scenario may have neither crowd nor events");
+        }
+        this.scenario = scenario;
+        this.others = others;
+        instruments = flow(0, 0).instruments();
+        listing.add(new Commands().declareMarket(true));
+        listing.add(capacities());
+        listing.addAll(MarketSetup.definition(instruments, this::terms).commands());
+        for (SandboxScenario.Person each : scenario.traders()) {
+            traders.add(new SandboxTrader(
+                    each.name(),
+                    traders.size() + 1,
+                    each.key().orElseGet(credentials),
+                    each.secret().orElseGet(credentials),
+                    each.balances().orElseGet(this::usualBalances),
+                    each.faults()));
+        }
+    }
+
+    private byte[] capacities() {
+        byte[] command = new byte[CommandWriter.LONGEST];
+        CommandWriter writer = new CommandWriter(new UnsafeBuffer(command));
+        int orders = MAX_ORDERS + (others instanceof Others.Recorded(var recording) ? 2 * recording.peakOrders() : 0);
+        writer.setCapacities(0, orders, orders / 2, orders / 2, 0, 0);
+        return Arrays.copyOf(command, writer.withIds(IDS_PER_SECOND, 0));
+    }
+
+    private JsonObject terms(FlowInstrument instrument) {
+        SandboxScenario.Terms terms = scenario.termsOf(instrument);
+        return JsonObject.of(
+                "base", terms.base(), "makerFeeBps", terms.makerFeeBps(), "takerFeeBps", terms.takerFeeBps());
+    }
+
+    /** A million of each currency, and of each other asset the power of ten that is worth at most as much. */
+    private Map<String, BigDecimal> usualBalances() {
+        Map<String, BigDecimal> balances = new TreeMap<>();
+        for (FlowInstrument each : instruments) {
+            BigDecimal amount = USUAL_WORTH.divide(each.price(each.referencePrice()), 0, RoundingMode.UP);
+            balances.putIfAbsent(scenario.termsOf(each).base(), BigDecimal.TEN.pow(amount.precision() - 1));
+        }
+        instruments.forEach(each -> balances.putIfAbsent(each.currency(), USUAL_WORTH));
+        return balances;
+    }
+
+    /** The traders, whose accounts have the numbers from 1. */
+    public List<SandboxTrader> traders() {
+        return List.copyOf(traders);
+    }
+
+    public List<FlowInstrument> instruments() {
+        return instruments;
+    }
+
+    public TradingCalendar calendar() {
+        return scenario.calendar();
+    }
+
+    /** This time if the market trades then, and otherwise the one just after its next opening. */
+    public long whenOpen(long micros) {
+        long open = DayShape.next(calendar(), micros).open();
+        return open <= micros ? micros : open + AFTER_OPENING;
+    }
+
+    List<byte[]> listing() {
+        return listing;
+    }
+
+    /** The first instrument in which an asset is traded. */
+    Optional<FlowInstrument> instrumentOf(String asset) {
+        return instruments.stream()
+                .filter(each -> scenario.termsOf(each).base().equals(asset))
+                .findFirst();
+    }
+
+    /** When the flow joins a market with this start. */
+    long joining(long start) {
+        return others instanceof Others.OfCrowd ? start - CROWD_LEAD : start;
+    }
+
+    OrderFlow flow(long seed, long start) {
+        return switch (others) {
+            case Others.OfCrowd() -> new Crowd(scenario.crowd(), seed, start);
+            case Others.Recorded(var recording) -> ReplayFlow.fromJoining(recording, 1);
+            case Others.Absent() -> new NoFlow(scenario.crowd());
+        };
+    }
+
+    Simulation simulation(long seed, long start) {
+        return switch (others) {
+            case Others.OfCrowd() ->
+                new CrowdParticipants(
+                        scenario.crowd(),
+                        OptionalLong.of(seed),
+                        calendar(),
+                        Instant.EPOCH.plus(joining(start), ChronoUnit.MICROS));
+            case Others.Recorded(var recording) -> new RecordedParticipants(recording);
+            case Others.Absent() -> new NoFlow(scenario.crowd());
+        };
+    }
+}

@@ -1,0 +1,23 @@
+package dev.bourse.sandbox.market;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * All that decides a market. The core and the flow are deterministic, so playing it again gives the same market, with
+ * the same past in every model and the same future.
+ *
+ * @param start the market's first time. All times are microseconds since 1970
+ * @param inputs what came from outside, in order
+ * @param end the time up to which the market has run
+ */
+public record MarketCourse(long seed, long start, List<Input> inputs, long end) {
+
+    /** Something that was done to a market, and can be done to another one. */
+    public record Input(long time, Consumer<DrivenMarket> action) {}
+
+    /** The course of a market in which nothing has happened yet. */
+    public static MarketCourse fresh(long seed, long start) {
+        return new MarketCourse(seed, start, List.of(), start);
+    }
+}

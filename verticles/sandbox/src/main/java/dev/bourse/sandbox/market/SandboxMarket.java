@@ -1,0 +1,413 @@
+package dev.bourse.sandbox.market;
+
+import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.exchange.output.NumberedOutputConsumer;
+import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.gateway.inprocess.OutputStore;
+import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.port.Exchange;
+import dev.bourse.gateway.port.OutputQueue;
+import dev.bourse.gateway.port.Outputs;
+import dev.bourse.marketdata.market.MarketLimits;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import dev.bourse.simulator.Headline;
+import dev.bourse.simulator.crowd.DayShape;
+import dev.bourse.web.proxy.Simulation;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The market of one generation, on a thread of its own. To the gateways it is an exchange like any other, which also
+ * takes orders while its time stands still. Time passes no faster than the readers of the outputs follow, so no speed
+ * makes anything pile up. Thread-safe.
+ *
+ * <p>A call that changes the market completes when all doors show the change. It fails with a {@link Problem}.
+ */
+public final class SandboxMarket implements Exchange, FollowedOutputs.Source, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SandboxMarket.class);
+    private static final int STORED_OUTPUTS = 50_000;
+    private static final int MAX_UNREAD_OUTPUTS = 4_096;
+    private static final int MAX_WAITING = 4_096;
+    private static final int STORED_HEADLINES = 100;
+    private static final long ROUND_MILLIS = 10;
+    /** A market that is further behind its pace does not make up for it. */
+    private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long SECOND = TimeUnit.SECONDS.toMicros(1);
+    private static final long LONGEST_AUCTION = TimeUnit.MINUTES.toMicros(15);
+
+    private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final Set<Promise<?>> unanswered = ConcurrentHashMap.newKeySet();
+    private final OutputStore log = new OutputStore(STORED_OUTPUTS);
+    private final Deque<Headline> headlines = new ArrayDeque<>();
+    private final List<Consumer<Headline>> newsReaders = new ArrayList<>();
+    private final Clock wall;
+    private final long seed;
+    private final DrivenMarket market;
+    private final Interventions interventions;
+    private final Simulation simulation;
+    private final MarketLimits limits;
+    private final Thread thread;
+    private volatile LongFunction<Future<Void>> shown = output -> Future.succeededFuture();
+    private volatile MarketPace pace = new MarketPace(true, BigDecimal.ONE);
+    private volatile long now;
+    private volatile boolean closed;
+    private @Nullable Leap leap;
+    /** The market had this time at that monotonic time of the wall clock. The pace counts from there. */
+    private long anchorMicros;
+
+    private long anchorNanos;
+
+    /** A run at full speed up to a time, and then for as long as an auction lasts, but not beyond the latest time. */
+    private record Leap(long time, long latest, Promise<Void> done) {}
+
+    /** Sets the market up, and starts its thread. Time stands still until {@link #begin}. Blocks. */
+    public SandboxMarket(MarketBlueprint blueprint, MarketCourse course, Clock wall) {
+        this.wall = wall;
+        seed = course.seed();
+        anchorNanos = wall.monotonicNanos();
+        try {
+            market = new DrivenMarket(blueprint, course, log, wall, this::tell);
+        } catch (RuntimeException refused) {
+            log.close();
+            throw refused;
+        }
+        interventions = new Interventions(market);
+        simulation = blueprint.simulation(seed, course.start());
+        limits = MarketLimits.DEFAULTS
+                .withCalendar(blueprint.calendar())
+                .withPast(new InventedCandles(simulation, blueprint.instruments()));
+        now = market.now();
+        thread = Thread.ofPlatform().name("sandbox-market").daemon().start(this::run);
+    }
+
+    /**
+     * Plays the market's course, once the doors follow the outputs.
+     *
+     * @param published completes when the doors answer from models that have an output
+     */
+    public Future<Void> begin(MarketPace first, LongFunction<Future<Void>> published) {
+        shown = published;
+        return change(() -> {
+            market.begin(this::awaitReaders);
+            long created = anchorNanos;
+            setPace(first);
+            // In real time, the market makes up for its own start, so that it agrees with the clocks of clients.
+            if (first.speed().compareTo(BigDecimal.ONE) == 0 && anchorNanos - created < MAX_LAG_NANOS) {
+                anchorNanos = created;
+            }
+        });
+    }
+
+    /** The market's time in microseconds since 1970. */
+    public long now() {
+        return now;
+    }
+
+    public long seed() {
+        return seed;
+    }
+
+    public MarketPace pace() {
+        return pace;
+    }
+
+    /** The companies and the invented past. */
+    public Simulation simulation() {
+        return simulation;
+    }
+
+    /** What a model of this market's data needs: the calendar and the invented past. */
+    public MarketLimits limits() {
+        return limits;
+    }
+
+    /** Stops the market's time. */
+    public Future<Void> pause() {
+        return change(() -> setPace(new MarketPace(true, pace.speed())));
+    }
+
+    /** Lets the market's time pass again. */
+    public Future<Void> resume() {
+        return change(() -> setPace(new MarketPace(false, pace.speed())));
+    }
+
+    /** Sets the seconds of the market in one of the wall clock. A paused market stays paused. */
+    public Future<Void> speed(BigDecimal factor) {
+        return change(() -> setPace(new MarketPace(pace.paused(), factor)));
+    }
+
+    /** Lets a time pass as fast as possible. */
+    public Future<Void> step(Duration length) {
+        return leap(from -> from + TimeUnit.MICROSECONDS.convert(length), 0);
+    }
+
+    /** Runs until the next opening auction has ended, or until the next day of a market that never closes. */
+    public Future<Void> goToOpen() {
+        return leap(
+                from -> day(from).open() > from
+                        ? day(from).open()
+                        : day(day(from).end()).open(),
+                LONGEST_AUCTION);
+    }
+
+    /** Runs until the next closing auction has ended, or until the next day of a market that never closes. */
+    public Future<Void> goToClose() {
+        return leap(from -> day(from).close(), LONGEST_AUCTION);
+    }
+
+    private DayShape day(long time) {
+        return DayShape.next(market.blueprint().calendar(), time);
+    }
+
+    /** Sets what an account has available of an asset. */
+    public Future<Void> setBalance(int account, String asset, BigDecimal amount) {
+        return change(() -> interventions.setBalance(account, asset, amount));
+    }
+
+    /** Publishes a headline, with which the price may {@link #jump}. */
+    public Future<Void> news(String symbol, String headline, Optional<BigDecimal> percent) {
+        return change(() -> interventions.news(symbol, headline, percent));
+    }
+
+    /** Halts an instrument for some of the market's time, or until {@link #unhalt}. */
+    public Future<Void> halt(String symbol, Optional<Duration> length) {
+        return change(() -> interventions.halt(symbol, length));
+    }
+
+    /** Ends a halt at once, if there is one. */
+    public Future<Void> unhalt(String symbol) {
+        return change(() -> interventions.unhalt(symbol));
+    }
+
+    /** Moves a price at once. Orders in its way are filled, and stop orders are triggered. */
+    public Future<Void> jump(String symbol, BigDecimal percent) {
+        return change(() -> interventions.jump(symbol, percent));
+    }
+
+    /** The course so far, from which an equal market can be created. */
+    public Future<MarketCourse> save() {
+        return ask(market::course);
+    }
+
+    /** Runs code on the market's thread, with no other command in between. */
+    public <T> Future<T> call(Function<DrivenMarket, T> code) {
+        return unlessClosed(ask(() -> {
+                    T result = code.apply(market);
+                    log.awaitReaders(0);
+                    return shown.apply(log.last()).map(result);
+                })
+                .compose(published -> published));
+    }
+
+    /** Passes all outputs from the first to an observer, on the market's thread. Fails if those are gone. */
+    public Future<Void> observe(NumberedOutputConsumer observer) {
+        return execute(() -> log.observe(1, observer));
+    }
+
+    /** Passes the latest headlines and all further ones to a reader, on the market's thread. */
+    public Future<Void> onNews(Consumer<Headline> reader) {
+        return execute(() -> {
+            headlines.forEach(reader);
+            newsReaders.add(reader);
+        });
+    }
+
+    private void tell(Headline headline) {
+        if (headlines.size() == STORED_HEADLINES) {
+            headlines.removeFirst();
+        }
+        headlines.add(headline);
+        newsReaders.forEach(reader -> reader.accept(headline));
+    }
+
+    @Override
+    public Future<CommittedAnswer> submit(byte[] command) {
+        return submitTogether(List.of(command)).map(List::getFirst);
+    }
+
+    @Override
+    public Future<List<CommittedAnswer>> submitTogether(List<byte[]> commands) {
+        List<byte[]> kept = List.copyOf(commands);
+        return ask(() -> market.applyTogether(kept));
+    }
+
+    /** The outputs for a gateway. The market ends with it. */
+    public Outputs outputs() {
+        return new Outputs() {
+            @Override
+            public void follow(Owner owner, OutputQueue queue) {
+                execute(() -> log.follow(owner, queue, market.view()));
+            }
+
+            @Override
+            public void close() {
+                SandboxMarket.this.close();
+            }
+        };
+    }
+
+    @Override
+    public FollowedOutputs open(long from) {
+        return log.read(from);
+    }
+
+    @Override
+    public ExchangeState exchangeState() {
+        return ask(market::copyState).toCompletionStage().toCompletableFuture().join();
+    }
+
+    /** Ends the thread, and fails the calls that wait. */
+    @Override
+    public void close() {
+        closed = true;
+        thread.interrupt();
+        log.close();
+        unanswered.forEach(call -> call.tryFail(ended()));
+    }
+
+    private static Problem ended() {
+        return Problem.of(ErrorCode.EXCHANGE_UNAVAILABLE, "The sandbox was reset, restored or stopped");
+    }
+
+    private Future<Void> change(Runnable action) {
+        return call(_ -> {
+                    action.run();
+                    return true;
+                })
+                .mapEmpty();
+    }
+
+    private Future<Void> execute(Runnable action) {
+        return ask(() -> {
+                    action.run();
+                    return true;
+                })
+                .mapEmpty();
+    }
+
+    private <T> Future<T> ask(Supplier<T> task) {
+        Promise<T> answer = Promise.promise();
+        boolean accepted = tasks.offer(() -> {
+            try {
+                answer.complete(task.get());
+            } catch (RuntimeException refused) {
+                answer.tryFail(refused);
+            }
+        });
+        return accepted
+                ? unlessClosed(answer.future())
+                : Future.failedFuture(Problem.of(ErrorCode.OVERLOADED, "Too many commands wait for the market"));
+    }
+
+    private <T> Future<T> unlessClosed(Future<T> result) {
+        Promise<T> answer = Promise.promise();
+        unanswered.add(answer);
+        if (closed) {
+            answer.tryFail(ended());
+        }
+        result.onComplete(answer::tryComplete, answer::tryFail);
+        return answer.future().onComplete(_ -> unanswered.remove(answer));
+    }
+
+    private Future<Void> leap(LongUnaryOperator target, long forAuctions) {
+        Promise<Void> done = Promise.promise();
+        return execute(() -> {
+                    if (leap != null) {
+                        throw Problem.of(ErrorCode.CONFLICT, "Another step is under way. Wait for its answer");
+                    }
+                    long time = target.applyAsLong(market.now());
+                    leap = new Leap(time, time + forAuctions, done);
+                })
+                .compose(begun -> unlessClosed(done.future()))
+                .compose(arrived -> change(() -> {}));
+    }
+
+    private void setPace(MarketPace next) {
+        pace = next;
+        anchorMicros = market.now();
+        anchorNanos = wall.monotonicNanos();
+    }
+
+    private void run() {
+        try {
+            boolean behind = false;
+            while (!closed) {
+                Runnable task = tasks.poll(behind ? 0 : ROUND_MILLIS, TimeUnit.MILLISECONDS);
+                behind = leap == null ? keepPace() : leapOn(leap);
+                market.expireTimers();
+                awaitReaders();
+                if (task != null) {
+                    task.run();
+                }
+                behind |= leap != null;
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException | AssertionError fault) {
+            if (!closed) {
+                LOG.error("the market has failed, reset the sandbox", fault);
+                close();
+            }
+        }
+    }
+
+    /** Does a slice of what is due, and returns whether more is. */
+    private boolean keepPace() {
+        if (pace.paused()) {
+            return false;
+        }
+        long due = anchorMicros + pace.micros(wall.monotonicNanos() - anchorNanos);
+        market.advance(due);
+        if (due - market.now() > pace.micros(MAX_LAG_NANOS)) {
+            setPace(pace);
+        }
+        return market.now() < due;
+    }
+
+    private boolean leapOn(Leap under) {
+        market.advance(under.time());
+        if (market.now() < under.time()) {
+            return true;
+        }
+        if (under.time() < under.latest() && market.hasAuction()) {
+            leap = new Leap(under.time() + SECOND, under.latest(), under.done());
+            return true;
+        }
+        leap = null;
+        setPace(pace);
+        under.done().complete();
+        return false;
+    }
+
+    private void awaitReaders() {
+        now = market.now();
+        log.awaitReaders(MAX_UNREAD_OUTPUTS);
+        if (closed) {
+            throw ended();
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.bourse.sandbox.scenario;
+
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.simulator.FlowInstrument;
+import dev.bourse.simulator.crowd.CrowdScenario;
+import dev.bourse.standalone.participants.MarketSetup;
+import dev.bourse.standalone.scenario.ScenarioFile;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a sandbox begins with. It is a scenario of the crowd with further sections.
+ *
+ * @param terms by the symbol of the instrument
+ * @param start the market's first time
+ * @param token authenticates the calls that drive the sandbox
+ * @param hasMarket whether the file names instruments, crowd, events or calendar, which a recording brings itself
+ * @param hasCrowd whether the file names a crowd or events
+ */
+public record SandboxScenario(
+        CrowdScenario crowd,
+        Map<String, Terms> terms,
+        TradingCalendar calendar,
+        Optional<Instant> start,
+        Optional<String> token,
+        List<Person> traders,
+        boolean hasMarket,
+        boolean hasCrowd) {
+
+    /** What the exchange knows of an instrument, and the crowd does not: the traded asset and the fees. */
+    public record Terms(String base, BigDecimal makerFeeBps, BigDecimal takerFeeBps) {
+
+        /** The terms of an instrument about which the scenario says nothing. */
+        public static Terms usual(FlowInstrument instrument) {
+            return new Terms(MarketSetup.base(instrument), BigDecimal.TEN, BigDecimal.TEN);
+        }
+    }
+
+    /** A {@link SandboxTrader} as the file has it. What is left out gets a random or a usual value. */
+    public record Person(
+            String name,
+            Optional<String> key,
+            Optional<String> secret,
+            Optional<Map<String, BigDecimal>> balances,
+            Map<String, Object> faults) {}
+
+    /** Two coins and three stocks around the clock, and the traders alice and bob. */
+    public static SandboxScenario usual() {
+        return parse("the usual scenario", "{}");
+    }
+
+    /**
+     * Reads a file. Blocks.
+     *
+     * @throws IllegalArgumentException with a line for each fault, which names file, line and reason
+     */
+    public static SandboxScenario read(Path file) {
+        return ScenarioFile.read(file, new SandboxSections());
+    }
+
+    /** Reads the text of a file like {@link #read}. */
+    public static SandboxScenario parse(String name, String text) {
+        return ScenarioFile.parse(name, text, new SandboxSections());
+    }
+
+    /** The terms of any instrument. */
+    public Terms termsOf(FlowInstrument instrument) {
+        return terms.getOrDefault(instrument.symbol(), Terms.usual(instrument));
+    }
+
+    /** Leaves out the secrets. */
+    @Override
+    public String toString() {
+        return crowd.stocks().size() + " instruments and " + traders.size() + " traders";
+    }
+}

@@ -1,0 +1,156 @@
+package dev.bourse.sandbox.scenario;
+
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.config.CalendarOptions;
+import dev.bourse.sandbox.scenario.SandboxScenario.Person;
+import dev.bourse.sandbox.scenario.SandboxScenario.Terms;
+import dev.bourse.simulator.FlowInstrument;
+import dev.bourse.simulator.crowd.CrowdScenario;
+import dev.bourse.simulator.crowd.CrowdStock;
+import dev.bourse.standalone.scenario.ScenarioFields;
+import dev.bourse.standalone.scenario.ScenarioFile;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads the sections and fields of one scenario that only a sandbox has. */
+final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
+
+    private static final int MAX_TRADERS = 32;
+    private static final int SHORTEST_KEY = 8;
+    private static final int LONGEST_KEY = 64;
+    private static final String ASSET = "[A-Za-z0-9][A-Za-z0-9._-]{0,15}";
+    private static final String AN_ASSET = "1 to 16 letters, digits, '.', '_' or '-'";
+    private static final Instant EARLIEST = Instant.parse("1980-01-01T00:00:00Z");
+    private static final Instant LATEST = Instant.parse("2100-01-01T00:00:00Z");
+    private static final String USUAL_INSTRUMENTS = """
+            instruments:
+              - {symbol: BTCUSDT, name: Bitcoin, sector: Coins, quote: USDT, price: 60000, lot: 0.00001,
+                 orderSize: 0.05}
+              - {symbol: ETHUSDT, name: Ether, sector: Coins, quote: USDT, price: 3000, lot: 0.0001,
+                 orderSize: 0.5, activity: 0.5, levels: 25}
+              - {symbol: AERO01, name: Aldervane Aerospace, sector: Aerospace, price: 100, activity: 0.2, levels: 13}
+              - {symbol: BANK01, name: Isterwick Bancorp, sector: Banks, price: 40, activity: 0.1, levels: 13}
+              - {symbol: TECH01, name: Draymere Photonics, sector: Technology, price: 250, activity: 0.1, levels: 13}
+            """;
+
+    private final Map<String, Terms> terms = new HashMap<>();
+    private final Set<String> names = new HashSet<>();
+    private final Set<String> keys = new HashSet<>();
+
+    @Override
+    public List<String> sections() {
+        return List.of("calendar", "start", "token", "traders");
+    }
+
+    @Override
+    public List<CrowdStock> usualStocks() {
+        return SandboxScenario.parse("the usual instruments", USUAL_INSTRUMENTS)
+                .crowd()
+                .stocks();
+    }
+
+    @Override
+    public FlowInstrument instrument(ScenarioFields fields, FlowInstrument plain) {
+        FlowInstrument instrument = new FlowInstrument(
+                plain.symbol(),
+                fields.text("quote", ASSET, AN_ASSET).orElse(plain.currency()),
+                plain.tick(),
+                plain.lot(),
+                plain.referencePrice(),
+                fields.text("bands", "true|false", "true or false")
+                        .map(Boolean::valueOf)
+                        .orElse(false));
+        Terms usual = Terms.usual(instrument);
+        terms.put(
+                plain.symbol(),
+                new Terms(
+                        fields.text("base", ASSET, AN_ASSET).orElse(usual.base()),
+                        fields.decimal("makerFeeBps", "-100", "10000").orElse(usual.makerFeeBps()),
+                        fields.decimal("takerFeeBps", "0", "10000").orElse(usual.takerFeeBps())));
+        return instrument;
+    }
+
+    @Override
+    public SandboxScenario complete(ScenarioFile file, CrowdScenario crowd) {
+        ScenarioFields top = file.top();
+        String calendar = top.value("calendar", "the name of a calendar, or a file", Optional::of)
+                .orElse(TradingCalendar.CONTINUOUS);
+        List<Person> traders = top.has("traders")
+                ? file.items("traders", 1, MAX_TRADERS).stream()
+                        .map(this::trader)
+                        .toList()
+                : Stream.of("alice", "bob")
+                        .map(name -> new Person(name, Optional.empty(), Optional.empty(), Optional.empty(), Map.of()))
+                        .toList();
+        boolean hasCrowd = top.has("crowd") || top.has("events");
+        return new SandboxScenario(
+                crowd,
+                Map.copyOf(terms),
+                CalendarOptions.of(calendar, Path.of(file.name()), fault -> top.fault("calendar", fault)),
+                top.value("start", "a time from 1980 to 2099, such as 2025-01-06T15:00:00Z", SandboxSections::time),
+                credential(top, "token", SHORTEST_KEY),
+                traders,
+                hasCrowd || top.has("instruments") || top.has("calendar"),
+                hasCrowd);
+    }
+
+    private Person trader(ScenarioFields fields) {
+        fields.require("name");
+        Optional<String> name = fields.text(
+                "name", "(?!operator$)[a-z][a-z0-9-]{2,31}", "3 to 32 small letters, digits or '-', but not operator");
+        Optional<String> key = credential(fields, "key", SHORTEST_KEY);
+        if (name.isPresent() && !names.add(name.get())) {
+            fields.fault("name", name.get() + " is listed twice, list each trader once");
+        }
+        if (key.isPresent() && !keys.add(key.get())) {
+            fields.fault("key", "another trader has the same key, give each its own");
+        }
+        Person trader = new Person(
+                name.orElse(""),
+                key,
+                credential(fields, "secret", LONGEST_KEY),
+                fields.mapping("balances").map(SandboxSections::balances),
+                Map.of());
+        fields.refuseOthers();
+        return trader;
+    }
+
+    private static Map<String, BigDecimal> balances(ScenarioFields fields) {
+        Map<String, BigDecimal> balances = new TreeMap<>();
+        fields.names()
+                .forEach(asset ->
+                        fields.decimal(asset, "0", "1000000000000").ifPresent(amount -> balances.put(asset, amount)));
+        return balances;
+    }
+
+    /** Unlike other messages, this one does not repeat the value. */
+    private static Optional<String> credential(ScenarioFields fields, String name, int shortest) {
+        return fields.entry(name).flatMap(entry -> {
+            if (entry.value() instanceof String text
+                    && text.matches("[A-Za-z0-9_-]{" + shortest + "," + LONGEST_KEY + "}")) {
+                return Optional.of(text);
+            }
+            String length = (shortest < LONGEST_KEY ? shortest + " to " : "") + LONGEST_KEY;
+            fields.fault(name, name + " is not allowed, allowed are " + length + " letters, digits, '_' or '-'");
+            return Optional.empty();
+        });
+    }
+
+    private static Optional<Instant> time(String text) {
+        try {
+            return Optional.of(Instant.parse(text)).filter(time -> !time.isBefore(EARLIEST) && time.isBefore(LATEST));
+        } catch (DateTimeParseException noTime) {
+            return Optional.empty();
+        }
+    }
+}

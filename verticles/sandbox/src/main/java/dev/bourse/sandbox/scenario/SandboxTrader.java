@@ -1,0 +1,25 @@
+package dev.bourse.sandbox.scenario;
+
+import java.math.BigDecimal;
+import java.util.Map;
+
+/**
+ * A user of the sandbox with an account, and one key for all APIs.
+ *
+ * @param balances what the account begins with, by the symbol of the asset
+ * @param faults what the trader meets after each start and reset, as in the body of the call that sets faults
+ */
+public record SandboxTrader(
+        String name,
+        int account,
+        String key,
+        String secret,
+        Map<String, BigDecimal> balances,
+        Map<String, Object> faults) {
+
+    /** Leaves out the secret. */
+    @Override
+    public String toString() {
+        return name + " with account " + account;
+    }
+}
