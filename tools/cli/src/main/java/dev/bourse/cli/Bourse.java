@@ -12,6 +12,7 @@ import dev.bourse.cli.develop.Develop;
 import dev.bourse.cli.history.HistoryCommand;
 import dev.bourse.cli.inspect.InspectCommand;
 import dev.bourse.cli.report.ReportCommand;
+import dev.bourse.cli.sandbox.SandboxCommand;
 import dev.bourse.cli.simulate.SimulateCommand;
 import dev.bourse.cli.start.RunCommand;
 import dev.bourse.cli.start.StartCommand;
@@ -60,6 +61,7 @@ public final class Bourse implements Runnable {
                     "Run Bourse",
                     List.of(
                             RunCommand.class,
+                            SandboxCommand.class,
                             StartCommand.class,
                             ConfigCommand.class,
                             StatusCommand.class,

@@ -110,7 +110,8 @@ public final class Contract {
         return parsed;
     }
 
-    private static JsonObject readYaml(String resource) {
+    /** Reads a contract from the class path. Blocks. */
+    public static JsonObject readYaml(String resource) {
         try (InputStream in = Contract.class.getResourceAsStream(resource)) {
             if (in == null) {
                 throw new IOException(resource + " is missing from the class path");

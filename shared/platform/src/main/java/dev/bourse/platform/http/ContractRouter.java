@@ -57,6 +57,13 @@ public final class ContractRouter {
     public static Router create(Vertx vertx, Contract contract, Service service) {
         Router router = Router.router(vertx);
         router.route(CALLS).handler(ContractRouter::rejectAmbiguousPath);
+        router.get("/openapi.json").handler(Responses.constant(contract.document()));
+        addTo(router, contract, service);
+        return router;
+    }
+
+    /** Adds only the operations, to a router that has other paths too. */
+    public static void addTo(Router router, Contract contract, Service service) {
         // Fixed paths come first, because a path with parameters could match them, too.
         List<Contract.Operation> operations = contract.operations().stream()
                 .sorted(Comparator.comparing(operation -> operation.path().contains("{")))
@@ -68,10 +75,8 @@ public final class ContractRouter {
             router.route(HttpMethod.valueOf(operation.method()), path)
                     .handler(context -> answer(context, operation.id(), service));
         }
-        router.get("/openapi.json").handler(Responses.constant(contract.document()));
         methods.forEach((path, allowed) ->
                 router.route(path).handler(context -> rejectMethod(context, String.join(", ", allowed))));
-        return router;
     }
 
     private static void answer(RoutingContext context, String operation, Service service) {

@@ -180,6 +180,7 @@ final class Packages {
         "dev.bourse.platform.cluster.member.MigrationDelay",
         // The main thread of a command.
         "dev.bourse.cli.configure.ConfigCommand",
+        "dev.bourse.cli.sandbox.SandboxCommand",
         // The main thread and the shutdown hook, while a strategy runs in its own process.
         "dev.bourse.cli.strategy.TradeCommand",
         "dev.bourse.platform.redis.RedisDump",

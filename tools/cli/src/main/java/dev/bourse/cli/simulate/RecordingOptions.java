@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of a command that say which recording trades. A wrong one is an IllegalArgumentException. */
-final class RecordingOptions {
+public final class RecordingOptions {
     @Option(
             names = "--replay",
             paramLabel = "FILE",
@@ -41,7 +41,7 @@ final class RecordingOptions {
     private @Nullable String maxRatio;
 
     /** Whether there is a recording. */
-    boolean isGiven() {
+    public boolean isGiven() {
         if (files.isEmpty() && (date != null || symbol != null || maxRatio != null)) {
             throw new IllegalArgumentException("--date, --symbol and --max-ratio are allowed only with --replay");
         }
@@ -49,7 +49,7 @@ final class RecordingOptions {
     }
 
     /** Reads and checks the files. */
-    MarketRecording open(List<String> symbols) throws IOException {
+    public MarketRecording open(List<String> symbols) throws IOException {
         Map<String, String> given = new HashMap<>();
         given.compute(FileOptions.PREFIX + "date", (_, _) -> date);
         given.compute(FileOptions.PREFIX + "symbol", (_, _) -> symbol);

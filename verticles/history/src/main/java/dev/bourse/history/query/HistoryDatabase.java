@@ -20,8 +20,8 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs queries over the files of a history. Each running query has a {@link Sandbox} of its own. The last one is kept
- * for the next query, because a new one takes as long as most queries. Methods block. Safe for all threads.
+ * Runs queries over the files of a history. Each running query has a {@link QuerySandbox} of its own. The last one is
+ * kept for the next query, because a new one takes as long as most queries. Methods block. Safe for all threads.
  */
 public final class HistoryDatabase implements AutoCloseable {
     /** A file may be converted or merged between its listing and the query. */
@@ -29,7 +29,7 @@ public final class HistoryDatabase implements AutoCloseable {
 
     private final HistoryFolder history;
     private final boolean checked;
-    private final AtomicReference<@Nullable Sandbox> idle = new AtomicReference<>();
+    private final AtomicReference<@Nullable QuerySandbox> idle = new AtomicReference<>();
 
     public HistoryDatabase(HistoryFolder history) {
         this(history, true);
@@ -108,10 +108,10 @@ public final class HistoryDatabase implements AutoCloseable {
 
     private void attempt(String sql, QueryLimits limits, List<String> writable, Action action)
             throws SQLException, IOException {
-        Sandbox sandbox = idle.getAndSet(null);
+        QuerySandbox sandbox = idle.getAndSet(null);
         if (sandbox == null || !sandbox.suits(limits) || !writable.isEmpty()) {
             CloseHelper.close(sandbox);
-            sandbox = new Sandbox(history, limits, writable, checked);
+            sandbox = new QuerySandbox(history, limits, writable, checked);
         }
         boolean keep = false;
         try (Statement statement = sandbox.prepare(sql)) {

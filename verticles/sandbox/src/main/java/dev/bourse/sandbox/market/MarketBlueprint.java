@@ -128,6 +128,11 @@ public final class MarketBlueprint {
         return instruments;
     }
 
+    /** The calendar, for groups that read it from settings. */
+    public String calendarSetting() {
+        return scenario.calendarSetting();
+    }
+
     public TradingCalendar calendar() {
         return scenario.calendar();
     }

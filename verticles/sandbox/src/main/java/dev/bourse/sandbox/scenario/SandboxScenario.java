@@ -16,6 +16,7 @@ import java.util.Optional;
  * What a sandbox begins with. It is a scenario of the crowd with further sections.
  *
  * @param terms by the symbol of the instrument
+ * @param calendarSetting the same calendar as a value of the setting {@code calendar}
  * @param start the market's first time
  * @param token authenticates the calls that drive the sandbox
  * @param hasMarket whether the file names instruments, crowd, events or calendar, which a recording brings itself
@@ -25,6 +26,7 @@ public record SandboxScenario(
         CrowdScenario crowd,
         Map<String, Terms> terms,
         TradingCalendar calendar,
+        String calendarSetting,
         Optional<Instant> start,
         Optional<String> token,
         List<Person> traders,

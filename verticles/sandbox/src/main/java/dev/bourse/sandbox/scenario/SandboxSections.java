@@ -10,6 +10,7 @@ import dev.bourse.simulator.crowd.CrowdStock;
 import dev.bourse.standalone.scenario.ScenarioFields;
 import dev.bourse.standalone.scenario.ScenarioFile;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -97,11 +98,19 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                 crowd,
                 Map.copyOf(terms),
                 CalendarOptions.of(calendar, Path.of(file.name()), fault -> top.fault("calendar", fault)),
+                setting(calendar, file),
                 top.value("start", "a time from 1980 to 2099, such as 2025-01-06T15:00:00Z", SandboxSections::time),
                 credential(top, "token", SHORTEST_KEY),
                 traders,
                 hasCrowd || top.has("instruments") || top.has("calendar"),
                 hasCrowd);
+    }
+
+    /** The file of a calendar lies beside the scenario. */
+    private static String setting(String calendar, ScenarioFile file) {
+        Path beside =
+                Path.of(file.name()).resolveSibling(calendar.lines().findFirst().orElse(""));
+        return Files.isRegularFile(beside) ? beside.toString() : calendar;
     }
 
     private Person trader(ScenarioFields fields) {

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
  * and changes of settings. That gives clear errors, but does not stop an attacker: {@link QueryProcess} does. Methods
  * block. Used by one thread at a time.
  */
-final class Sandbox implements AutoCloseable {
+final class QuerySandbox implements AutoCloseable {
     /** In a parsed query: a statement inside WITH, and functions that run SQL from a text or write logs. */
     private static final String WRITING = "\"type\":\"\\w+_QUERY_NODE\""
             + "|(?i:\"function_name\":\"(query|json_execute_serialized_sql|enable_logging|enable_profiling)\")";
@@ -39,7 +39,7 @@ final class Sandbox implements AutoCloseable {
      * @param writable files that a query may write
      * @param checked false lets a test run any statement on any file
      */
-    Sandbox(HistoryFolder history, QueryLimits limits, List<String> writable, boolean checked)
+    QuerySandbox(HistoryFolder history, QueryLimits limits, List<String> writable, boolean checked)
             throws SQLException, IOException {
         for (HistoryTable table : HistoryTable.values()) {
             history.requireColumns(table);

@@ -1,0 +1,80 @@
+package dev.bourse.cli.sandbox;
+
+import dev.bourse.cli.simulate.RecordingOptions;
+import dev.bourse.market.replay.MarketRecording;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.sandbox.SandboxOptions;
+import dev.bourse.sandbox.scenario.SandboxScenario;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of a command that say which market a sandbox has. A wrong one is an IllegalArgumentException. */
+public final class SandboxMarketOptions implements AutoCloseable {
+
+    @Option(
+            names = "--scenario",
+            paramLabel = "FILE",
+            description = "Instruments, calendar, crowd, events and traders in YAML.")
+    private @Nullable Path scenario;
+
+    @Option(names = "--empty", description = "Has no crowd, for tests that place both sides themselves.")
+    private boolean empty;
+
+    @Option(
+            names = "--speed",
+            paramLabel = "FACTOR",
+            description = "Seconds of the market in one of the wall clock, 0.01 to 1000 (default: 1).")
+    private BigDecimal speed = BigDecimal.ONE;
+
+    @Option(
+            names = "--symbols",
+            paramLabel = "SYMBOL",
+            split = ",",
+            description = "Only these instruments of a recording (default: all).")
+    private List<String> symbols = List.of();
+
+    @Mixin
+    private final RecordingOptions recorded = new RecordingOptions();
+
+    private @Nullable MarketRecording recording;
+
+    /** The default options with this market. Reads the files, so call it once. */
+    public SandboxOptions read() throws IOException {
+        SandboxOptions options = withSpeed();
+        if (scenario != null) {
+            options = options.withScenario(SandboxScenario.read(scenario));
+        }
+        if (!recorded.isGiven()) {
+            if (!symbols.isEmpty()) {
+                throw new IllegalArgumentException("--symbols is allowed only with --replay");
+            }
+            return empty ? options.withEmptyMarket() : options;
+        }
+        if (empty) {
+            throw new IllegalArgumentException("--empty is not allowed with --replay, give one of them");
+        }
+        recording = recorded.open(symbols);
+        return options.withRecording(recording);
+    }
+
+    private SandboxOptions withSpeed() {
+        try {
+            return SandboxOptions.DEFAULTS.withSpeed(speed);
+        } catch (Problem refused) {
+            throw new IllegalArgumentException("--" + refused.detail(), refused);
+        }
+    }
+
+    /** Frees the recording. */
+    @Override
+    public void close() {
+        if (recording != null) {
+            recording.close();
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package dev.bourse.sandbox;
+
+import dev.bourse.gateway.EmbeddedGateway;
+import dev.bourse.gateway.GatewayOptions;
+import dev.bourse.gateway.memory.MemoryStores;
+import dev.bourse.gateway.rest.GatewayApi;
+import dev.bourse.marketdata.EmbeddedMarketData;
+import dev.bourse.marketdata.rest.MarketDataApi;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.telemetry.PrometheusTelemetry;
+import dev.bourse.platform.time.Clock;
+import dev.bourse.sandbox.front.Backends;
+import dev.bourse.sandbox.front.Door;
+import dev.bourse.sandbox.market.MarketBlueprint;
+import dev.bourse.sandbox.market.MarketCourse;
+import dev.bourse.sandbox.market.MarketPace;
+import dev.bourse.sandbox.market.SandboxMarket;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A market and the groups that serve it, on free ports of loopback. A reset or a restore replaces all of it. */
+final class Generation implements Backends {
+
+    private final Shared shared;
+    private final SandboxMarket market;
+    private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
+    private final Deque<Supplier<Future<Void>>> stops = new ArrayDeque<>();
+    private @Nullable EmbeddedGateway gateway;
+    private @Nullable EmbeddedMarketData marketData;
+
+    /** What all generations of a sandbox share, because it takes long to make. */
+    record Shared(
+            Vertx vertx,
+            MarketBlueprint blueprint,
+            GatewayOptions gateway,
+            Contract gatewayContract,
+            Settings marketData,
+            Contract marketDataContract) {
+
+        /** Blocks. */
+        static Shared of(Vertx vertx, MarketBlueprint blueprint) {
+            return new Shared(
+                    vertx,
+                    blueprint,
+                    EmbeddedGateway.options(Map.of()),
+                    Contract.of(Contract.readAll(), GatewayApi.GROUP),
+                    Settings.of(Map.of(
+                            "marketdata.port", "0", "marketdata.open-depth", "true", "marketdata.interval", "20ms")),
+                    Contract.of(Contract.readAll(), MarketDataApi.GROUP));
+        }
+    }
+
+    /** What a generation starts from. */
+    record Saved(MarketCourse course, MarketPace pace, MemoryStores stores) {}
+
+    private Generation(Shared shared, SandboxMarket market) {
+        this.shared = shared;
+        this.market = market;
+    }
+
+    /** Completes when all doors show the market at the end of its course. Call it on the sandbox's context. */
+    static Future<Generation> start(Shared shared, Saved from) {
+        return shared.vertx()
+                .executeBlocking(() ->
+                        new Generation(shared, new SandboxMarket(shared.blueprint(), from.course(), Clock.SYSTEM)))
+                .compose(generation -> generation.deploy(from).map(generation).onFailure(failure -> generation.stop()));
+    }
+
+    private Future<Void> deploy(Saved from) {
+        Vertx vertx = shared.vertx();
+        EmbeddedGateway.Core core =
+                new EmbeddedGateway.Core(market, market.outputs(), market, () -> market.now() * 1_000);
+        return EmbeddedGateway.deploy(
+                        vertx, shared.gateway(), shared.gatewayContract(), from.stores(), core, Clock.SYSTEM, telemetry)
+                .compose(deployed -> {
+                    gateway = deployed;
+                    stops.push(deployed::undeploy);
+                    marketData = new EmbeddedMarketData(
+                            shared.marketData(),
+                            shared.marketDataContract(),
+                            market,
+                            market.limits(),
+                            deployed::ended,
+                            Clock.SYSTEM,
+                            telemetry);
+                    return vertx.deployVerticle(marketData).onSuccess(id -> stops.push(() -> vertx.undeploy(id)));
+                })
+                .compose(deployed -> market.begin(from.pace(), marketData()::publish));
+    }
+
+    SandboxMarket drivenMarket() {
+        return market;
+    }
+
+    EmbeddedGateway gateway() {
+        return Objects.requireNonNull(gateway);
+    }
+
+    private EmbeddedMarketData marketData() {
+        return Objects.requireNonNull(marketData);
+    }
+
+    /** The present state, from which another generation can start. */
+    Future<Saved> save() {
+        return market.save()
+                .compose(course -> gateway().copyStores().map(stores -> new Saved(course, market.pace(), stores)));
+    }
+
+    @Override
+    public Future<Integer> port(Door door) {
+        return switch (door) {
+            case GATEWAY -> Future.succeededFuture(gateway().port());
+            case BINARY -> Future.succeededFuture(gateway().binaryPort());
+            case MARKETDATA -> Future.succeededFuture(marketData().port());
+            case BINANCE, FIX, PAGE -> Future.failedFuture(Problem.of(ErrorCode.UNKNOWN_PATH));
+        };
+    }
+
+    /** Stops the groups in the reverse order of their start, even if one fails. */
+    Future<Void> stop() {
+        Supplier<Future<Void>> step = stops.poll();
+        if (step == null) {
+            market.close();
+            telemetry.close();
+            return Future.succeededFuture();
+        }
+        return step.get().transform(stopped -> stop());
+    }
+}

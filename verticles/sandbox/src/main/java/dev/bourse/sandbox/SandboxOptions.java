@@ -1,0 +1,102 @@
+package dev.bourse.sandbox;
+
+import dev.bourse.market.replay.MarketRecording;
+import dev.bourse.sandbox.market.MarketBlueprint.Others;
+import dev.bourse.sandbox.market.MarketPace;
+import dev.bourse.sandbox.scenario.SandboxScenario;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The options of a sandbox.
+ *
+ * @param port of HTTP. FIX and the binary protocol have the next two, and with 0 all three are free ones
+ * @param seed decides all chance in the market, empty for a random one
+ * @param start the market's first time, in place of the scenario's
+ * @param pace after the start and after each reset
+ * @param page whether it serves the page
+ */
+public record SandboxOptions(
+        String host,
+        int port,
+        SandboxScenario scenario,
+        Others others,
+        OptionalLong seed,
+        Optional<Instant> start,
+        MarketPace pace,
+        boolean page) {
+
+    /** The usual scenario with its crowd in real time, on free ports of loopback, without the page. */
+    public static final SandboxOptions DEFAULTS = new SandboxOptions(
+            "127.0.0.1",
+            0,
+            SandboxScenario.usual(),
+            new Others.OfCrowd(),
+            OptionalLong.empty(),
+            Optional.empty(),
+            new MarketPace(false, BigDecimal.ONE),
+            false);
+
+    private static final int MAX_PORT = 65_533;
+
+    /** Refuses a port that is out of range. */
+    public SandboxOptions {
+        if (port < 0 || port > MAX_PORT) {
+            throw new IllegalArgumentException("port is " + port + ", allowed is 0 to " + MAX_PORT);
+        }
+    }
+
+    /** Listens on another address than loopback. */
+    public SandboxOptions withHost(String other) {
+        return new SandboxOptions(other, port, scenario, others, seed, start, pace, page);
+    }
+
+    /** Listens on fixed ports. */
+    public SandboxOptions withPort(int other) {
+        return new SandboxOptions(host, other, scenario, others, seed, start, pace, page);
+    }
+
+    /** Begins with another scenario. */
+    public SandboxOptions withScenario(SandboxScenario other) {
+        return new SandboxOptions(host, port, other, others, seed, start, pace, page);
+    }
+
+    /** Has no orders but those of its clients. */
+    public SandboxOptions withEmptyMarket() {
+        return new SandboxOptions(host, port, scenario, new Others.Absent(), seed, start, pace, page);
+    }
+
+    /** Plays a recording, which the caller closes after the sandbox has stopped. */
+    public SandboxOptions withRecording(MarketRecording recording) {
+        return new SandboxOptions(host, port, scenario, new Others.Recorded(recording), seed, start, pace, page);
+    }
+
+    /** Begins with a known seed. */
+    public SandboxOptions withSeed(long other) {
+        return new SandboxOptions(host, port, scenario, others, OptionalLong.of(other), start, pace, page);
+    }
+
+    /** Begins at a fixed time, also after a reset. */
+    public SandboxOptions withStart(Instant time) {
+        return new SandboxOptions(host, port, scenario, others, seed, Optional.of(time), pace, page);
+    }
+
+    /** Lets so many seconds pass in one. */
+    public SandboxOptions withSpeed(BigDecimal speed) {
+        return new SandboxOptions(
+                host, port, scenario, others, seed, start, new MarketPace(pace.paused(), speed), page);
+    }
+
+    /** Begins with a clock that stands still. */
+    public SandboxOptions withPaused(boolean paused) {
+        return new SandboxOptions(
+                host, port, scenario, others, seed, start, new MarketPace(paused, pace.speed()), page);
+    }
+
+    /** Serves the page. */
+    public SandboxOptions withPage(boolean served) {
+        return new SandboxOptions(host, port, scenario, others, seed, start, pace, served);
+    }
+}

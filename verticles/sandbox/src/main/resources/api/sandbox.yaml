@@ -1,0 +1,304 @@
+openapi: 3.1.0
+info:
+  title: The calls that drive a Bourse sandbox
+  version: '1'
+  description: >-
+    These calls exist only in a sandbox. Each is answered once all APIs show its effect.
+    docs/guides/sandbox.md explains them.
+security:
+  - token: []
+paths:
+  /v1/sandbox:
+    get:
+      operationId: state
+      summary: The clock, the seed, the saves and the traders
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/ready:
+    get:
+      operationId: ready
+      summary: Answers once the sandbox takes orders
+      security: []
+      responses:
+        '200': {description: '{"ready": true}'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/openapi.json:
+    get:
+      operationId: contract
+      summary: This contract
+      security: []
+      responses:
+        '200': {description: 'The contract as JSON'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/pause:
+    post:
+      operationId: pause
+      summary: Stops the market's time. Orders are still served
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/resume:
+    post:
+      operationId: resume
+      summary: Lets the market's time pass again
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/step:
+    post:
+      operationId: step
+      summary: Lets a time pass as fast as possible
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [duration]
+              properties:
+                duration: {$ref: '#/components/schemas/Duration'}
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/speed:
+    post:
+      operationId: speed
+      summary: Sets the seconds of the market in one of the wall clock, from 0.01 to 1000
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [speed]
+              properties:
+                speed: {$ref: '#/components/schemas/Decimal'}
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/open:
+    post:
+      operationId: open
+      summary: Runs to the end of the next opening auction
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/close:
+    post:
+      operationId: close
+      summary: Runs to the end of the next closing auction
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/save:
+    post:
+      operationId: save
+      summary: Keeps the present state under a name
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name]
+              properties:
+                name: {$ref: '#/components/schemas/Name'}
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/restore:
+    post:
+      operationId: restore
+      summary: Goes back to a save
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name]
+              properties:
+                name: {$ref: '#/components/schemas/Name'}
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/reset:
+    post:
+      operationId: reset
+      summary: Goes back to the start, with the first seed or another one
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                seed: {type: integer, format: int64}
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/balance:
+    post:
+      operationId: balance
+      summary: Sets what a trader has available of an asset
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [trader, asset, amount]
+              properties:
+                trader: {$ref: '#/components/schemas/Name'}
+                asset: {$ref: '#/components/schemas/Symbol'}
+                amount: {$ref: '#/components/schemas/Decimal'}
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/news:
+    post:
+      operationId: news
+      summary: Publishes a headline, with which the price may jump
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [symbol, headline]
+              properties:
+                symbol: {$ref: '#/components/schemas/Symbol'}
+                headline: {type: string, pattern: '^(?=.*\S)[^\x00-\x1f]{1,200}$', description: a line of up to 200 characters}
+                percent: {$ref: '#/components/schemas/Decimal'}
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/halt:
+    post:
+      operationId: halt
+      summary: Halts an instrument, for some of the market's time or until unhalt
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [symbol]
+              properties:
+                symbol: {$ref: '#/components/schemas/Symbol'}
+                duration: {$ref: '#/components/schemas/Duration'}
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/unhalt:
+    post:
+      operationId: unhalt
+      summary: Ends a halt at once
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [symbol]
+              properties:
+                symbol: {$ref: '#/components/schemas/Symbol'}
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/jump:
+    post:
+      operationId: jump
+      summary: Moves a price at once, by -90 to 1000 percent
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [symbol, percent]
+              properties:
+                symbol: {$ref: '#/components/schemas/Symbol'}
+                percent: {$ref: '#/components/schemas/Decimal'}
+      responses:
+        '200': {$ref: '#/components/responses/State'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/session:
+    post:
+      operationId: session
+      summary: Signs in as a trader or as operator, without a password
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [trader]
+              properties:
+                trader: {$ref: '#/components/schemas/Name'}
+      responses:
+        '200': {description: 'As the answer to POST /v1/session'}
+        default: {$ref: '#/components/responses/Problem'}
+components:
+  securitySchemes:
+    token: {type: http, scheme: bearer, description: The token that the sandbox prints when it is ready}
+  responses:
+    State:
+      description: The state after the call
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/State'}
+    Problem:
+      description: Problem details (RFC 9457), with a code from docs/reference/protocol/errors.md
+      content:
+        application/problem+json:
+          schema: {type: object}
+  schemas:
+    Symbol: {type: string, minLength: 1, maxLength: 16}
+    Name:
+      description: 1 to 64 letters, digits, spaces, points, '_' or '-'
+      type: string
+      pattern: '^[A-Za-z0-9 ._-]{1,64}$'
+    Decimal:
+      description: a decimal number, with at most 20 digits before and 20 after the point
+      type: string
+      x-also: number
+      pattern: '^[+-]?\d{1,20}(\.\d{1,20})?$'
+    Duration:
+      description: a time of at most 24h with its unit, such as 250ms, 90s, 45m or 2h
+      type: string
+      pattern: '^\d{1,8}(ms|s|m|h)$'
+    State:
+      type: object
+      required: [time, paused, speed, seed, saves, fixPort, binaryPort, traders]
+      properties:
+        time: {type: integer, format: int64, description: The market's time in microseconds since 1970}
+        paused: {type: boolean}
+        speed: {$ref: '#/components/schemas/Decimal'}
+        seed: {type: integer, format: int64}
+        saves: {type: array, items: {$ref: '#/components/schemas/Name'}}
+        fixPort: {type: integer}
+        binaryPort: {type: integer}
+        traders:
+          type: array
+          items:
+            type: object
+            required: [name, account, key, secret, url]
+            properties:
+              name: {$ref: '#/components/schemas/Name'}
+              account: {type: integer}
+              key: {type: string}
+              secret: {type: string}
+              url: {type: string, description: Where also requests without a key meet the faults of this trader}
