@@ -82,7 +82,11 @@ public final class DrivenMarket {
         for (int account = house() - flow.accounts(); account <= house(); account++) {
             execute(writer.setFeeSchedule(0, account, FeeSchedule.FREE));
         }
-        blueprint.traders().forEach(new Interventions(this)::open);
+        Interventions interventions = new Interventions(this);
+        blueprint.traders().forEach(interventions::open);
+        if (flow instanceof Crowd) {
+            flow.instruments().forEach(interventions::tradeFirstLot);
+        }
     }
 
     /**
@@ -135,9 +139,17 @@ public final class DrivenMarket {
         }
         exchange.runUntil(now());
         timers.renewIfDue();
+        endHalts();
+    }
+
+    /** There is no reopening auction, for whose end a paused market would wait in vain. */
+    private void endHalts() {
         haltEnds.forEach((instrument, end) -> {
             if (end <= now() && phase(instrument) == Phase.HALTED) {
                 exchange.send(exchange.writer().changePhaseImmediately(0, instrument, scheduledPhase()));
+                if (flow instanceof Crowd crowd) {
+                    crowd.quoteNow(instrument, now());
+                }
             }
         });
         haltEnds.values().removeIf(end -> end <= now());
@@ -198,6 +210,7 @@ public final class DrivenMarket {
     void endHaltAt(int instrument, long time) {
         remember(market -> market.endHaltAt(instrument, time));
         haltEnds.put(instrument, time);
+        endHalts();
     }
 
     /** Writes the next command for {@link #send}. */
@@ -248,7 +261,7 @@ public final class DrivenMarket {
     }
 
     /** The phase that the calendar has now. */
-    Phase scheduledPhase() {
+    private Phase scheduledPhase() {
         return Phase.valueOf(blueprint
                 .calendar()
                 .at(Instant.EPOCH.plus(now(), ChronoUnit.MICROS))

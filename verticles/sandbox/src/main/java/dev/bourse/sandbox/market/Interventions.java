@@ -19,6 +19,7 @@ import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.sandbox.scenario.SandboxTrader;
+import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.Headline;
 import dev.bourse.simulator.OrderFlow;
 import java.math.BigDecimal;
@@ -58,6 +59,11 @@ final class Interventions {
                         "the balance of " + trader.name() + " in " + asset + ": " + refused.detail(), refused);
             }
         });
+    }
+
+    /** Gives even a quiet stock a last price, and a first candle that joins its invented past. */
+    void tradeFirstLot(FlowInstrument listed) {
+        tradeUpTo(market.instrument(listed.symbol()), true, listed.referencePrice());
     }
 
     /** Sets what is available. What open orders hold stays held. */
@@ -117,12 +123,12 @@ final class Interventions {
                         .orElse(OrderFlow.NEVER));
     }
 
-    /** There is no reopening auction, for whose end a paused market would wait in vain. */
     void unhalt(String symbol) {
         int instrument = market.instrument(symbol);
+        market.endHaltAt(instrument, market.now());
         if (market.phase(instrument) == Phase.HALTED) {
-            market.execute(writer.changePhaseImmediately(0, instrument, market.scheduledPhase()));
-            market.endHaltAt(instrument, OrderFlow.NEVER);
+            // An operator or the circuit breaker has halted all instruments.
+            throw Problem.of(ErrorCode.MARKET_HALTED);
         }
     }
 
@@ -152,13 +158,14 @@ final class Interventions {
         int collar = book.guard().collar();
         market.execute(writer.setPriceBands(0, instrument, 0, 0, target));
         market.shock(instrument, percent);
-        if (market.phase(instrument) == Phase.CONTINUOUS) {
-            tradeUpTo(instrument, percent.signum() > 0, target);
-        }
+        tradeUpTo(instrument, percent.signum() > 0, target);
         market.execute(writer.setPriceBands(0, instrument, band, collar, CommandWriter.KEEP));
     }
 
     private void tradeUpTo(int instrument, boolean rises, long target) {
+        if (market.phase(instrument) != Phase.CONTINUOUS) {
+            return;
+        }
         long[] lots = {1};
         view.book(instrument).visitOrders(rises ? SELL : BUY, order -> {
             if (rises ? order.price <= target : order.price >= target) {

@@ -161,7 +161,7 @@ public final class MarketBlueprint {
 
     OrderFlow flow(long seed, long start) {
         return switch (others) {
-            case Others.OfCrowd() -> new Crowd(scenario.crowd(), seed, start);
+            case Others.OfCrowd() -> Crowd.timeless(scenario.crowd(), seed, start);
             case Others.Recorded(var recording) -> ReplayFlow.fromJoining(recording, 1);
             case Others.Absent() -> new NoFlow(scenario.crowd());
         };

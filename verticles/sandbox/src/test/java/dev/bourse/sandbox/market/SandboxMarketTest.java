@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +48,18 @@ class SandboxMarketTest {
         IntStream.range(0, 10).forEach(_ -> pieces.step(Duration.ofSeconds(7)).await());
 
         assertThat(checksum(pieces)).isEqualTo(checksum(whole));
+    }
+
+    @Test
+    void aSeedGivesTheSameOrdersAtAnyTimeOfAnyDay() {
+        start(ACME, new Others.OfCrowd());
+        start(ACME, new Others.OfCrowd(), MarketCourse.fresh(7, START + 1_234_567_890_123L));
+        markets.forEach(market -> market.step(Duration.ofMinutes(10)).await());
+
+        Function<DrivenMarket, List<Long>> outcome = core -> List.of(
+                core.lastOutput(), core.view().book(core.instrument("ACME")).lastPrice());
+        assertThat(markets.getLast().call(outcome).await())
+                .isEqualTo(markets.getFirst().call(outcome).await());
     }
 
     @Test

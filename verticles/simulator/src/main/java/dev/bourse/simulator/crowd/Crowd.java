@@ -53,6 +53,7 @@ public final class Crowd extends OrderFlow {
     private @Nullable Economy economy;
     private double speed = 1;
     private long acted;
+    private boolean timeless;
     /** A match has two outputs. These are the match and the role of the first. */
     private long firstMatch = -1;
 
@@ -75,6 +76,16 @@ public final class Crowd extends OrderFlow {
         instruments = scenario.stocks().stream().map(CrowdStock::instrument).toList();
     }
 
+    /**
+     * A crowd whose seed gives the same orders whenever it begins. In a market that never closes, it is equally busy at
+     * all hours. Only the end of the day and the dates of earnings still come by the calendar.
+     */
+    public static Crowd timeless(CrowdScenario scenario, long seed, long origin) {
+        Crowd crowd = new Crowd(scenario, seed, origin);
+        crowd.timeless = true;
+        return crowd;
+    }
+
     /** Makes the crowd live so many seconds in one. The calendar and the events of the scenario keep their times. */
     public void speed(double factor) {
         if (!(factor >= MIN_SPEED && factor <= MAX_SPEED)) {
@@ -93,6 +104,14 @@ public final class Crowd extends OrderFlow {
         if (crowd != null && economy != null) {
             economy.advanceTo(now);
             crowd.shock(now, commands, percent / 100, Earnings.PROVOKED_ORDERS);
+        }
+    }
+
+    /** Lets the market makers of a stock quote without their time to react. Call it between two actions. */
+    public void quoteNow(int instrumentId, long now) {
+        StockCrowd crowd = find(instrumentId);
+        if (crowd != null) {
+            agenda.wake(crowd, now);
         }
     }
 
@@ -117,7 +136,7 @@ public final class Crowd extends OrderFlow {
 
     @Override
     public void join(FlowStart start) {
-        Economy shared = new Economy(seed, start.time(), start.calendar(), speed);
+        Economy shared = new Economy(seed, start.time(), start.calendar(), speed, timeless);
         economy = shared;
         acted = start.time();
         int highest = start.instruments().stream()

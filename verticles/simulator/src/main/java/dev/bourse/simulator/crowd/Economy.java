@@ -33,6 +33,7 @@ final class Economy {
 
     private final long seed;
     private final long start;
+    private final boolean even;
     private final TradingCalendar calendar;
     private final List<Factor> factors = new ArrayList<>();
     private final Map<String, Factor> sectors = new HashMap<>();
@@ -44,15 +45,17 @@ final class Economy {
     /** Busy days follow busy days. This is the logarithm of a factor for the pace. */
     private double mood;
 
-    Economy(long seed, long start, TradingCalendar calendar, double speed) {
+    /** @param timeless see {@link Crowd#timeless} */
+    Economy(long seed, long start, TradingCalendar calendar, double speed, boolean timeless) {
         this.seed = seed;
-        this.start = start;
+        this.start = timeless ? 0 : start;
+        this.even = timeless && calendar.name().equals(TradingCalendar.CONTINUOUS);
         this.calendar = calendar;
         this.speed = speed;
         this.market = new Factor(dice("market"), MARKET_VOLATILITY);
         factors.add(market);
         day = DayShape.of(calendar, start);
-        pace = day.pace(start);
+        pace = paceAt(start);
         nextStep = start + STEP;
     }
 
@@ -104,12 +107,16 @@ final class Economy {
         }
     }
 
+    private double paceAt(long time) {
+        return even ? 1 : day.pace(time);
+    }
+
     private void step(long time) {
         if (time >= day.end()) {
             day = DayShape.of(calendar, time);
             mood = 0.9 * mood + 0.08 * market.dice.normal();
         }
-        pace = day.pace(time) * StrictMath.exp(mood);
+        pace = paceAt(time) * StrictMath.exp(mood);
         long length =
                 day.isOpen(time) ? STEP : Math.min(NIGHT_STEP, (time < day.open() ? day.open() : day.end()) - time);
         double rootOfMinutes = Math.sqrt(pace * speed * length / 60e6);
