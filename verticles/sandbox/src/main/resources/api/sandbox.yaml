@@ -234,6 +234,57 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/State'}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/faults:
+    post:
+      operationId: setFaults
+      summary: Replaces the faults of a trader by those of a seed or a script
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [trader]
+              properties:
+                trader: {$ref: '#/components/schemas/Name'}
+                seed: {type: integer, format: int64}
+                script: {$ref: '#/components/schemas/Script'}
+      responses:
+        '200':
+          description: The script, with all defaults filled in
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [script]
+                properties:
+                  script: {$ref: '#/components/schemas/Script'}
+        default: {$ref: '#/components/responses/Problem'}
+    get:
+      operationId: firedFaults
+      summary: Lists the faults of a trader's script that have fired
+      parameters:
+        - {name: trader, in: query, required: true, schema: {$ref: '#/components/schemas/Name'}}
+      responses:
+        '200':
+          description: Items of the script, each with its time on the wall clock in microseconds, and a phrase
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [fired]
+                properties:
+                  fired: {$ref: '#/components/schemas/Script'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: clearFaults
+      summary: Removes the faults of a trader, and ends those that still last
+      parameters:
+        - {name: trader, in: query, required: true, schema: {$ref: '#/components/schemas/Name'}}
+      responses:
+        '204': {description: The trader has no faults}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/sandbox/session:
     post:
       operationId: session
@@ -266,6 +317,11 @@ components:
         application/problem+json:
           schema: {type: object}
   schemas:
+    Script:
+      description: a list of faults, each an object as in docs/guides/faults.md
+      type: array
+      maxItems: 1000
+      items: {type: object}
     Symbol: {type: string, minLength: 1, maxLength: 16}
     Name:
       description: 1 to 64 letters, digits, spaces, points, '_' or '-'

@@ -14,6 +14,8 @@ import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.front.Backends;
 import dev.bourse.sandbox.front.Door;
+import dev.bourse.sandbox.front.FaultMarket;
+import dev.bourse.sandbox.market.HouseFaults;
 import dev.bourse.sandbox.market.MarketBlueprint;
 import dev.bourse.sandbox.market.MarketCourse;
 import dev.bourse.sandbox.market.MarketPace;
@@ -123,6 +125,11 @@ final class Generation implements Backends {
             case MARKETDATA -> Future.succeededFuture(marketData().port());
             case BINANCE, FIX, PAGE -> Future.failedFuture(Problem.of(ErrorCode.UNKNOWN_PATH));
         };
+    }
+
+    @Override
+    public FaultMarket market() {
+        return new HouseFaults(market);
     }
 
     /** Stops the groups in the reverse order of their start, even if one fails. */

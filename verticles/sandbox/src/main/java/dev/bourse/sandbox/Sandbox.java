@@ -82,7 +82,7 @@ public final class Sandbox implements SandboxControl {
         firstSeed = options.seed().orElseGet(() -> random.nextInt(Integer.MAX_VALUE));
         int port = options.port();
         List<Front.Client> clients = traders().stream()
-                .map(each -> new Front.Client(each.name(), each.account(), each.key()))
+                .map(each -> new Front.Client(each.name(), each.account(), each.key(), each.faults()))
                 .toList();
         front = new Front(
                 new Front.Options(

@@ -9,7 +9,7 @@ import java.util.Set;
  * @param name the protocol's name of the call, such as {@code POST /api/v3/order} or {@code order.place}
  * @param side {@code buy} or {@code sell}
  * @param clientOrderId the id that the request gives to an order
- * @param orderId the order that it cancels, replaces or asks for
+ * @param orderId the order that it cancels, replaces or asks for, by the id that it has in this protocol
  * @param originalClientOrderId the same, by the client's id
  */
 public record ClientRequest(

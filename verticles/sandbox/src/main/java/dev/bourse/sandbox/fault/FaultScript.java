@@ -30,6 +30,31 @@ public record FaultScript(List<Fault> faults) {
     }
 
     /**
+     * Reads a document that has either the field {@code seed} or the field {@code script}.
+     *
+     * @throws Problem with the first field that is wrong
+     */
+    public static FaultScript of(Map<?, ?> fields) {
+        if (fields.size() == 1 && fields.get("script") instanceof List<?> items) {
+            return read(items);
+        }
+        if (fields.size() == 1 && fields.containsKey("seed")) {
+            try {
+                return ofSeed(Long.parseLong(String.valueOf(fields.get("seed"))));
+            } catch (NumberFormatException malformed) {
+                throw new ScriptItem("faults", fields)
+                        .invalid("seed", "a whole number")
+                        .field("seed");
+            }
+        }
+        throw Problem.of(
+                        ErrorCode.INVALID_FIELD,
+                        "faults have the fields " + fields.keySet()
+                                + ", allowed is either seed with a number or script with a list")
+                .field("script");
+    }
+
+    /**
      * Reads a list of maps, as a parser of JSON or YAML gives it.
      *
      * @throws Problem with the first field that is wrong

@@ -11,7 +11,5 @@ public interface Backends {
     Future<Integer> port(Door door);
 
     /** Where the faults happen that need a trade or a halt. */
-    default FaultMarket market() {
-        throw new UnsupportedOperationException("this generation has no market");
-    }
+    FaultMarket market();
 }

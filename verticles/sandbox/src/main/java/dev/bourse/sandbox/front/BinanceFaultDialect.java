@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +51,8 @@ final class BinanceFaultDialect implements JsonDialect {
     /** A timestamp can have milliseconds or microseconds. */
     private static final long MIN_MICROS = 100_000_000_000_000L;
 
-    /** Both legs of a one-cancels-other list are one order in the core, and their ids differ only in this bit. */
-    private static final long STOP_LEG = 1L << 52;
+    /** The client order id that the door shows for an order without one. */
+    private static final Pattern GENERATED_ID = Pattern.compile("bourse-(\\d+)");
 
     private final Clock clock;
 
@@ -98,6 +99,10 @@ final class BinanceFaultDialect implements JsonDialect {
                 .map(Map.Entry::getKey)
                 .findAny()
                 .orElse(Action.OTHER);
+        String original = action == Action.ORDER
+                ? ""
+                : text(fields, "origClientOrderId", "cancelOrigClientOrderId", "listClientOrderId");
+        Matcher generated = GENERATED_ID.matcher(original);
         boolean places = action == Action.ORDER || action == Action.REPLACE;
         ClientRequest request = new ClientRequest(
                 action,
@@ -107,18 +112,22 @@ final class BinanceFaultDialect implements JsonDialect {
                 text(fields, "quantity", "newQty"),
                 text(fields, "price"),
                 places ? text(fields, "newClientOrderId", "listClientOrderId") : "",
-                inCore(text(fields, "orderId", "cancelOrderId", "orderListId")),
-                action == Action.ORDER
-                        ? ""
-                        : text(fields, "origClientOrderId", "cancelOrigClientOrderId", "listClientOrderId"));
+                generated.matches() ? firstLeg(generated.group(1)) : named(fields),
+                original);
         Map<String, Object> asked = new TreeMap<>(fields.getMap());
         asked.keySet().removeAll(CREDENTIALS);
         long timestamp = number(text(fields, "timestamp"));
         return new ParsedRequest(request, key, timestamp < MIN_MICROS ? timestamp : timestamp / 1_000, name + asked);
     }
 
-    private static String inCore(String orderId) {
-        return number(orderId) < STOP_LEG ? orderId : String.valueOf(number(orderId) - STOP_LEG);
+    private static String named(JsonObject fields) {
+        long list = number(text(fields, "orderListId"));
+        return list > 0 ? String.valueOf(2 * list) : firstLeg(text(fields, "orderId", "cancelOrderId"));
+    }
+
+    /** A list is one order in the core. Its first leg has twice the id of the list, and its stop leg the next one. */
+    private static String firstLeg(String orderId) {
+        return number(orderId) % 2 == 0 ? orderId : String.valueOf(number(orderId) - 1);
     }
 
     @Override
@@ -129,7 +138,7 @@ final class BinanceFaultDialect implements JsonDialect {
                 return orderId(object(result, part));
             }
         }
-        return inCore(text(result, "orderId", "orderListId"));
+        return named(result);
     }
 
     @Override
@@ -164,7 +173,7 @@ final class BinanceFaultDialect implements JsonDialect {
                 text,
                 new StreamReport(
                         text(event, "x"),
-                        inCore(text(event, "i")),
+                        firstLeg(text(event, "i")),
                         clientOrderId,
                         fill ? text(event, "l") : "",
                         fill ? text(event, "L") : ""));

@@ -50,6 +50,7 @@ final class FaultInjector {
     private static final Duration MAX_WAIT_FOR_REPORT = Duration.ofSeconds(2);
 
     private static final int MAX_KEPT_ANSWERS = 64;
+    private static final int MAX_KEPT_IDS = 10_000;
 
     private final Context context;
     private final Clock clock;
@@ -59,6 +60,7 @@ final class FaultInjector {
     private final Set<ClientStream> streams = new LinkedHashSet<>();
     private final Map<VenueError, Long> refusingUntilNanos = new EnumMap<>(VenueError.class);
     private final SequencedMap<String, String> previousAnswers = new LinkedHashMap<>();
+    private final SequencedMap<String, String> orderIds = new LinkedHashMap<>();
     private final Set<Promise<Void>> delays = new LinkedHashSet<>();
     private FaultSchedule schedule = new FaultSchedule(FaultScript.NONE);
     private Promise<Void> nextFill = Promise.promise();
@@ -117,6 +119,7 @@ final class FaultInjector {
 
     /** Takes a message that the venue has sent by itself. */
     void push(ClientStream stream, StreamMessage message) {
+        message.report().ifPresent(report -> learn(report.clientOrderId(), report.orderId()));
         FaultSchedule.Due due = schedule.count(message.triggers());
         fire(due, 0, FaultKind.STREAM_SILENCE).ifPresent(fault -> stream.holdUntil(after(fault.duration())));
         if (fire(due, 0, FaultKind.STREAM_CLOSE).isPresent()) {
@@ -184,6 +187,16 @@ final class FaultInjector {
         return taken;
     }
 
+    /** The market knows orders only by their own ids. */
+    private void learn(String clientOrderId, String orderId) {
+        if (!clientOrderId.isEmpty() && !orderId.isEmpty()) {
+            orderIds.putLast(clientOrderId, orderId);
+            if (orderIds.size() > MAX_KEPT_IDS) {
+                orderIds.pollFirstEntry();
+            }
+        }
+    }
+
     private long endOf(Fault fault) {
         return clock.monotonicNanos() + fault.duration().toNanos();
     }
@@ -215,6 +228,10 @@ final class FaultInjector {
         private final ClientCall call;
         private final FaultSchedule.Due due;
         private final String symbol = lastSymbol;
+        private final FaultSchedule script = schedule;
+
+        /** Completes after the answer, with the id of the order that the venue has accepted, or with an empty one. */
+        private final Promise<String> concluded = Promise.promise();
 
         CallInFlight(long number, ParsedRequest parsed, ClientCall call, FaultSchedule.Due due) {
             this.number = number;
@@ -228,11 +245,10 @@ final class FaultInjector {
             if (meetsLastingRefusal() || isStopped()) {
                 return Future.succeededFuture();
             }
-            FaultMarket.Target named = new FaultMarket.Target(
-                    account, request.symbol(), request.orderId(), request.originalClientOrderId());
-            return attempt(fault -> fill(named, fault), FaultKind.FILL_CROSSES_CANCEL, FaultKind.FILL_CROSSES_REPLACE)
+            return attempt(this::cross, FaultKind.FILL_CROSSES_CANCEL, FaultKind.FILL_CROSSES_REPLACE)
                     .compose(done -> attempt(this::jump, FaultKind.PRICE_JUMP))
                     .compose(done -> attempt(this::halt, FaultKind.HALT))
+                    .compose(done -> arrangePieces())
                     .andThen(done -> forward());
         }
 
@@ -282,20 +298,26 @@ final class FaultInjector {
 
         private void forward() {
             Future<Void> filled = nextFill.future();
-            call.forward().onFailure(broken -> disconnect()).onSuccess(answer -> {
-                recorder.add(new TranscriptEntry.Answered(
-                        clock.micros(),
-                        number,
-                        new VenueAnswer(answer.outcome(), answer.orderId(), shown(answer, answer.text()))));
-                if (!answer.isAccepted()) {
-                    deliver(answer, answer.text());
-                    return;
-                }
-                FaultMarket.Target placed = new FaultMarket.Target(account, request.symbol(), answer.orderId(), "");
-                attempt(fault -> fillAndWait(placed, fault, filled), FaultKind.FILL_BEFORE_ANSWER)
-                        .andThen(done -> conclude(answer))
-                        .onComplete(done -> attempt(fault -> fill(placed, fault), FaultKind.FILL_IN_PIECES));
-            });
+            call.forward()
+                    .onFailure(broken -> {
+                        disconnect();
+                        concluded.complete("");
+                    })
+                    .onSuccess(answer -> {
+                        recorder.add(new TranscriptEntry.Answered(
+                                clock.micros(),
+                                number,
+                                new VenueAnswer(answer.outcome(), answer.orderId(), shown(answer, answer.text()))));
+                        if (!answer.isAccepted()) {
+                            deliver(answer, answer.text());
+                            concluded.complete("");
+                            return;
+                        }
+                        learn(request.clientOrderId(), answer.orderId());
+                        attempt(fault -> fillAndWait(answer.orderId(), fault, filled), FaultKind.FILL_BEFORE_ANSWER)
+                                .andThen(done -> conclude(answer))
+                                .onComplete(done -> concluded.complete(answer.orderId()));
+                    });
         }
 
         private void conclude(VenueAnswer answer) {
@@ -373,6 +395,11 @@ final class FaultInjector {
                                     micros, number, Outcome.UNKNOWN, "the connection had ended"));
         }
 
+        /** The market may answer when the script is gone, and nothing of that may last. */
+        private Future<Void> lasting(Fault fault) {
+            return script.equals(schedule) ? after(fault.duration()) : Future.succeededFuture();
+        }
+
         /** The results of other calls can have tokens and secrets. */
         private String shown(VenueAnswer answer, String text) {
             return request.action() == Action.OTHER && answer.isAccepted() ? "" : Transcript.shortened(text);
@@ -385,7 +412,6 @@ final class FaultInjector {
                 return Future.succeededFuture();
             }
             long micros = clock.micros();
-            FaultSchedule script = schedule;
             return Future.succeededFuture(fault)
                     .compose(effect)
                     .onFailure(failure -> LOG.atLevel(failure instanceof Problem ? Level.DEBUG : Level.WARN)
@@ -401,18 +427,51 @@ final class FaultInjector {
                     .mapEmpty();
         }
 
-        private Future<Boolean> fill(FaultMarket.Target order, Fault fault) {
+        /** A cancel that names no order is one of all orders. */
+        private Future<Boolean> cross(Fault fault) {
+            if (!request.orderId().isEmpty()) {
+                return fill(request.orderId(), fault);
+            }
+            return request.originalClientOrderId().isEmpty()
+                    ? inMarket(market ->
+                            market.fill(new FaultMarket.Target(account, request.symbol(), ""), fault.percent(), 1))
+                    : fill(orderIds.getOrDefault(request.originalClientOrderId(), ""), fault);
+        }
+
+        /**
+         * An order that takes must find the pieces in the book, and one that rests gets them after its answer.
+         * Completes when the order may go on.
+         */
+        private Future<Void> arrangePieces() {
+            Promise<Void> ready = Promise.promise();
+            Function<Fault, Future<Boolean>> inPieces =
+                    fault -> inMarket(market -> market.offerPieces(request, fault.percent(), fault.pieces()))
+                            .onSuccess(offered -> ready.tryComplete())
+                            .compose(offered -> concluded
+                                    .future()
+                                    .compose(order -> offered.isEmpty()
+                                            ? fill(order, fault)
+                                            : inMarket(market -> market.withdrawPieces(symbol, offered))));
+            attempt(inPieces, FaultKind.FILL_IN_PIECES).onComplete(over -> ready.tryComplete());
+            return ready.future();
+        }
+
+        private Future<Boolean> fill(String orderId, Fault fault) {
+            if (orderId.isEmpty()) {
+                return Future.succeededFuture(false);
+            }
+            FaultMarket.Target order = new FaultMarket.Target(account, request.symbol(), orderId);
             return inMarket(market -> market.fill(order, fault.percent(), Math.max(1, fault.pieces())));
         }
 
         /** An order that has traded by itself needs no help, but only an answer that waits for its report. */
-        private Future<Boolean> fillAndWait(FaultMarket.Target order, Fault fault, Future<Void> reported) {
+        private Future<Boolean> fillAndWait(String order, Fault fault, Future<Void> reported) {
             return fill(order, fault).compose(traded -> {
                 boolean listens =
                         streams.stream().anyMatch(stream -> stream.protocol().hasReports());
                 Future<?> overtaken =
                         traded && listens ? Future.any(reported, after(MAX_WAIT_FOR_REPORT)) : Future.succeededFuture();
-                return overtaken.compose(done -> after(fault.duration())).map(over -> traded || reported.isComplete());
+                return overtaken.compose(done -> lasting(fault)).map(over -> traded || reported.isComplete());
             });
         }
 
@@ -423,7 +482,7 @@ final class FaultInjector {
         private Future<Boolean> halt(Fault fault) {
             return inMarket(market -> market.halt(symbol)).onSuccess(halted -> {
                 if (halted) {
-                    after(fault.duration()).onComplete(over -> backends.market().resume(symbol));
+                    lasting(fault).onComplete(over -> backends.market().resume(symbol));
                 }
             });
         }

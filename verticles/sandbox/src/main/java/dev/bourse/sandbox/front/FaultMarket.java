@@ -1,17 +1,24 @@
 package dev.bourse.sandbox.front;
 
+import dev.bourse.sandbox.fault.ClientRequest;
 import io.vertx.core.Future;
+import java.util.List;
 
 /** The market's side of faults. Each future completes once the doors show the effect. */
 public interface FaultMarket {
-    /**
-     * An open order, by either of its ids. Without one, it is any open order of the account in the symbol, or in any
-     * symbol if that is empty too.
-     */
-    record Target(long account, String symbol, String orderId, String clientOrderId) {}
+    /** An open order. Without an id, it is the account's first in the symbol, or in any symbol if that is empty too. */
+    record Target(long account, String symbol, String orderId) {}
 
     /** Trades a part of an order's open quantity, in so many trades at most. False if nothing could trade. */
     Future<Boolean> fill(Target order, int percent, int pieces);
+
+    /**
+     * Puts small orders in the way of an order that is about to trade on arrival. Their ids, or none if it will rest.
+     */
+    Future<List<Long>> offerPieces(ClientRequest order, int percent, int pieces);
+
+    /** Cancels what is left of those orders. False if none of them has traded. */
+    Future<Boolean> withdrawPieces(String symbol, List<Long> pieces);
 
     /** Halts an instrument. False unless it was trading. */
     Future<Boolean> halt(String symbol);

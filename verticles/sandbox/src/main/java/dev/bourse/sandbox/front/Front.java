@@ -73,8 +73,8 @@ public final class Front extends VerticleBase {
     private volatile int binaryPort;
     private Promise<Attachment> attached = Promise.promise();
 
-    /** A trader who can have faults. */
-    public record Client(String name, long account, String key) {}
+    /** A trader, with the faults that it has at the beginning of each generation. */
+    public record Client(String name, long account, String key, FaultScript faults) {}
 
     /**
      * Where the front listens. A port of 0 is any free one.
@@ -100,6 +100,7 @@ public final class Front extends VerticleBase {
             nobody = new FaultInjector(context, clock, 0, backends);
             for (Client client : options.clients()) {
                 FaultInjector trader = new FaultInjector(context, clock, client.account(), backends);
+                trader.inject(client.faults());
                 byName.put(client.name(), trader);
                 byKey.put(client.key(), trader);
             }
@@ -158,7 +159,7 @@ public final class Front extends VerticleBase {
         return binaryPort;
     }
 
-    /** Serves from a generation, without faults and with empty transcripts. */
+    /** Serves from a generation, with the clients' first faults and empty transcripts. */
     public Future<Void> attach(Backends backends) {
         return onContext(() -> {
             release();

@@ -27,7 +27,9 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -60,6 +62,9 @@ public final class DrivenMarket {
     private final List<MarketCourse.Input> inputs = new ArrayList<>();
     /** When halts end, by the number of the instrument. */
     private final Map<Integer, Long> haltEnds = new TreeMap<>();
+
+    /** The symbols that faults have halted. Their timers do not outlive a restore. */
+    private final Set<String> faultHalts = new TreeSet<>();
 
     private boolean remembers;
 
@@ -102,6 +107,7 @@ public final class DrivenMarket {
         }
         runUntil(origin.end(), betweenSlices);
         timers.ofConnections().forEach(this::apply);
+        List.copyOf(faultHalts).forEach(this::endFaultHalt);
     }
 
     private void runUntil(long time, Runnable betweenSlices) {
@@ -209,8 +215,24 @@ public final class DrivenMarket {
     /** Sets when the halt of an instrument ends, which can be {@link OrderFlow#NEVER}. */
     void endHaltAt(int instrument, long time) {
         remember(market -> market.endHaltAt(instrument, time));
+        faultHalts.remove(view().instrumentSymbol(instrument));
         haltEnds.put(instrument, time);
         endHalts();
+    }
+
+    /** Marks a halt as that of a fault, until somebody else says when it ends. */
+    void markFaultHalt(String symbol) {
+        remember(market -> market.markFaultHalt(symbol));
+        faultHalts.add(symbol);
+    }
+
+    /** Ends the halt of a fault. False if there is none. */
+    boolean endFaultHalt(String symbol) {
+        boolean halted = faultHalts.contains(symbol);
+        if (halted) {
+            new Interventions(this).unhalt(symbol);
+        }
+        return halted;
     }
 
     /** Writes the next command for {@link #send}. */

@@ -15,6 +15,7 @@ import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.protocol.TransferType;
 import dev.bourse.gateway.model.Asset;
+import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -177,14 +178,15 @@ final class Interventions {
         market.send(writer.cancelAllOfAccount(0, market.house(), instrument));
     }
 
-    private void place(int instrument, boolean buy, long price, long lots, TimeInForce timeInForce) {
+    /** Places an order of the house. */
+    CommittedAnswer place(int instrument, boolean buy, long price, long lots, TimeInForce timeInForce) {
         writer.place(0, market.house(), instrument)
                 .side(buy ? Side.BUY : Side.SELL)
                 .timeInForce(timeInForce)
                 .selfTradePrevention(SelfTradePrevention.NONE)
                 .price(price)
                 .quantity(lots);
-        market.send(CommandWriter.PLACE);
+        return market.send(CommandWriter.PLACE);
     }
 
     /** The last price in ticks, or the reference price before the first trade. */

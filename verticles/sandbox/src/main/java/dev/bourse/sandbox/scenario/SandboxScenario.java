@@ -1,6 +1,7 @@
 package dev.bourse.sandbox.scenario;
 
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.crowd.CrowdScenario;
 import dev.bourse.standalone.participants.MarketSetup;
@@ -48,7 +49,7 @@ public record SandboxScenario(
             Optional<String> key,
             Optional<String> secret,
             Optional<Map<String, BigDecimal>> balances,
-            Map<String, Object> faults) {}
+            FaultScript faults) {}
 
     /** Two coins and three stocks around the clock, and the traders alice and bob. */
     public static SandboxScenario usual() {

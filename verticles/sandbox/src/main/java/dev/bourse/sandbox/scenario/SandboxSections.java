@@ -2,6 +2,9 @@ package dev.bourse.sandbox.scenario;
 
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.config.CalendarOptions;
+import dev.bourse.platform.config.MarketFile;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.scenario.SandboxScenario.Person;
 import dev.bourse.sandbox.scenario.SandboxScenario.Terms;
 import dev.bourse.simulator.FlowInstrument;
@@ -18,9 +21,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the sections and fields of one scenario that only a sandbox has. */
@@ -91,7 +96,8 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                         .map(this::trader)
                         .toList()
                 : Stream.of("alice", "bob")
-                        .map(name -> new Person(name, Optional.empty(), Optional.empty(), Optional.empty(), Map.of()))
+                        .map(name -> new Person(
+                                name, Optional.empty(), Optional.empty(), Optional.empty(), FaultScript.NONE))
                         .toList();
         boolean hasCrowd = top.has("crowd") || top.has("events");
         return new SandboxScenario(
@@ -129,9 +135,31 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                 key,
                 credential(fields, "secret", LONGEST_KEY),
                 fields.mapping("balances").map(SandboxSections::balances),
-                Map.of());
+                faults(fields));
         fields.refuseOthers();
         return trader;
+    }
+
+    private static FaultScript faults(ScenarioFields fields) {
+        try {
+            return fields.entry("faults")
+                    .map(entry -> FaultScript.of(plain(entry) instanceof Map<?, ?> given ? given : Map.of()))
+                    .orElse(FaultScript.NONE);
+        } catch (Problem refused) {
+            fields.fault("faults", refused.detail());
+            return FaultScript.NONE;
+        }
+    }
+
+    /** Maps, lists and texts without their lines. */
+    private static Object plain(MarketFile.Entry entry) {
+        return entry.fields()
+                .<Object>map(fields -> fields.keySet().stream()
+                        .collect(Collectors.toMap(
+                                name -> name, name -> plain(Objects.requireNonNull(fields.get(name))))))
+                .or(() -> entry.items()
+                        .map(items -> items.stream().map(SandboxSections::plain).toList()))
+                .orElseGet(() -> Objects.toString(entry.value(), ""));
     }
 
     private static Map<String, BigDecimal> balances(ScenarioFields fields) {

@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.scenario;
 
+import dev.bourse.sandbox.fault.FaultScript;
 import java.math.BigDecimal;
 import java.util.Map;
 
@@ -7,15 +8,10 @@ import java.util.Map;
  * A user of the sandbox with an account, and one key for all APIs.
  *
  * @param balances what the account begins with, by the symbol of the asset
- * @param faults what the trader meets after each start and reset, as in the body of the call that sets faults
+ * @param faults what the trader meets after each start, reset and restore
  */
 public record SandboxTrader(
-        String name,
-        int account,
-        String key,
-        String secret,
-        Map<String, BigDecimal> balances,
-        Map<String, Object> faults) {
+        String name, int account, String key, String secret, Map<String, BigDecimal> balances, FaultScript faults) {
 
     /** Leaves out the secret. */
     @Override

@@ -6,8 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -77,6 +82,22 @@ class FaultScriptTest {
 
         assertThat(recorder.transcript().dropped()).isOne();
         assertThat(recorder.transcript().fired()).containsExactly(fired);
+    }
+
+    @Test
+    void theGuideListsEachFaultWithItsEventsAndDefaults() throws IOException {
+        String table = Arrays.stream(FaultKind.values())
+                .map(kind -> "| `%s` | %s | %s |"
+                        .formatted(
+                                kind.word(),
+                                kind.triggers().stream().map(FaultTrigger::word).collect(Collectors.joining(", ")),
+                                new TreeMap<>(kind.defaults())
+                                        .entrySet().stream()
+                                                .map(field -> "`" + field.getKey() + ": " + field.getValue() + "`")
+                                                .collect(Collectors.joining(", "))))
+                .collect(Collectors.joining("\n"));
+
+        assertThat(Files.readString(Path.of("../../docs/guides/faults.md"))).contains(table);
     }
 
     private static FaultScript read(String json) {

@@ -22,9 +22,11 @@ import io.vertx.core.net.NetSocket;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +42,18 @@ class FrontTest {
     private static WebSocketClient sockets;
     private static NetClient tcp;
     private static final Map<Door, Future<Integer>> DOORS = new EnumMap<>(Door.class);
+
+    private record Stubs(UnaryOperator<Door> serving) implements Backends {
+        @Override
+        public Future<Integer> port(Door door) {
+            return Objects.requireNonNull(DOORS.get(serving.apply(door)));
+        }
+
+        @Override
+        public FaultMarket market() {
+            throw new AssertionError("no fault here needs a market");
+        }
+    }
 
     @BeforeAll
     static void start() throws TimeoutException {
@@ -61,7 +75,8 @@ class FrontTest {
                         .connectHandler(socket -> socket.pipeTo(socket))
                         .listen(0, Backends.HOST)
                         .map(NetServer::actualPort));
-        List<Front.Client> traders = List.of(new Front.Client("alice", 1, "a"), new Front.Client("bob", 2, "b"));
+        List<Front.Client> traders = List.of(
+                new Front.Client("alice", 1, "a", FaultScript.NONE), new Front.Client("bob", 2, "b", FaultScript.NONE));
         front = new Front(
                 new Front.Options(Backends.HOST, 0, 0, 0, HttpOptions.from(Settings.of(Map.of())), traders),
                 router -> router.get("/v1/sandbox").handler(context -> context.end("control")));
@@ -84,7 +99,7 @@ class FrontTest {
 
     @BeforeEach
     void attach() throws TimeoutException {
-        await(front.attach(DOORS::get));
+        await(front.attach(new Stubs(door -> door)));
     }
 
     @AfterAll
@@ -151,7 +166,7 @@ class FrontTest {
         await(closed);
         Future<String> waiting = send(to("alice", "/v1/time"), "");
         assertThat(await(send(to("alice", "/v1/sandbox"), ""))).isEqualTo("200 control");
-        await(front.attach(door -> DOORS.get(Door.PAGE)));
+        await(front.attach(new Stubs(door -> Door.PAGE)));
 
         assertThat(await(waiting)).startsWith("200 PAGE");
     }

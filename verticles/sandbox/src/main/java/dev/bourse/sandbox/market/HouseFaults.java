@@ -1,0 +1,194 @@
+package dev.bourse.sandbox.market;
+
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.OrderImage;
+import dev.bourse.exchange.matching.Side;
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.sandbox.fault.ClientRequest;
+import dev.bourse.sandbox.front.FaultMarket;
+import dev.bourse.simulator.FlowInstrument;
+import io.vertx.core.Future;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The faults that happen in the market. The house account makes them with ordinary orders, so priority holds: to reach
+ * an order deep in the book, it first trades with all that stands before it.
+ */
+public final class HouseFaults implements FaultMarket {
+    /** Icebergs and triggered stops can get in the way again. */
+    private static final int MAX_SWEEPS = 100;
+
+    private static final Pattern DECIMAL = Pattern.compile("\\d{1,18}(\\.\\d{0,18})?");
+
+    private final SandboxMarket market;
+
+    public HouseFaults(SandboxMarket market) {
+        this.market = market;
+    }
+
+    @Override
+    public Future<Boolean> fill(Target order, int percent, int pieces) {
+        return market.call(driven -> books(driven, order.symbol()).anyMatch(book -> book.fill(order, percent, pieces)));
+    }
+
+    @Override
+    public Future<List<Long>> offerPieces(ClientRequest order, int percent, int pieces) {
+        boolean readable = !order.symbol().isEmpty()
+                && DECIMAL.matcher(order.quantity()).matches()
+                && (order.price().isEmpty() || DECIMAL.matcher(order.price()).matches());
+        return readable
+                ? market.call(driven -> books(driven, order.symbol())
+                        .flatMap(book -> book.offer(order, percent, pieces).stream())
+                        .toList())
+                : Future.succeededFuture(List.of());
+    }
+
+    @Override
+    public Future<Boolean> withdrawPieces(String symbol, List<Long> pieces) {
+        return market.call(driven -> {
+            OrderBook book = driven.view().book(driven.instrument(symbol));
+            List<Long> left = pieces.stream()
+                    .filter(id -> book.find(id, new OrderImage()))
+                    .toList();
+            left.forEach(id -> driven.send(driven.writer().cancelOrder(0, driven.house(), id)));
+            return left.size() < pieces.size();
+        });
+    }
+
+    @Override
+    public Future<Boolean> halt(String symbol) {
+        return market.call(driven -> {
+            boolean trades = driven.phase(driven.instrument(symbol)) == Phase.CONTINUOUS;
+            if (trades) {
+                new Interventions(driven).halt(symbol, Optional.empty());
+                driven.markFaultHalt(symbol);
+            }
+            return trades;
+        });
+    }
+
+    @Override
+    public Future<?> resume(String symbol) {
+        return market.call(driven -> driven.endFaultHalt(symbol));
+    }
+
+    @Override
+    public Future<?> jump(String symbol, int percent) {
+        return market.jump(symbol, BigDecimal.valueOf(percent));
+    }
+
+    /** The books that trade now: that of a symbol, or all if it is empty. */
+    private static Stream<TradedBook> books(DrivenMarket market, String symbol) {
+        return market.blueprint().instruments().stream()
+                .filter(each -> (symbol.isEmpty() || each.symbol().equals(symbol))
+                        && market.view().instrumentId(each.symbol()) >= 0)
+                .map(each -> new TradedBook(market, each, market.instrument(each.symbol())))
+                .filter(book -> market.phase(book.id()) == Phase.CONTINUOUS);
+    }
+
+    /** A part of a quantity in nearly equal pieces of at least one lot. */
+    private static LongStream split(long lots, int percent, int pieces) {
+        long part = Math.max(1, lots * percent / 100);
+        long count = Math.min(pieces, part);
+        return LongStream.range(0, count).map(piece -> (part + piece) / count);
+    }
+
+    private record TradedBook(DrivenMarket market, FlowInstrument instrument, int id) {
+        boolean fill(Target target, int percent, int pieces) {
+            List<Long> resting = new ArrayList<>();
+            for (Side side : Side.values()) {
+                book().visitOrders(side, order -> {
+                    if (order.accountId == target.account()
+                            && (target.orderId().isEmpty() || target.orderId().equals(String.valueOf(order.orderId)))) {
+                        resting.add(order.orderId);
+                    }
+                });
+            }
+            if (resting.isEmpty()) {
+                return false;
+            }
+            long order = resting.getFirst();
+            long before = remaining(order);
+            int band = book().guard().band();
+            int collar = book().guard().collar();
+            market.execute(market.writer().setPriceBands(0, id, 0, 0, CommandWriter.KEEP));
+            split(before, percent, pieces).forEach(lots -> tradeDownTo(order, Math.max(0, remaining(order) - lots)));
+            market.execute(market.writer().setPriceBands(0, id, band, collar, CommandWriter.KEEP));
+            return remaining(order) < before;
+        }
+
+        private void tradeDownTo(long orderId, long left) {
+            OrderImage order = new OrderImage();
+            for (int sweep = 0;
+                    sweep < MAX_SWEEPS && book().find(orderId, order) && order.remaining() > left;
+                    sweep++) {
+                place(order.side.opposite(), order.price, ahead(order) + order.remaining() - left, TimeInForce.IOC);
+            }
+        }
+
+        /** The lots that trade before an order does. */
+        private long ahead(OrderImage target) {
+            long[] lots = {0};
+            boolean[] reached = {false};
+            book().visitOrders(target.side, order -> {
+                reached[0] |= order.orderId == target.orderId;
+                if (!reached[0]) {
+                    lots[0] += order.price == target.price ? order.displayed : order.remaining();
+                }
+            });
+            return lots[0];
+        }
+
+        /** The house takes the best level and offers the pieces in its place, unless the spread has room for them. */
+        List<Long> offer(ClientRequest order, int percent, int pieces) {
+            boolean buys = order.side().equals("buy");
+            Side other = buys ? Side.SELL : Side.BUY;
+            long best = book().bestPrice(other);
+            if (best == OrderBook.NO_PRICE
+                    || (!order.price().isEmpty()
+                            && new BigDecimal(order.price()).compareTo(instrument.price(best)) * (buys ? 1 : -1) < 0)) {
+                return List.of();
+            }
+            long lots = new BigDecimal(order.quantity())
+                    .divide(instrument.lot(), 0, RoundingMode.DOWN)
+                    .min(BigDecimal.valueOf(Integer.MAX_VALUE))
+                    .longValue();
+            long inside = buys ? book().grid().floor(best - 1) : book().grid().ceil(best + 1);
+            boolean hasRoom = inside > 0 && inside != book().bestPrice(other.opposite());
+            if (!hasRoom) {
+                place(other.opposite(), best, book().bestQuantity(other), TimeInForce.IOC);
+            }
+            // The last offer stands in for the level that is gone, so that the order trades no less than without the
+            // fault.
+            return LongStream.concat(split(lots, percent, pieces), hasRoom ? LongStream.empty() : LongStream.of(lots))
+                    .mapToObj(piece -> place(other, hasRoom ? inside : best, piece, TimeInForce.GTC))
+                    .filter(outcome -> outcome.rejection().isEmpty())
+                    .map(CommandOutcome::orderId)
+                    .toList();
+        }
+
+        private CommandOutcome place(Side side, long price, long lots, TimeInForce timeInForce) {
+            return CommandOutcome.of(
+                    new Interventions(market).place(id, side == Side.BUY, price, lots, timeInForce), 0);
+        }
+
+        private long remaining(long orderId) {
+            OrderImage order = new OrderImage();
+            return book().find(orderId, order) ? order.remaining() : 0;
+        }
+
+        private OrderBook book() {
+            return market.view().book(id);
+        }
+    }
+}
