@@ -138,6 +138,7 @@ class TutorialsIT {
         steps.addFirst(until("curl -s http://localhost:8080/v1/instruments | grep -q continuous"));
         steps.add(steps.size() - 1, until("as $OPERATOR $API/reports/trades | jq -e '.rows[1]' > /dev/null"));
         steps.add("curl -s http://localhost:8080/config.json; curl -s -X POST $API/demo");
+        steps.add("; curl -s $API/sandbox/ready | jq -r .code; curl -s -X POST $API/sandbox/reset | jq -r .code");
         List<String> shown = Files.readAllLines(Command.ROOT.resolve("docs").resolve(page)).stream()
                 .filter(line -> line.startsWith("    {"))
                 .map(String::strip)
@@ -149,7 +150,7 @@ class TutorialsIT {
         try {
             assertThat(shell(String.join("", steps), own, real))
                     .containsSubsequence(shown)
-                    .contains("\"demo\":false", "demo-closed")
+                    .contains("\"demo\":false", "demo-closed", "unknown-path\nunknown-path")
                     .doesNotContain("\"simulated\"", "null");
             assertThat(real.printed())
                     .anyMatch(line -> line.startsWith("The market is real, and nothing is simulated"))

@@ -53,7 +53,7 @@ final class Generation implements Backends {
             return new Shared(
                     vertx,
                     blueprint,
-                    EmbeddedGateway.options(Map.of()),
+                    EmbeddedGateway.options(Map.of("gateway.kept-orders", "50000", "gateway.kept-events", "200000")),
                     Contract.of(Contract.readAll(), GatewayApi.GROUP),
                     Settings.of(Map.of(
                             "marketdata.port", "0", "marketdata.open-depth", "true", "marketdata.interval", "20ms")),

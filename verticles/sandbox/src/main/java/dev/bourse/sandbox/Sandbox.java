@@ -97,7 +97,7 @@ public final class Sandbox implements SandboxControl {
 
     /** Completes when the sandbox is ready. Fails with a {@code StartFailure} if the user can mend the cause. */
     public static Future<Sandbox> start(SandboxOptions options) {
-        Vertx vertx = DedicatedVertx.start("sandbox", WORKERS);
+        Vertx vertx = DedicatedVertx.startWithoutFiles("sandbox", WORKERS);
         Context context = vertx.getOrCreateContext();
         Promise<Sandbox> ready = Promise.promise();
         context.executeBlocking(() -> new Sandbox(options, context))

@@ -26,6 +26,7 @@ import dev.bourse.simulator.OrderFlow;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -167,15 +168,26 @@ final class Interventions {
         if (market.phase(instrument) != Phase.CONTINUOUS) {
             return;
         }
-        long[] lots = {1};
+        place(instrument, !rises, target, 1, TimeInForce.GTC);
+        // The core bounds the trades of one order, so a deep book takes several.
+        long before = Long.MAX_VALUE;
+        for (long lots = lotsUpTo(instrument, rises, target);
+                lots > 0 && lots < before;
+                lots = lotsUpTo(instrument, rises, target)) {
+            place(instrument, rises, target, lots, TimeInForce.IOC);
+            before = lots;
+        }
+        market.send(writer.cancelAllOfAccount(0, market.house(), instrument));
+    }
+
+    private long lotsUpTo(int instrument, boolean rises, long target) {
+        LongSummaryStatistics lots = new LongSummaryStatistics();
         view.book(instrument).visitOrders(rises ? SELL : BUY, order -> {
             if (rises ? order.price <= target : order.price >= target) {
-                lots[0] += order.remaining();
+                lots.accept(order.remaining());
             }
         });
-        place(instrument, !rises, target, 1, TimeInForce.GTC);
-        place(instrument, rises, target, lots[0], TimeInForce.IOC);
-        market.send(writer.cancelAllOfAccount(0, market.house(), instrument));
+        return lots.getSum();
     }
 
     /** Places an order of the house. */

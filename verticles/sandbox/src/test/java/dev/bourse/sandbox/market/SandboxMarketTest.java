@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.output.OutputsPurgedException;
 import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.sandbox.market.MarketBlueprint.Others;
 import dev.bourse.sandbox.scenario.SandboxScenario;
 import dev.bourse.simulator.crowd.DayShape;
@@ -112,7 +113,7 @@ class SandboxMarketTest {
     @ValueSource(booleans = {true, false})
     void aJumpFillsTheOrdersInItsWayAndStartsNoAuction(boolean crowd) {
         SandboxMarket market = start(ACME, crowd ? new Others.OfCrowd() : new Others.Absent());
-        buy(market, 9_000);
+        IntStream.range(0, crowd ? 1 : Bounds.DEFAULT.maxTrades() + 1).forEach(_ -> buy(market, 9_000));
         buy(market, 5_000);
 
         market.jump("ACME", new BigDecimal("-30")).await();
