@@ -11,6 +11,7 @@ import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.socket.Client;
 import dev.bourse.gateway.socket.Sockets;
 import dev.bourse.gateway.trading.EventStreams;
+import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.http.AllowedOrigins;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
@@ -100,8 +101,9 @@ final class Doors {
         return router;
     }
 
-    private Future<?> listen(Router router, BinaryServer.Services shared) {
-        HttpServerOptions http = HttpListener.bounded(options.address())
+    /** @param settings prefix of the settings that have the address */
+    HttpListener listener(String settings, HostPort address) {
+        HttpServerOptions http = HttpListener.bounded(address)
                 .setMaxHeaderSize(options.network().maxHeader())
                 // ConnectionGuard closes idle connections.
                 .setIdleTimeout(0)
@@ -112,14 +114,19 @@ final class Doors {
         NetworkOptions network = options.network();
         HttpListener listener = new HttpListener(
                         vertx,
-                        "gateway",
+                        settings,
                         http,
                         new HttpOptions(network.hosts(), network.connections().proxies()))
                 .clock(clock)
-                .guard(shared.guard())
+                .guard(admission.connections())
                 .origins(new AllowedOrigins(network::origins));
         admission.certificate().ifPresent(listener::certificate);
-        Future<?> started = listener.start(router).onSuccess(server -> port = server.actualPort());
+        return listener;
+    }
+
+    private Future<?> listen(Router router, BinaryServer.Services shared) {
+        Future<?> started =
+                listener("gateway", options.address()).start(router).onSuccess(server -> port = server.actualPort());
         OptionalInt binary = options.network().binaryPort();
         return binary.isEmpty()
                 ? started

@@ -1,7 +1,6 @@
 package dev.bourse.gateway;
 
 import dev.bourse.platform.launch.Application;
-import dev.bourse.platform.launch.Group;
 
 /** Runs the gateway as a process of its own. */
 public final class GatewayApplication {
@@ -13,7 +12,7 @@ public final class GatewayApplication {
     }
 
     /** A gateway that ends its process with exit code 1 if the exchange is of the other kind of market. */
-    public static Group group() {
+    public static GatewayGroup group() {
         // The hooks of the exit wait for the event loops, so it needs another thread.
         return GatewayGroup.alone(refused -> Thread.ofPlatform().name("end").start(() -> {
             System.err.println("bourse: " + refused.getMessage());

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
  * @param outputs opens further readers of the exchange's outputs, on any thread
  * @param snapshots for further models, which share the folder
  * @param stores checks that a further store belongs to the exchange
+ * @param api empty for a gateway without ports
  * @param marketClock the time of the exchange, which differs from that of clients only in a sandbox
  */
 public record GatewayParts(

@@ -263,6 +263,7 @@ public final class GatewayServer extends VerticleBase {
                 accounts,
                 admission,
                 new StoreChecks(gateway, stores.audit(), options.storage().accepted()),
+                Optional.empty(),
                 access.clock());
         durable.ifPresent(kept -> ofUsers =
                 new UsersStore(gateway, identity.changes(), kept.database().market(), stores.audit()));
@@ -354,7 +355,9 @@ public final class GatewayServer extends VerticleBase {
             EventStreams events,
             Authentication authentication,
             Function<Runnable, Future<Void>> prepare) {
+
         Doors doors = new Doors(gateway, options, parts().admission());
+        parts = parts().with(new GatewayParts.Api(calls, events, doors::listener));
         return doors.open(
                         calls,
                         events,

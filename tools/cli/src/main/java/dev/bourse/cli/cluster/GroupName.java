@@ -1,5 +1,6 @@
 package dev.bourse.cli.cluster;
 
+import dev.bourse.binance.BinanceGroup;
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
 import dev.bourse.exchange.ExchangeApplication;
@@ -47,7 +48,7 @@ public enum GroupName {
             case CLASSIFICATION -> new ClassificationGroup();
             case WEB -> new WebGroup();
             case EXCHANGE -> ExchangeApplication.group();
-            case GATEWAY -> GatewayApplication.group();
+            case GATEWAY -> BinanceGroup.including(GatewayApplication.group());
             case MARKETDATA -> MarketDataApplication.group();
             case HISTORY -> new HistoryGroup();
             case REPORTING -> new ReportingGroup();

@@ -178,6 +178,11 @@ public final class Account {
                 .mapToObj(each -> model.history.orderRows.find(each).orElseThrow());
     }
 
+    /** The newest stored orders, open or ended, oldest first. */
+    public Stream<Order> newestOrders(int count) {
+        return orders(orders.before(count));
+    }
+
     /** The account's order with the given id, if it is stored. */
     public Optional<Order> order(long orderId) {
         return stores(orderId) ? model.history.orderRows.find(orderId) : Optional.empty();

@@ -44,6 +44,17 @@ final class SortedIds {
                 .map(entry -> entry / 2);
     }
 
+    /** The id after which there are a number of ids, or 0 if there are no more than that. */
+    long before(int count) {
+        int left = count;
+        for (int at = end - 1; at >= 0; at--) {
+            if (entries[at] % 2 == 0 && left-- == 0) {
+                return entries[at] / 2;
+            }
+        }
+        return 0;
+    }
+
     private void compact() {
         long[] kept = new long[size + size / 2 + 4];
         int count = 0;

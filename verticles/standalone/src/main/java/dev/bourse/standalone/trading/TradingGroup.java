@@ -1,5 +1,6 @@
 package dev.bourse.standalone.trading;
 
+import dev.bourse.binance.BinanceGroup;
 import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.exchange.ExchangeGroup;
@@ -85,7 +86,15 @@ public final class TradingGroup implements Group {
         // The gateway reports data of the other kind of market, as a failure of the start.
         exchange = new ExchangeGroup(onEnd, otherKind -> {});
         stages = List.of(
-                exchange, services, gateway, marketData, reporting, participants, history, new FixGroup(gateway));
+                exchange,
+                services,
+                gateway,
+                marketData,
+                reporting,
+                participants,
+                history,
+                new FixGroup(gateway),
+                BinanceGroup.after(gateway));
     }
 
     /** Runs the same services for the nodes in the settings, which are other processes. */

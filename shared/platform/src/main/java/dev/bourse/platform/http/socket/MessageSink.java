@@ -12,4 +12,7 @@ interface MessageSink {
 
     /** Ends the connection without waiting for the client. */
     void abort();
+
+    /** Sends a ping frame. */
+    default void ping() {}
 }

@@ -5,9 +5,7 @@ import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ExactJson;
 import dev.bourse.platform.http.Reply;
-import dev.bourse.platform.http.Requests;
 import dev.bourse.platform.http.Responses;
-import dev.bourse.platform.http.limit.Connections;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -16,13 +14,9 @@ import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -34,19 +28,12 @@ import org.jspecify.annotations.Nullable;
  * @param <C> what the service stores of a client
  */
 public final class SocketServer<C> {
-    private static final short NOT_TEXT = 1003;
     private static final int MAX_PENDING_ANSWERS = 64;
     private static final int MAX_ID_LENGTH = 64;
 
-    private final String name;
     private final Contract contract;
-    private final Limits limits;
-    private final Clock clock;
-    private final Telemetry telemetry;
     private final Service<C> service;
-    private final Map<WebSocketConnection, C> clients = new LinkedHashMap<>();
-    private final Connections<WebSocketConnection> places;
-    private final Counter messages;
+    private final SocketClients<C> clients;
     private final Counter problems;
 
     /**
@@ -73,7 +60,7 @@ public final class SocketServer<C> {
     }
 
     /** Handles the messages of clients. */
-    public interface Service<C> {
+    public interface Service<C> extends SocketClients.Lifecycle<C> {
         /**
          * Counts a message. Throws a {@link Problem} if the client sends too many.
          *
@@ -90,107 +77,33 @@ public final class SocketServer<C> {
 
         /** Counts the characters of an answer. */
         default void answered(C client, int length) {}
-
-        /** Closes the connection if the client may no longer use it. Called at each check. */
-        void check(C client, long nowMillis);
-
-        /** Removes a client whose connection has ended. */
-        void disconnected(C client);
     }
 
     /** @param name name of the API in metrics */
     public SocketServer(
             String name, Contract contract, Limits limits, Clock clock, Telemetry telemetry, Service<C> service) {
-        this.name = name;
         this.contract = contract;
-        this.limits = limits;
-        this.clock = clock;
-        this.telemetry = telemetry;
         this.service = service;
-        telemetry.gauge("http.sockets", "open WebSockets", clients::size, "api", name);
-        places = new Connections<>(limits.clients(), limits.share(), this::evict);
-        messages = telemetry.counter("http.socket.messages", "messages of WebSocket clients", "api", name);
+        clients = new SocketClients<>(name, limits, clock, telemetry, service, this::receive);
         problems = telemetry.counter(
                 "http.socket.problems", "messages of WebSocket clients that were rejected", "api", name);
     }
 
-    /**
-     * Upgrades a request to a WebSocket.
-     *
-     * @param party whose share the connection uses at first, see {@link WebSocketConnection#usedBy}
-     * @param opened creates the client of the new connection
-     * @throws Problem if the request is no handshake
-     */
+    /** See {@link SocketClients#accept}. */
     public void accept(RoutingContext context, Party party, Function<WebSocketConnection, C> opened) {
-        HttpServerRequest request = context.request();
-        Requests.checkHandshake(request);
-        request.toWebSocket()
-                .onSuccess(socket -> attach(socket, ConnectionGuard.of(context), party, opened))
-                .onFailure(failed -> request.connection().close());
+        clients.accept(context, party, opened);
     }
 
-    /** Closes the connections of clients that read nothing for too long, or that the service no longer allows. */
+    /** See {@link SocketClients#check}. */
     public void check() {
-        long now = clock.monotonicMillis();
-        for (Map.Entry<WebSocketConnection, C> client : new ArrayList<>(clients.entrySet())) {
-            client.getKey().checkTimeout(now, limits.readTimeout().toMillis());
-            service.check(client.getValue(), now);
-        }
+        clients.check();
     }
 
-    private void attach(
-            ServerWebSocket socket,
-            ConnectionGuard.Guarded guarded,
-            Party party,
-            Function<WebSocketConnection, C> opened) {
-        guarded.upgraded();
-        guarded.joinWrites();
-        WebSocketConnection connection = open(
-                new MessageSink() {
-                    @Override
-                    public Future<Void> send(String text) {
-                        return socket.writeTextMessage(text);
-                    }
-
-                    @Override
-                    public void close(short code, String reason) {
-                        countClosed(code);
-                        socket.close(code, reason);
-                    }
-
-                    @Override
-                    public void abort() {
-                        guarded.abort();
-                    }
-                },
-                party,
-                opened);
-        socket.textMessageHandler(text -> receive(connection, text));
-        socket.binaryMessageHandler(bytes -> connection.close(NOT_TEXT, "only text messages are supported"));
-        socket.exceptionHandler(failed -> socket.close());
-        socket.closeHandler(closed -> disconnected(connection));
+    SocketClients<C> clients() {
+        return clients;
     }
 
-    WebSocketConnection open(MessageSink sink, Party party, Function<WebSocketConnection, C> opened) {
-        WebSocketConnection connection = new WebSocketConnection(sink, limits.unread(), clock.monotonicMillis());
-        connection.onUse(user -> {
-            if (places.contains(connection)) {
-                places.put(connection, user);
-            }
-        });
-        places.put(connection, party);
-        clients.put(connection, opened.apply(connection));
-        return connection;
-    }
-
-    /** Handles a message of a client. */
-    void receive(WebSocketConnection connection, String text) {
-        C client = clients.get(connection);
-        if (client == null || connection.isClosed()) {
-            return;
-        }
-        messages.increment();
-        places.touch(connection);
+    private void receive(WebSocketConnection connection, C client, String text) {
         String id = "";
         try {
             Map<String, @Nullable Object> message = read(client, text);
@@ -210,22 +123,6 @@ public final class SocketServer<C> {
             answer(connection, client, id, service.answer(client, type, message));
         } catch (RuntimeException fault) {
             sendProblem(connection, id, fault);
-        }
-    }
-
-    private void evict(WebSocketConnection connection, Connections.Limit limit) {
-        connection.evict(
-                limit == Connections.Limit.SHARE
-                        ? "an address or a user can have " + limits.share() + " WebSockets"
-                        : "the server has too many WebSockets");
-    }
-
-    private void disconnected(WebSocketConnection connection) {
-        connection.disconnected();
-        places.remove(connection);
-        C client = clients.remove(connection);
-        if (client != null) {
-            service.disconnected(client);
         }
     }
 
@@ -258,17 +155,5 @@ public final class SocketServer<C> {
                 new JsonObject().put("type", "problem").put("id", id).put("problem", Responses.document(problem));
         connection.send(
                 problem.retryAfterSeconds() > 0 ? message.put("retryAfter", problem.retryAfterSeconds()) : message);
-    }
-
-    private void countClosed(short code) {
-        telemetry
-                .counter(
-                        "http.sockets.closed",
-                        "WebSockets closed by the server, by close code",
-                        "api",
-                        name,
-                        "code",
-                        String.valueOf(code))
-                .increment();
     }
 }

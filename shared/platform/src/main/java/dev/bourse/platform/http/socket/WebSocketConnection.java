@@ -97,6 +97,13 @@ public final class WebSocketConnection implements ClientConnection {
         });
     }
 
+    /** Sends a ping frame, unless messages are on their way. */
+    public void ping() {
+        if (!closed && unread == 0) {
+            sink.ping();
+        }
+    }
+
     /** Closes the connection. The client gets the code and the reason. */
     public void close(short code, String reason) {
         if (!closed) {

@@ -40,7 +40,7 @@ class SocketServerTest {
             () -> 0,
             telemetry,
             new Greeter());
-    private final WebSocketConnection connection = server.open(sink, Party.of("ann"), opened -> "client");
+    private final WebSocketConnection connection = server.clients().open(sink, Party.of("ann"), opened -> "client");
     private int allowed = 1_000;
 
     private final class Greeter implements SocketServer.Service<String> {
@@ -117,7 +117,7 @@ class SocketServerTest {
     }
 
     private void receive(String text) {
-        server.receive(connection, text.replace('\'', '"'));
+        server.clients().receive(connection, text.replace('\'', '"'));
     }
 
     /** Id and code of the last message, which must be a problem. */

@@ -3,6 +3,7 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.matching.OrderStore;
+import dev.bourse.exchange.order.OrderIds;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 import org.agrona.collections.Long2LongHashMap;
@@ -17,7 +18,7 @@ import org.agrona.collections.Long2LongHashMap;
  * an account are linked, newest first. Not thread-safe.
  */
 final class OrderRecords {
-    static final int NUMBER_BITS = 24;
+    static final int NUMBER_BITS = OrderIds.RECORD_BITS;
     static final int MAX_NUMBER = (1 << NUMBER_BITS) - 1;
 
     private static final int ORDER_ID = 0;

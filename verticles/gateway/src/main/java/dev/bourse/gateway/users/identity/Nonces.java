@@ -45,6 +45,11 @@ public final class Nonces {
 
     /** Stores a nonce of a user's key, unless it was used before or there is no room. */
     public Verdict add(String user, String key, String text, long nowMillis) {
+        return add(user, key, text, nowMillis, nowMillis + lifetimeMillis);
+    }
+
+    /** The same for a request that names its own lifetime. */
+    Verdict add(String user, String key, String text, long nowMillis, long expiresMillis) {
         while (!uses.isEmpty() && uses.element().expiresMillis() <= nowMillis) {
             Use expired = uses.remove();
             nonces.remove(expired.nonce());
@@ -58,7 +63,7 @@ public final class Nonces {
             return Verdict.NO_ROOM;
         }
         nonces.add(nonce);
-        uses.add(new Use(nonce, user, nowMillis + lifetimeMillis));
+        uses.add(new Use(nonce, user, expiresMillis));
         countByUser.merge(user, 1, Integer::sum);
         return Verdict.NEW;
     }

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -110,6 +112,28 @@ public final class Signatures {
         return owner(key, right, "secret", from, nowMillis);
     }
 
+    /**
+     * The caller of a protocol that has its own kind of signature.
+     *
+     * @param proof tells whether the request was signed with the text of a secret
+     */
+    public Principal prove(String key, Predicate<String> proof, Address from, long nowMillis) {
+        return owner(key, proof.test(secretOf(key).text()), "signature", from, nowMillis);
+    }
+
+    /**
+     * Uses up a signature that was {@linkplain #prove proved}. Returns false if a gateway has accepted it before.
+     *
+     * @param untilMillis time after which the request is too old anyway
+     */
+    public boolean useOnce(Principal caller, byte[] signature, long untilMillis, long nowMillis) {
+        String nonce = HexFormat.of().formatHex(signature);
+        return isFirstUse(
+                signature,
+                untilMillis,
+                () -> nonces.add(caller.user(), caller.credential(), nonce, nowMillis, untilMillis + 1));
+    }
+
     private Principal owner(String id, boolean right, String proof, Address from, long nowMillis) {
         User user = users.ofKey(id).filter(User::enabled).orElse(null);
         Key key = user == null
@@ -145,19 +169,29 @@ public final class Signatures {
     }
 
     private void rejectReplay(String user, Signed signed, long signedMillis, long nowMillis) {
-        ByteBuffer signature = ByteBuffer.wrap(Base64.getUrlDecoder().decode(signed.signature()));
-        long high = signature.getLong();
-        long low = signature.getLong();
-        if (seen.contains(high, low)) {
+        byte[] signature = Base64.getUrlDecoder().decode(signed.signature());
+        if (!isFirstUse(
+                signature,
+                signedMillis + windowMillis,
+                () -> nonces.add(user, signed.key(), signed.nonce(), nowMillis))) {
             throw invalid("Bourse-Nonce", "Bourse-Nonce was used before with this key");
         }
-        switch (nonces.add(user, signed.key(), signed.nonce(), nowMillis)) {
-            case NEW -> seen.add(high, low, signedMillis + windowMillis);
-            case REPLAYED -> throw invalid("Bourse-Nonce", "Bourse-Nonce was used before with this key");
+    }
+
+    private boolean isFirstUse(byte[] signature, long untilMillis, Supplier<Nonces.Verdict> storeNonce) {
+        ByteBuffer bytes = ByteBuffer.wrap(signature);
+        long high = bytes.getLong();
+        long low = bytes.getLong();
+        return switch (seen.contains(high, low) ? Nonces.Verdict.REPLAYED : storeNonce.get()) {
+            case NEW -> {
+                seen.add(high, low, untilMillis);
+                yield true;
+            }
+            case REPLAYED -> false;
             case NO_ROOM ->
                 throw Problem.of(ErrorCode.TOO_MANY_REQUESTS, "Too many signed requests, send fewer")
                         .retryAfter(Math.max(1, windowMillis / 1_000));
-        }
+        };
     }
 
     private static Problem invalid(String header, String detail) {

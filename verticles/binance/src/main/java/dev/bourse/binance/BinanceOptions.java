@@ -1,0 +1,58 @@
+package dev.bourse.binance;
+
+import dev.bourse.binance.market.PublishedDepth;
+import dev.bourse.gateway.GatewayOptions;
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.socket.SocketServer;
+import java.util.Map;
+
+/**
+ * The options of the API for Binance's clients.
+ *
+ * @param enabled {@code binance.enabled}: whether a gateway offers it
+ * @param address {@code binance.host}, {@code binance.port}: address to listen on
+ * @param depth {@code binance.whole-book}: whether everybody may read all levels of a book
+ * @param weightLimit {@code binance.weight-limit}: weight of the requests of a user or an address in a minute
+ * @param orderLimit {@code binance.order-limit}: new orders of a user in ten seconds
+ * @param sockets those of the gateway, and {@code binance.max-unread}
+ */
+public record BinanceOptions(
+        boolean enabled,
+        HostPort address,
+        PublishedDepth depth,
+        int weightLimit,
+        int orderLimit,
+        SocketServer.Limits sockets) {
+    /** For tests, which are faster than any trader: a free port, whole books, and a hundred times the limits. */
+    public static final BinanceOptions LOOPBACK = from(Settings.of(Map.of(
+            "binance.enabled",
+            "true",
+            "binance.port",
+            "0",
+            "binance.whole-book",
+            "true",
+            "binance.weight-limit",
+            "600000",
+            "binance.order-limit",
+            "10000")));
+
+    /** Reads the options. A value that is not allowed becomes a fault of the settings. */
+    public static BinanceOptions from(Settings settings) {
+        boolean enabled = settings.flag("binance.enabled", false);
+        HostPort address = settings.listener("binance.host", "binance.port", 9080);
+        if (enabled) {
+            GatewayOptions.requireTls(settings, "binance.host", address.host());
+        }
+        SocketServer.Limits ofGateway = SocketServer.Limits.from(settings, "gateway");
+        // A client cannot resume these streams, so all events of an order with 1,000 fills must fit.
+        int unread = settings.integer("binance.max-unread", 2_000_000, 4_096, 100_000_000);
+        return new BinanceOptions(
+                enabled,
+                address,
+                settings.flag("binance.whole-book", false) ? PublishedDepth.WHOLE_BOOK : PublishedDepth.BEST_LEVELS,
+                settings.integer("binance.weight-limit", 6_000, 250, 1_000_000_000),
+                settings.integer("binance.order-limit", 100, 2, 1_000_000_000),
+                new SocketServer.Limits(ofGateway.clients(), ofGateway.share(), unread, ofGateway.readTimeout()));
+    }
+}

@@ -1,0 +1,79 @@
+package dev.bourse.binance.market;
+
+import dev.bourse.binance.protocol.BinanceError;
+import dev.bourse.market.bar.Period;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The length of a kline in a time zone. Times are in microseconds.
+ *
+ * @param word such as {@code 15m}
+ */
+record KlineInterval(String word, ZoneOffset zone) {
+    static final long SECOND = 1_000_000;
+
+    private static final List<String> WORDS =
+            List.of("1s", "1m", "3m", "5m", "15m", "30m", "1h", "2h", "4h", "6h", "8h", "12h", "1d", "3d", "1w", "1M");
+    private static final Pattern ZONE = Pattern.compile("([+-]?)([0-9]{1,2})(?::([0-5][0-9]))?");
+
+    /** 1970 began on a Thursday, and weeks begin on Mondays. */
+    private static final long FIRST_MONDAY = TimeUnit.DAYS.toMicros(4);
+
+    static KlineInterval of(String word, String timeZone) {
+        if (!WORDS.contains(word)) {
+            throw BinanceError.of(-1120, "Invalid interval.").because("allowed are " + String.join(", ", WORDS));
+        }
+        Matcher parts = ZONE.matcher(timeZone);
+        if (parts.matches()) {
+            boolean west = parts.group(1).equals("-");
+            int minutes = 60 * Integer.parseInt(parts.group(2))
+                    + Integer.parseInt(Objects.requireNonNullElse(parts.group(3), "0"));
+            if (minutes <= (west ? 12 : 14) * 60) {
+                return new KlineInterval(word, ZoneOffset.ofTotalSeconds((west ? -60 : 60) * minutes));
+            }
+        }
+        throw BinanceError.invalid("timeZone").because("allowed is -12:00 to +14:00");
+    }
+
+    /** The length of a number with a unit up to a week, such as {@code 4h}. */
+    static long lengthOf(String word) {
+        Period unit = Period.ofWord("1" + word.substring(word.length() - 1)).orElseThrow();
+        return Long.parseLong(word.substring(0, word.length() - 1)) * unit.seconds() * SECOND;
+    }
+
+    /** The longest stored candles of which these klines consist. */
+    Period parts() {
+        return Stream.of(Period.DAY, Period.HOUR, Period.FIVE_MINUTES, Period.MINUTE)
+                .filter(period -> zone.getTotalSeconds() % period.seconds() == 0
+                        && (isMonth() || lengthOf(word) % (period.seconds() * SECOND) == 0))
+                .findFirst()
+                .orElse(Period.SECOND);
+    }
+
+    /** The start of the kline that is a number of klines after the one with a time. */
+    long start(long time, int later) {
+        if (isMonth()) {
+            return LocalDate.ofInstant(Instant.ofEpochSecond(Math.floorDiv(time, SECOND)), zone)
+                            .withDayOfMonth(1)
+                            .plusMonths(later)
+                            .atStartOfDay()
+                            .toEpochSecond(zone)
+                    * SECOND;
+        }
+        long origin = (word.equals("1w") ? FIRST_MONDAY : 0) - zone.getTotalSeconds() * SECOND;
+        long length = lengthOf(word);
+        return time - Math.floorMod(time - origin, length) + later * length;
+    }
+
+    private boolean isMonth() {
+        return word.equals("1M");
+    }
+}

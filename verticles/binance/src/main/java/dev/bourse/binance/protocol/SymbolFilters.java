@@ -1,0 +1,140 @@
+package dev.bourse.binance.protocol;
+
+import static dev.bourse.binance.protocol.BinanceNumbers.decimal;
+
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.matching.OrderRequest;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.Rules;
+import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The rules of an instrument as Binance's filters. The core has the last word. What needs no book is also checked here,
+ * because a test order must fail on it, and a replace must fail before it cancels.
+ */
+public record SymbolFilters(ListedInstrument instrument) {
+    private static final int MAX_TRAILING_BPS = 5_000;
+    private static final long MAX_TICKS = 1_000_000_000_000_000L;
+
+    /** The filters for {@code exchangeInfo}. */
+    public List<JsonObject> documents() {
+        String tick = decimal(instrument.tickSizes().smallest());
+        List<JsonObject> filters = new ArrayList<>(List.of(
+                filter("PRICE_FILTER")
+                        .put("minPrice", tick)
+                        .put("maxPrice", decimal(instrument.tick(), MAX_TICKS))
+                        .put("tickSize", tick),
+                lotSize("LOT_SIZE"),
+                filter("ICEBERG_PARTS").put("limit", instrument.bounds().maxIcebergParts()),
+                lotSize("MARKET_LOT_SIZE"),
+                filter("TRAILING_DELTA")
+                        .put("minTrailingAboveDelta", 1)
+                        .put("maxTrailingAboveDelta", MAX_TRAILING_BPS)
+                        .put("minTrailingBelowDelta", 1)
+                        .put("maxTrailingBelowDelta", MAX_TRAILING_BPS),
+                filter("NOTIONAL")
+                        .put("minNotional", decimal(minValue()))
+                        .put("applyMinToMarket", true)
+                        .put("maxNotional", decimal(maxValue()))
+                        .put("applyMaxToMarket", true)
+                        .put("avgPriceMins", 0)));
+        Rules rules = instrument.rules();
+        if (rules.collarBps() != 0) {
+            BigDecimal collar = BigDecimal.valueOf(rules.collarBps(), 4);
+            filters.add(filter("PERCENT_PRICE_BY_SIDE")
+                    .put("bidMultiplierUp", decimal(BigDecimal.ONE.add(collar)))
+                    .put("bidMultiplierDown", "0")
+                    .put("askMultiplierUp", String.valueOf(MAX_TICKS))
+                    .put("askMultiplierDown", decimal(BigDecimal.ONE.subtract(collar)))
+                    .put("avgPriceMins", 0));
+        }
+        if (rules.maxPosition() != 0) {
+            filters.add(filter("MAX_POSITION")
+                    .put("maxPosition", decimal(instrument.lot(), Math.max(0, rules.maxPosition()))));
+        }
+        return filters;
+    }
+
+    /** Reads a price that passes its filter. */
+    public BigDecimal price(BinanceParameters parameters, String name) {
+        BigDecimal price = parameters.decimal(name);
+        BigDecimal max = instrument.tick().times(MAX_TICKS);
+        return check("PRICE_FILTER", name, price, instrument.tickSizes().at(price.min(max)), max);
+    }
+
+    /** Reads a quantity that passes its filter. */
+    public BigDecimal quantity(BinanceParameters parameters, String name) {
+        return check(
+                "LOT_SIZE", name, parameters.decimal(name), instrument.lot().size(), maxQuantity());
+    }
+
+    /** Reads the most that an order may trade for. What is below the currency's smallest unit can buy nothing. */
+    public BigDecimal amount(BinanceParameters parameters, String name) {
+        BigDecimal amount = parameters.decimal(name).setScale(instrument.quote().decimals(), RoundingMode.DOWN);
+        checkValue(amount);
+        return amount;
+    }
+
+    /** Reads the distance of a trailing stop in basis points. */
+    public long trailingDelta(BinanceParameters parameters) {
+        BigDecimal bps = BigDecimal.valueOf(parameters.whole("trailingDelta"));
+        return check("TRAILING_DELTA", "trailingDelta", bps, BigDecimal.ONE, BigDecimal.valueOf(MAX_TRAILING_BPS))
+                .longValue();
+    }
+
+    /** Fails if an order is worth too little or too much. */
+    public void checkValue(BigDecimal value) {
+        if (value.signum() == 0 || value.compareTo(minValue()) < 0 || value.compareTo(maxValue()) > 0) {
+            throw BinanceError.filter("NOTIONAL")
+                    .because("The value is %s, allowed is %s to %s, and not 0"
+                            .formatted(decimal(value), decimal(minValue()), decimal(maxValue())));
+        }
+    }
+
+    private static BigDecimal check(String filter, String name, BigDecimal value, BigDecimal step, BigDecimal max) {
+        if (value.signum() > 0
+                && value.compareTo(max) <= 0
+                && value.remainder(step).signum() == 0) {
+            return value;
+        }
+        boolean tooFine = value.stripTrailingZeros().scale() > Math.max(BinanceNumbers.PLACES, step.scale());
+        BinanceError error = tooFine
+                ? BinanceError.of(-1111, "Parameter '" + name + "' has too much precision.")
+                : BinanceError.filter(filter);
+        throw error.because("%s is %s, allowed are positive multiples of %s up to %s"
+                .formatted(name, value.toPlainString(), step.toPlainString(), max.toPlainString()));
+    }
+
+    private JsonObject lotSize(String type) {
+        String lot = decimal(instrument.lot(), 1);
+        return filter(type)
+                .put("minQty", lot)
+                .put("maxQty", decimal(maxQuantity()))
+                .put("stepSize", lot);
+    }
+
+    private BigDecimal maxQuantity() {
+        return instrument.lot().times(limit(instrument.rules().maxOrderQuantity(), OrderRequest.MAX_QUANTITY));
+    }
+
+    private BigDecimal minValue() {
+        return instrument.quote().step().times(instrument.bounds().minOrderValue());
+    }
+
+    private BigDecimal maxValue() {
+        return instrument.quote().step().times(limit(instrument.rules().maxOrderValue(), Money.MAX));
+    }
+
+    /** A rule of 0 is no limit, and one of -1 allows nothing. */
+    private static long limit(long rule, long highest) {
+        return rule == 0 ? highest : Math.max(0, rule);
+    }
+
+    private static JsonObject filter(String type) {
+        return JsonObject.of("filterType", type);
+    }
+}

@@ -1,0 +1,198 @@
+package dev.bourse.binance.server;
+
+import dev.bourse.binance.market.MarketBroadcast;
+import dev.bourse.binance.protocol.BinanceError;
+import dev.bourse.binance.protocol.BinanceOperation;
+import dev.bourse.binance.protocol.BinanceParameters;
+import dev.bourse.binance.trading.TraderAccess;
+import dev.bourse.gateway.trading.EventStreams;
+import dev.bourse.platform.http.ConnectionGuard;
+import dev.bourse.platform.http.Responses;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.Party;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.http.socket.SocketClients;
+import dev.bourse.platform.http.socket.SocketServer;
+import dev.bourse.platform.telemetry.Telemetry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.Json;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The routes of the listener: REST, and the handshakes of both kinds of WebSocket. */
+public final class BinanceRoutes {
+    private static final int MAX_BODY_BYTES = 4_096;
+
+    /** ccxt numbers its connections in the place of a stream's name. */
+    private static final Pattern STREAMS = Pattern.compile("/(ws|stream)(?:/[0-9]*|/(.+))?");
+
+    private final OperationReaders readers;
+    private final RequestAdmission admission;
+    private final MarketBroadcast broadcast;
+    private final TraderAccess traders;
+    private final EventStreams events;
+    private final SocketClients<BinanceSocket> sockets;
+
+    public BinanceRoutes(
+            OperationReaders readers,
+            MarketBroadcast broadcast,
+            TraderAccess traders,
+            EventStreams events,
+            SocketServer.Limits limits,
+            Telemetry telemetry) {
+        this.readers = readers;
+        this.broadcast = broadcast;
+        this.traders = traders;
+        this.events = events;
+        admission = readers.admission();
+        sockets = new SocketClients<>(
+                "binance",
+                limits,
+                readers.clock(),
+                telemetry,
+                new BinanceSocket.Keeper(),
+                (connection, client, text) -> client.receive(text));
+    }
+
+    /** Creates the router, which answers every failure in Binance's form. */
+    public Router router(Vertx vertx) {
+        Router router = Router.router(vertx);
+        router.route()
+                .handler(this::route)
+                .failureHandler(context -> fail(
+                        context.response(),
+                        context.failure() instanceof BinanceError error
+                                ? error
+                                : Responses.problem(context.failure(), context.statusCode())));
+        return router;
+    }
+
+    /** Looks after the WebSockets. Call it each second. */
+    public void check() {
+        sockets.check();
+    }
+
+    private void route(RoutingContext context) {
+        String path = context.request().path();
+        Address address = ConnectionGuard.of(context).client();
+        Matcher streams = STREAMS.matcher(path);
+        if (streams.matches()) {
+            BinanceParameters parameters = handshake(context, address);
+            List<String> names = Stream.of(
+                            Objects.requireNonNullElse(streams.group(2), ""), parameters.textOrEmpty("streams"))
+                    // No name has a blank, so that was the plus of a time zone.
+                    .flatMap(list -> Stream.of(
+                            BinanceParameters.unescape(list).replace(' ', '+').split("/", -1)))
+                    .filter(name -> !name.isEmpty())
+                    .toList();
+            parameters.requireAllRead();
+            broadcast.check(names);
+            boolean combined = streams.group(1).equals("stream");
+            sockets.accept(
+                    context,
+                    Party.of(address),
+                    connection -> new StreamSocket(
+                            connection, () -> admission.admitPublic(address), broadcast, combined, names));
+        } else if (path.equals("/ws-api/v3")) {
+            BinanceParameters parameters = handshake(context, address);
+            boolean showsLimits = parameters.flag("returnRateLimits", true);
+            parameters.requireAllRead();
+            sockets.accept(
+                    context,
+                    Party.of(address),
+                    connection -> new ApiSocket(connection, address, readers, traders, events, showsLimits));
+        } else {
+            readBody(context, body -> answer(context, address, body));
+        }
+    }
+
+    private BinanceParameters handshake(RoutingContext context, Address address) {
+        admission.admitPublic(address);
+        BinanceParameters parameters = BinanceParameters.ofForms(query(context), "");
+        BinanceParameters.requireMillis(parameters.text("timeUnit", "MILLISECOND"));
+        return parameters;
+    }
+
+    /** The body handler of Vert.x would decode the form, with errors of its own. The signature needs it as it is. */
+    private static void readBody(RoutingContext context, Consumer<Buffer> then) {
+        Buffer body = Buffer.buffer();
+        context.request()
+                .handler(part -> {
+                    if (body.length() <= MAX_BODY_BYTES) {
+                        body.appendBuffer(part);
+                    }
+                })
+                .exceptionHandler(broken -> context.request().connection().close())
+                .endHandler(ended -> then.accept(body))
+                .resume();
+    }
+
+    private void answer(RoutingContext context, Address address, Buffer body) {
+        RequestAdmission.Attempt attempt = admission.begin(address);
+        Future<?> answer = attempt.run(() -> parse(context, body), readers::read);
+        if (attempt.isSigned()) {
+            ConnectionGuard.of(context).usedBy(attempt.party());
+        }
+        answer.map(Json::encode).onComplete(result -> {
+            String weight = String.valueOf(attempt.usedWeight());
+            HttpServerResponse response =
+                    context.response().putHeader("x-mbx-used-weight", weight).putHeader("x-mbx-used-weight-1m", weight);
+            attempt.usedOrders().ifPresent(used -> response.putHeader("x-mbx-order-count-10s", String.valueOf(used)));
+            if (result.succeeded()) {
+                attempt.answered(result.result().length());
+                end(response, result.result());
+            } else {
+                fail(response, result.cause());
+            }
+        });
+    }
+
+    private static RequestAdmission.Received parse(RoutingContext context, Buffer body) {
+        HttpServerRequest request = context.request();
+        BinanceOperation operation = BinanceOperation.ofRoute(request.method() + " " + request.path());
+        if (body.length() > MAX_BODY_BYTES) {
+            throw Problem.of(ErrorCode.BODY_TOO_LARGE, "A body can have " + MAX_BODY_BYTES + " bytes");
+        }
+        if (request.headers().contains("X-MBX-SBE")) {
+            throw BinanceError.of(-1155, "SBE is not enabled.");
+        }
+        BinanceParameters.requireMillis(request.getHeader("X-MBX-TIME-UNIT"));
+        String form = body.toString();
+        return new RequestAdmission.Received(
+                operation,
+                BinanceParameters.ofForms(query(context), form),
+                Objects.requireNonNullElse(request.getHeader("X-MBX-APIKEY"), ""),
+                RequestSignature.payload(query(context), form));
+    }
+
+    private static String query(RoutingContext context) {
+        return Objects.requireNonNullElse(context.request().query(), "");
+    }
+
+    private static void fail(HttpServerResponse response, Throwable failure) {
+        BinanceError error = BinanceError.from(failure);
+        if (error.retryAfterSeconds() > 0) {
+            response.putHeader("Retry-After", String.valueOf(error.retryAfterSeconds()));
+        }
+        end(response.setStatusCode(error.status()), error.body().encode());
+    }
+
+    private static void end(HttpServerResponse response, String json) {
+        response.putHeader(HttpHeaders.CONTENT_TYPE, "application/json;charset=UTF-8")
+                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                .putHeader("X-Content-Type-Options", "nosniff")
+                .end(json);
+    }
+}

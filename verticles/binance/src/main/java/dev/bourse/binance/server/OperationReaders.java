@@ -1,0 +1,71 @@
+package dev.bourse.binance.server;
+
+import dev.bourse.binance.market.MarketOperations;
+import dev.bourse.binance.protocol.BinanceOperation;
+import dev.bourse.binance.protocol.BinanceParameters;
+import dev.bourse.binance.protocol.BinanceRequest;
+import dev.bourse.binance.protocol.BinanceRequest.Action;
+import dev.bourse.binance.trading.AccountOperations;
+import dev.bourse.binance.trading.OrderOperations;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/** Leads each operation that needs no connection to the code that reads it. */
+public record OperationReaders(
+        MarketOperations market,
+        OrderOperations orders,
+        AccountOperations accounts,
+        RequestAdmission admission,
+        Clock clock) {
+    Action read(BinanceOperation operation, BinanceRequest request) {
+        BinanceParameters parameters = request.parameters();
+        return switch (operation) {
+            case PING -> Action.answering(new JsonObject());
+            case TIME -> Action.answering(JsonObject.of("serverTime", clock.millis()));
+            case EXCHANGE_INFO -> exchangeInfo(market.symbols(parameters));
+            case DEPTH -> market.depth(parameters);
+            case TRADES, HISTORICAL_TRADES -> market.trades(parameters, false);
+            case AGGREGATE_TRADES -> market.trades(parameters, true);
+            case KLINES, UI_KLINES -> market.klines(parameters);
+            case AVERAGE_PRICE -> market.averagePrice(parameters);
+            case TICKER_24_HOURS -> market.tickerOf24Hours(parameters);
+            case TICKER_OF_DAY -> market.tickerOfDay(parameters);
+            case TICKER_OF_WINDOW -> market.tickerOfWindow(parameters);
+            case PRICE_TICKER -> market.priceTicker(parameters);
+            case BOOK_TICKER -> market.bookTicker(parameters);
+            case PLACE -> orders.place(request);
+            case TEST -> orders.test(request);
+            case CANCEL -> orders.cancel(request);
+            case CANCEL_ALL -> orders.cancelAll(request);
+            case CANCEL_REPLACE -> orders.cancelReplace(request);
+            case AMEND -> orders.amend(request);
+            case PLACE_OCO -> orders.placeOco(request);
+            case PLACE_OLD_OCO -> orders.placeOldOco(request);
+            case CANCEL_LIST -> orders.cancelList(request);
+            case ACCOUNT -> accounts.account(request);
+            case COMMISSION -> accounts.commission(request);
+            case TRADE_FEES -> accounts.tradeFees(request);
+            case ORDER -> accounts.order(request);
+            case OPEN_ORDERS -> accounts.openOrders(request);
+            case ALL_ORDERS -> accounts.allOrders(request);
+            case LIST -> accounts.list(request);
+            case OPEN_LISTS -> accounts.openLists(request);
+            case ALL_LISTS -> accounts.allLists(request);
+            case OWN_TRADES -> accounts.trades(request);
+            case ORDER_COUNT -> Action.answering(List.of(admission.orderCount(request)));
+            case SYSTEM_STATUS -> Action.answering(JsonObject.of("status", 0, "msg", "normal"));
+            case WALLET_COINS, MARGIN_PAIRS, ISOLATED_PAIRS -> Action.answering(List.of());
+            case LINEAR_FUTURES, INVERSE_FUTURES -> exchangeInfo(List.of());
+            case SUBSCRIBE, UNSUBSCRIBE, SUBSCRIPTIONS, SESSION ->
+                throw new IllegalArgumentException(operation + " needs a connection");
+        };
+    }
+
+    private Action exchangeInfo(List<JsonObject> symbols) {
+        return Action.answering(JsonObject.of("timezone", "UTC", "serverTime", clock.millis())
+                .put("rateLimits", admission.limits())
+                .put("exchangeFilters", List.of())
+                .put("symbols", symbols));
+    }
+}

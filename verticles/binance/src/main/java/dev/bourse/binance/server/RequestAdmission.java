@@ -1,0 +1,185 @@
+package dev.bourse.binance.server;
+
+import dev.bourse.binance.protocol.BinanceError;
+import dev.bourse.binance.protocol.BinanceOperation;
+import dev.bourse.binance.protocol.BinanceParameters;
+import dev.bourse.binance.protocol.BinanceRequest;
+import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.RateLimiter;
+import dev.bourse.gateway.users.identity.Signatures;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.Party;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What each request of REST and of the WebSocket API passes: its signature, the gateway's rate limits and Binance's.
+ */
+public final class RequestAdmission {
+    private static final Pattern KEY = Pattern.compile("[!-~]{1,128}");
+
+    private final ExchangeService exchange;
+    private final Signatures signatures;
+    private final RateLimiter rates;
+    private final WindowLimit weights;
+    private final WindowLimit orders;
+    private final Clock clock;
+    private final Counter answered;
+    private final Counter refused;
+
+    /**
+     * A request that nothing has checked yet.
+     *
+     * @param key empty if none was sent
+     * @param payload the text that its signature must cover
+     */
+    record Received(BinanceOperation operation, BinanceParameters parameters, String key, String payload) {}
+
+    public RequestAdmission(
+            GatewayParts gateway, WindowLimit weights, WindowLimit orders, Clock clock, Telemetry telemetry) {
+        exchange = gateway.exchange();
+        signatures = gateway.admission().signatures();
+        rates = gateway.admission().rates();
+        this.weights = weights;
+        this.orders = orders;
+        this.clock = clock;
+        answered = count(telemetry, "answered");
+        refused = count(telemetry, "refused");
+    }
+
+    Attempt begin(Address address) {
+        return new Attempt(address);
+    }
+
+    /** Counts a message that is no operation. */
+    void admitPublic(Address address) {
+        rates.admit(Principal.PUBLIC, address, false);
+    }
+
+    boolean isLive(Principal principal) {
+        return signatures.isLive(principal, clock.millis());
+    }
+
+    List<JsonObject> limits() {
+        return List.of(weights.document(), orders.document());
+    }
+
+    JsonObject orderCount(BinanceRequest request) {
+        return orders.document(orders.used(rates.party(request.principal(), request.address()), clock.millis()));
+    }
+
+    private static Counter count(Telemetry telemetry, String outcome) {
+        return telemetry.counter("binance.requests", "requests of the API for Binance's clients", "outcome", outcome);
+    }
+
+    /** One request, from its arrival to its answer. */
+    final class Attempt {
+        private final Address address;
+        private Principal principal = Principal.PUBLIC;
+        private boolean placesOrders;
+
+        private Attempt(Address address) {
+            this.address = address;
+        }
+
+        /** Returns the result, or fails with something that {@link BinanceError#from} translates. */
+        Future<?> run(Supplier<Received> parser, BinanceRequest.Reader reader) {
+            return Future.succeededFuture()
+                    .compose(begun -> admit(parser, reader).run())
+                    .onComplete(result -> (result.succeeded() ? answered : refused).increment());
+        }
+
+        /** Whose share the request uses: that of its user if it is signed, otherwise that of its address. */
+        Party party() {
+            return rates.party(principal, address);
+        }
+
+        boolean isSigned() {
+            return !principal.equals(Principal.PUBLIC);
+        }
+
+        int usedWeight() {
+            return weights.used(party(), clock.millis());
+        }
+
+        OptionalInt usedOrders() {
+            return placesOrders ? OptionalInt.of(orders.used(party(), clock.millis())) : OptionalInt.empty();
+        }
+
+        List<JsonObject> usedLimits() {
+            return Stream.concat(
+                            usedOrders().stream().mapToObj(orders::document), Stream.of(weights.document(usedWeight())))
+                    .toList();
+        }
+
+        void answered(int bytes) {
+            rates.answered(principal, address, bytes);
+        }
+
+        private BinanceRequest.Action admit(Supplier<Received> parser, BinanceRequest.Reader reader) {
+            Received request;
+            Optional<RequestSignature> signature;
+            try {
+                request = parser.get();
+                signature = request.operation().isSigned() ? Optional.of(authenticate(request)) : Optional.empty();
+            } catch (BinanceError | Problem invalid) {
+                admitPublic(address);
+                throw invalid;
+            }
+            BinanceOperation operation = request.operation();
+            weigh(operation, request.parameters());
+            exchange.requireCurrent();
+            BinanceRequest.Action action =
+                    reader.read(operation, new BinanceRequest(principal, address, request.parameters()));
+            request.parameters().requireAllRead();
+            placesOrders = operation.orders() > 0;
+            orders.require(party(), operation.orders(), clock.millis());
+            if (operation.harmsIfReplayed()) {
+                useOnce(signature.orElseThrow());
+                orders.add(party(), operation.orders(), clock.millis());
+            }
+            return action;
+        }
+
+        private RequestSignature authenticate(Received request) {
+            if (!KEY.matcher(request.key()).matches()) {
+                throw BinanceError.of(-2014, "API-key format invalid.").status(401);
+            }
+            long now = clock.millis();
+            RequestSignature signature = RequestSignature.read(request.parameters(), now);
+            principal =
+                    signatures.prove(request.key(), secret -> signature.signs(request.payload(), secret), address, now);
+            return signature;
+        }
+
+        /** A program that has used up its weight can still cancel. */
+        private void weigh(BinanceOperation operation, BinanceParameters parameters) {
+            rates.admit(principal, address, operation.cancels());
+            int weight = operation.weight(parameters);
+            if (!operation.cancels()) {
+                weights.require(party(), weight, clock.millis());
+            }
+            weights.add(party(), weight, clock.millis());
+        }
+
+        private void useOnce(RequestSignature signature) {
+            if (!signatures.useOnce(principal, signature.bytes(), signature.untilMillis(), clock.millis())) {
+                throw BinanceError.badSignature()
+                        .because(
+                                "This request was received before. Give each one its own timestamp or newClientOrderId");
+            }
+        }
+    }
+}

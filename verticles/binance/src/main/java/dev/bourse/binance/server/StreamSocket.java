@@ -1,0 +1,156 @@
+package dev.bourse.binance.server;
+
+import dev.bourse.binance.market.MarketBroadcast;
+import dev.bourse.binance.protocol.BinanceError;
+import dev.bourse.platform.http.ExactJson;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.http.socket.WebSocketConnection;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A client of the market streams, whose errors have codes of their own. */
+final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscriber {
+    private static final int MAX_STREAMS = 1_024;
+    private static final short POLICY_VIOLATION = 1008;
+    private static final short TRY_AGAIN_LATER = 1013;
+
+    private final Runnable admitMessage;
+    private final MarketBroadcast broadcast;
+    private final Set<String> streams = new LinkedHashSet<>();
+    private boolean combined;
+
+    /**
+     * @param admitMessage throws if the client sends too many
+     * @param combined whether events are wrapped with the name of their stream
+     * @param names the checked streams of the address
+     */
+    StreamSocket(
+            WebSocketConnection connection,
+            Runnable admitMessage,
+            MarketBroadcast broadcast,
+            boolean combined,
+            List<String> names) {
+        super(connection);
+        this.admitMessage = admitMessage;
+        this.broadcast = broadcast;
+        this.combined = combined;
+        streams.addAll(names);
+        broadcast.subscribe(this, names);
+    }
+
+    @Override
+    public void send(String stream, String event) {
+        connection.send(combined ? "{\"stream\":\"" + stream + "\",\"data\":" + event + "}" : event);
+    }
+
+    @Override
+    public void interrupt() {
+        release();
+        connection.close(TRY_AGAIN_LATER, "the market data is interrupted");
+    }
+
+    @Override
+    void release() {
+        broadcast.unsubscribe(this, streams);
+    }
+
+    @Override
+    void receive(String text) {
+        Object id = null;
+        try {
+            admitMessage.run();
+            Map<String, @Nullable Object> message = parse(text);
+            if (!isId(message.get("id"))) {
+                throw invalid("request ID must be an unsigned integer");
+            }
+            id = message.get("id");
+            if (!(Objects.requireNonNullElse(message.get("params"), List.of()) instanceof List<?> parameters)) {
+                throw invalid("params must be a list");
+            }
+            connection.send(new JsonObject()
+                    .put("result", answer(message.get("method"), parameters))
+                    .put("id", id));
+        } catch (BinanceError error) {
+            // Binance documents the fields at the top, and its clients look for them in "error".
+            connection.send(error.body().put("error", error.body()).put("id", id));
+        } catch (Problem tooMany) {
+            connection.close(POLICY_VIOLATION, "Too many requests");
+        }
+    }
+
+    private @Nullable Object answer(@Nullable Object method, List<?> parameters) {
+        if (!(method instanceof String name)) {
+            throw invalid("missing field `method`");
+        }
+        List<String> names = parameters.stream().map(String::valueOf).toList();
+        switch (name) {
+            case "SUBSCRIBE" -> subscribe(names);
+            case "UNSUBSCRIBE" -> {
+                broadcast.unsubscribe(this, names);
+                names.forEach(streams::remove);
+            }
+            case "LIST_SUBSCRIPTIONS" -> {
+                return List.copyOf(streams);
+            }
+            case "GET_PROPERTY" -> {
+                requireProperty(parameters, 1);
+                return combined;
+            }
+            case "SET_PROPERTY" -> {
+                requireProperty(parameters, 2);
+                if (!(parameters.getLast() instanceof Boolean value)) {
+                    throw BinanceError.of(1, "Invalid value type: expected Boolean");
+                }
+                combined = value;
+            }
+            default ->
+                throw invalid("unknown variant `" + name + "`, expected one of `SUBSCRIBE`, `UNSUBSCRIBE`,"
+                        + " `LIST_SUBSCRIPTIONS`, `SET_PROPERTY`, `GET_PROPERTY`");
+        }
+        return null;
+    }
+
+    private void subscribe(List<String> names) {
+        if (Stream.concat(streams.stream(), names.stream()).distinct().count() > MAX_STREAMS) {
+            throw invalid("a connection can have " + MAX_STREAMS + " streams");
+        }
+        try {
+            broadcast.check(names);
+        } catch (BinanceError | Problem unknown) {
+            throw invalid(BinanceError.from(unknown).body().getString("detail"));
+        }
+        streams.addAll(names);
+        broadcast.subscribe(this, names);
+    }
+
+    private static Map<String, @Nullable Object> parse(String text) {
+        try {
+            return ExactJson.read(Buffer.buffer(text));
+        } catch (Problem malformed) {
+            throw BinanceError.of(3, "Invalid JSON: " + malformed.detail());
+        }
+    }
+
+    private static void requireProperty(List<?> parameters, int most) {
+        if (parameters.size() > most) {
+            throw invalid("too many parameters");
+        }
+        if (parameters.isEmpty() || !(parameters.getFirst() instanceof String name)) {
+            throw invalid("property name must be a string");
+        }
+        if (!name.equals("combined")) {
+            throw BinanceError.of(0, "Unknown property");
+        }
+    }
+
+    private static BinanceError invalid(String why) {
+        return BinanceError.of(2, "Invalid request: " + why);
+    }
+}

@@ -1,0 +1,52 @@
+package dev.bourse.binance.trading;
+
+import dev.bourse.binance.protocol.BinanceError;
+import dev.bourse.binance.protocol.BinanceParameters;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.Order;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * How a request names an order or a list: by the exchange's id, by the client's, or by both.
+ *
+ * @param fits what else the request says about the order
+ */
+record OrderLookup(OptionalLong orderId, Optional<String> clientId, Predicate<Order> fits) {
+    static OrderLookup ofOrder(BinanceParameters parameters, String idName, String clientIdName) {
+        if (!parameters.has(idName) && !parameters.has(clientIdName)) {
+            throw BinanceError.missingBoth(clientIdName, idName);
+        }
+        return new OrderLookup(
+                parameters.has(idName) ? OptionalLong.of(parameters.whole(idName)) : OptionalLong.empty(),
+                BinanceIds.read(parameters, clientIdName),
+                order -> true);
+    }
+
+    static OrderLookup ofList(BinanceParameters parameters, String clientIdName) {
+        OrderLookup list = ofOrder(parameters, "orderListId", clientIdName);
+        return new OrderLookup(
+                list.orderId.stream().map(BinanceIds::firstOfList).findFirst(),
+                list.clientId,
+                order -> order.placed().isOco());
+    }
+
+    OrderLookup in(ListedInstrument instrument) {
+        return new OrderLookup(
+                orderId, clientId, fits.and(order -> order.instrument().id() == instrument.id()));
+    }
+
+    Optional<OrderLeg> find(Account account) {
+        long id = orderId.orElseGet(() -> BinanceIds.resolve(account, clientId.orElseThrow()));
+        Optional<OrderLeg> found =
+                BinanceIds.find(account, id).filter(fits).map(order -> new OrderLegs(account).withId(order, id));
+        if (found.isPresent()
+                && orderId.isPresent()
+                && clientId.filter(given -> !found.get().hasClientId(given)).isPresent()) {
+            throw BinanceError.of(-2039, "Client order ID is not correct for this order ID.");
+        }
+        return found;
+    }
+}

@@ -1,0 +1,230 @@
+package dev.bourse.binance.trading;
+
+import dev.bourse.binance.protocol.BinanceError;
+import dev.bourse.binance.protocol.BinanceParameters;
+import dev.bourse.binance.protocol.SymbolFilters;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.OrderReader;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Translates the parameters of a new order or list into the body of {@code POST /v1/order}. Use it once. */
+final class OrderTranslation {
+    /** The core holds the money of a stop buy, so it needs a highest price: this far above the stop price. */
+    private static final int SLIPPAGE_BPS = 500;
+
+    private final BinanceParameters parameters;
+    private final ListedInstrument instrument;
+    private final SymbolFilters filters;
+    private final boolean buy;
+    private final Map<String, @Nullable Object> body = new LinkedHashMap<>();
+
+    OrderTranslation(BinanceParameters parameters, ListedInstrument instrument) {
+        this.parameters = parameters;
+        this.instrument = instrument;
+        filters = new SymbolFilters(instrument);
+        buy = parameters
+                .choice("side", BinanceError.of(-1117, "Invalid side."), "BUY", "SELL")
+                .equals("BUY");
+        body.put("symbol", instrument.symbol());
+        body.put("side", buy ? "buy" : "sell");
+        if (parameters.has("selfTradePreventionMode")) {
+            String mode = parameters.choice(
+                    "selfTradePreventionMode",
+                    BinanceError.of(-1013, "This symbol does not allow the specified self-trade prevention mode."),
+                    PreventionMode.names().toArray(String[]::new));
+            body.put(
+                    "selfTradePrevention",
+                    Fields.word(PreventionMode.valueOf(mode).rule()));
+        }
+    }
+
+    Fields order() {
+        if (parameters.has("pegPriceType")) {
+            throw BinanceError.rejected("Pegged orders are not supported for this symbol.");
+        }
+        body.put(
+                "orderType",
+                switch (parameters.text("type")) {
+                    case "LIMIT" -> {
+                        timeInForce("GTC", "IOC", "FOK");
+                        limit();
+                        yield "limit";
+                    }
+                    case "LIMIT_MAKER" -> {
+                        body.put("postOnly", true);
+                        limit();
+                        yield "limit";
+                    }
+                    case "MARKET" -> {
+                        quantityOrAmount();
+                        yield "market";
+                    }
+                    case "STOP_LOSS" -> {
+                        BigDecimal stop = stop();
+                        quantityAt(stop);
+                        if (buy) {
+                            put("price", highestPrice(stop));
+                        }
+                        yield "stop";
+                    }
+                    case "STOP_LOSS_LIMIT" -> {
+                        timeInForce("GTC", "IOC");
+                        stop();
+                        limit();
+                        yield "stop-limit";
+                    }
+                    case "TAKE_PROFIT" -> throw noTakeProfit("Take profit");
+                    case "TAKE_PROFIT_LIMIT" -> throw noTakeProfit("Take profit limit");
+                    default -> throw BinanceError.of(-1116, "Invalid orderType.");
+                });
+        parameters.refuseUnread("timeInForce", "price", "stopPrice", "trailingDelta", "icebergQty", "quoteOrderQty");
+        return named("newClientOrderId");
+    }
+
+    /** A list whose legs are called above and below. */
+    Fields oco() {
+        String limit = buy ? "below" : "above";
+        String stop = buy ? "above" : "below";
+        boolean hasLimitLeg = legType(limit).equals("LIMIT_MAKER");
+        if (legType(stop).equals("LIMIT_MAKER")) {
+            throw hasLimitLeg
+                    ? BinanceError.of(-1168, "At least one OCO order must be contingent.")
+                    : buy
+                            ? BinanceError.of(-1165, "A limit order in a buy OCO must be below.")
+                            : BinanceError.of(-1166, "A limit order in a sell OCO must be above.");
+        }
+        if (!hasLimitLeg) {
+            throw buy
+                    ? BinanceError.of(-1196, "A stop loss order in a buy OCO must be above.")
+                    : BinanceError.of(-1197, "A stop loss order in a sell OCO must be below.");
+        }
+        if (legType(stop).equals("STOP_LOSS_LIMIT")) {
+            stopLimit(stop + "Price", stop + "TimeInForce");
+        }
+        return list(limit + "Price", stop + "StopPrice");
+    }
+
+    /** A list in the form that Binance has deprecated. */
+    Fields oldOco() {
+        if (parameters.has("stopLimitPrice")) {
+            stopLimit("stopLimitPrice", "stopLimitTimeInForce");
+        }
+        return list("price", "stopPrice");
+    }
+
+    private String legType(String leg) {
+        return parameters.choice(
+                leg + "Type",
+                BinanceError.of(-1158, "Order type not supported in OCO."),
+                "LIMIT_MAKER",
+                "STOP_LOSS",
+                "STOP_LOSS_LIMIT");
+    }
+
+    private void stopLimit(String priceName, String timeInForceName) {
+        put("stopLimitPrice", filters.price(parameters, priceName));
+        parameters.choice(timeInForceName, invalidTimeInForce(), "GTC");
+    }
+
+    private Fields list(String priceName, String stopName) {
+        body.put("orderType", OrderReader.OCO);
+        body.put("postOnly", true);
+        quantityAt(put("price", filters.price(parameters, priceName)));
+        BigDecimal stop = put("stopPrice", filters.price(parameters, stopName));
+        if (buy && !body.containsKey("stopLimitPrice")) {
+            put("stopLimitPrice", highestPrice(stop));
+        }
+        return named("listClientOrderId");
+    }
+
+    private void timeInForce(String... allowed) {
+        body.put(
+                "timeInForce",
+                parameters.choice("timeInForce", invalidTimeInForce(), allowed).toLowerCase(Locale.ROOT));
+    }
+
+    private void limit() {
+        BigDecimal quantity = quantityAt(put("price", filters.price(parameters, "price")));
+        // Binance's answers have 0 for an order that is no iceberg, and programs send that back.
+        if (parameters.has("icebergQty") && parameters.decimal("icebergQty").signum() > 0) {
+            BigDecimal peak = put("displayQuantity", filters.quantity(parameters, "icebergQty"));
+            if (peak.compareTo(quantity) > 0) {
+                throw BinanceError.rejected("IcebergQty exceeds QTY.");
+            }
+        }
+    }
+
+    private BigDecimal quantityAt(BigDecimal price) {
+        BigDecimal quantity = put("quantity", filters.quantity(parameters, "quantity"));
+        filters.checkValue(quantity.multiply(price));
+        return quantity;
+    }
+
+    private void quantityOrAmount() {
+        if (parameters.has("quantity")) {
+            put("quantity", filters.quantity(parameters, "quantity"));
+        } else if (parameters.has("quoteOrderQty")) {
+            put("amount", filters.amount(parameters, "quoteOrderQty"));
+        } else {
+            throw BinanceError.missingBoth("quantity", "quoteOrderQty");
+        }
+    }
+
+    /** Returns the stop price, or where a trailing one begins. */
+    private BigDecimal stop() {
+        if (parameters.has("stopPrice") == parameters.has("trailingDelta")) {
+            throw parameters.has("stopPrice")
+                    ? unsupportedTrail("A trailing stop begins at once, so it takes no stopPrice")
+                    : BinanceError.missingBoth("stopPrice", "trailingDelta");
+        }
+        if (parameters.has("stopPrice")) {
+            return put("stopPrice", filters.price(parameters, "stopPrice"));
+        }
+        long bps = filters.trailingDelta(parameters);
+        if (instrument.lastPrice() == 0) {
+            throw unsupportedTrail("A trailing stop needs a last price, and the symbol has not traded yet");
+        }
+        body.put("trailingBps", BigDecimal.valueOf(bps));
+        return raised(instrument.tick().times(instrument.lastPrice()), buy ? bps : -bps);
+    }
+
+    /** Half of the collar leaves room for a last price that moves before a trailing stop arrives. */
+    private BigDecimal highestPrice(BigDecimal stop) {
+        int collar = instrument.rules().collarBps();
+        BigDecimal price = raised(stop, collar == 0 ? SLIPPAGE_BPS : Math.min(SLIPPAGE_BPS, collar / 2));
+        long ticks = price.divideToIntegralValue(instrument.tick().size()).longValue();
+        return instrument.tick().times(instrument.grid().floor(ticks));
+    }
+
+    private BigDecimal put(String field, BigDecimal number) {
+        body.put(field, number.stripTrailingZeros().toPlainString());
+        return number;
+    }
+
+    private Fields named(String idName) {
+        BinanceIds.readNew(parameters, idName).ifPresent(id -> body.put("clientOrderId", id));
+        return new Fields(body);
+    }
+
+    private static BigDecimal raised(BigDecimal price, long bps) {
+        return price.add(price.multiply(BigDecimal.valueOf(bps, 4)));
+    }
+
+    private static BinanceError invalidTimeInForce() {
+        return BinanceError.of(-1115, "Invalid timeInForce.");
+    }
+
+    private static BinanceError unsupportedTrail(String detail) {
+        return BinanceError.of(-1014, "Unsupported order combination.").because(detail);
+    }
+
+    private static BinanceError noTakeProfit(String kind) {
+        return BinanceError.rejected(kind + " orders are not supported for this symbol.")
+                .because("A LIMIT order at that price takes the profit");
+    }
+}

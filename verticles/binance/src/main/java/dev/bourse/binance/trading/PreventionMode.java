@@ -1,0 +1,37 @@
+package dev.bourse.binance.trading;
+
+import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.protocol.SelfTradePrevention;
+import dev.bourse.gateway.model.Order;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Binance's names for what happens if an account would trade with itself. */
+public enum PreventionMode {
+    EXPIRE_MAKER(SelfTradePrevention.CANCEL_RESTING),
+    EXPIRE_TAKER(SelfTradePrevention.CANCEL_INCOMING),
+    EXPIRE_BOTH(SelfTradePrevention.CANCEL_BOTH);
+
+    private final SelfTradePrevention rule;
+
+    PreventionMode(SelfTradePrevention rule) {
+        this.rule = rule;
+    }
+
+    SelfTradePrevention rule() {
+        return rule;
+    }
+
+    static String nameOf(Order order) {
+        long code = order.placed().get(OrderField.SELF_TRADE_PREVENTION);
+        return Stream.of(values())
+                .filter(mode -> OrderField.code(mode.rule) == code)
+                .map(Enum::name)
+                .findFirst()
+                .orElse("NONE");
+    }
+
+    public static List<String> names() {
+        return Stream.of(values()).map(Enum::name).toList();
+    }
+}
