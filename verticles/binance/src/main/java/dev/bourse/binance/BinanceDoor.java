@@ -11,6 +11,7 @@ import dev.bourse.binance.trading.AccountOperations;
 import dev.bourse.binance.trading.OrderOperations;
 import dev.bourse.binance.trading.TraderAccess;
 import dev.bourse.gateway.GatewayParts;
+import dev.bourse.marketdata.candle.CandlePast;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -27,20 +28,20 @@ public final class BinanceDoor {
     private final GatewayParts.Api api;
     private final BinanceOptions options;
     private final Clock clock;
-    private final LongSupplier marketMicros;
+    private final CandlePast past;
     private final Telemetry telemetry;
     private Supplier<Future<Void>> stop = Future::succeededFuture;
 
     /**
      * @param clock the wall clock, for signatures and rate limits
-     * @param marketMicros the time of the exchange, for klines and tickers. Called on any thread
+     * @param past what a simulated market has invented for the time before its first trade
      */
     public BinanceDoor(
-            GatewayParts gateway, BinanceOptions options, Clock clock, LongSupplier marketMicros, Telemetry telemetry) {
+            GatewayParts gateway, BinanceOptions options, Clock clock, CandlePast past, Telemetry telemetry) {
         this.gateway = gateway;
         this.options = options;
         this.clock = clock;
-        this.marketMicros = marketMicros;
+        this.past = past;
         this.telemetry = telemetry;
         api = gateway.api().orElseThrow(() -> new IllegalArgumentException("the gateway serves no calls"));
     }
@@ -49,7 +50,7 @@ public final class BinanceDoor {
     public Future<Integer> start() {
         return gateway.call(() -> {
             Vertx vertx = gateway.context().owner();
-            PublicMarketHost market = new PublicMarketHost(gateway, clock);
+            PublicMarketHost market = new PublicMarketHost(gateway, past, clock);
             BinanceRoutes routes = routes(market);
             Future<HttpServer> server =
                     api.listeners().apply("binance", options.address()).start(routes.router(vertx));
@@ -70,6 +71,7 @@ public final class BinanceDoor {
     }
 
     private BinanceRoutes routes(PublicMarketHost market) {
+        LongSupplier marketMicros = gateway.marketClock()::micros;
         TraderAccess traders = new TraderAccess(gateway.exchange(), gateway.accounts(), api.calls());
         OperationReaders readers = new OperationReaders(
                 new MarketOperations(gateway.exchange(), market, options.depth(), marketMicros),

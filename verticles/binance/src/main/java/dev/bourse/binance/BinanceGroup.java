@@ -1,6 +1,7 @@
 package dev.bourse.binance;
 
 import dev.bourse.gateway.GatewayGroup;
+import dev.bourse.marketdata.candle.CandlePast;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
@@ -65,8 +66,7 @@ public final class BinanceGroup implements Group {
     }
 
     private Future<Integer> open(Node node, BinanceOptions options) {
-        BinanceDoor opened =
-                new BinanceDoor(gateway.parts(), options, node.clock(), node.clock()::micros, node.telemetry());
+        BinanceDoor opened = new BinanceDoor(gateway.parts(), options, node.clock(), CandlePast.NONE, node.telemetry());
         door = Optional.of(opened);
         return opened.start()
                 .onSuccess(port -> LOG.info(

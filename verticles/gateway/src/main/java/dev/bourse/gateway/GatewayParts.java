@@ -3,12 +3,18 @@ package dev.bourse.gateway;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.restore.StoreChecks;
+import dev.bourse.gateway.trading.EventStreams;
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.http.HttpListener;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -29,7 +35,30 @@ public record GatewayParts(
         AccountAccess accounts,
         ClientAdmission admission,
         StoreChecks stores,
+        Optional<Api> api,
         Clock marketClock) {
+
+    /**
+     * What REST and WebSocket use, for a protocol that translates to them.
+     *
+     * @param listeners creates a listener with the bounds and the certificate of the gateway, from the prefix of its
+     *     settings and its address
+     */
+    public record Api(Calls calls, EventStreams events, BiFunction<String, HostPort, HttpListener> listeners) {}
+
+    GatewayParts with(Api served) {
+        return new GatewayParts(
+                context,
+                exchange,
+                commands,
+                outputs,
+                snapshots,
+                accounts,
+                admission,
+                stores,
+                Optional.of(served),
+                marketClock);
+    }
     /** Does some work on the context. Thread-safe. */
     public <T> Future<T> call(Supplier<Future<T>> work) {
         return Future.future(done -> context.runOnContext(

@@ -1,5 +1,7 @@
 package dev.bourse.sandbox;
 
+import dev.bourse.binance.BinanceDoor;
+import dev.bourse.binance.BinanceOptions;
 import dev.bourse.gateway.EmbeddedGateway;
 import dev.bourse.gateway.GatewayOptions;
 import dev.bourse.gateway.memory.MemoryStores;
@@ -38,6 +40,7 @@ final class Generation implements Backends {
     private final Deque<Supplier<Future<Void>>> stops = new ArrayDeque<>();
     private @Nullable EmbeddedGateway gateway;
     private @Nullable EmbeddedMarketData marketData;
+    private int binancePort;
 
     /** What all generations of a sandbox share, because it takes long to make. */
     record Shared(
@@ -96,7 +99,20 @@ final class Generation implements Backends {
                             telemetry);
                     return vertx.deployVerticle(marketData).onSuccess(id -> stops.push(() -> vertx.undeploy(id)));
                 })
+                .compose(deployed -> openBinance())
                 .compose(deployed -> market.begin(from.pace(), marketData()::publish));
+    }
+
+    /** It does not wait for a first client, because its candles need all outputs. */
+    private Future<Integer> openBinance() {
+        BinanceDoor door = new BinanceDoor(
+                gateway().parts(),
+                BinanceOptions.LOOPBACK,
+                Clock.SYSTEM,
+                market.limits().past(),
+                telemetry);
+        stops.push(door::stop);
+        return door.start().onSuccess(port -> binancePort = port);
     }
 
     SandboxMarket drivenMarket() {
@@ -123,7 +139,8 @@ final class Generation implements Backends {
             case GATEWAY -> Future.succeededFuture(gateway().port());
             case BINARY -> Future.succeededFuture(gateway().binaryPort());
             case MARKETDATA -> Future.succeededFuture(marketData().port());
-            case BINANCE, FIX, PAGE -> Future.failedFuture(Problem.of(ErrorCode.UNKNOWN_PATH));
+            case BINANCE -> Future.succeededFuture(binancePort);
+            case FIX, PAGE -> Future.failedFuture(Problem.of(ErrorCode.UNKNOWN_PATH));
         };
     }
 

@@ -60,10 +60,12 @@ final class ArchitectureRules {
             "marketdata",
             "reporting",
             "history",
-            "fix");
+            "fix",
+            "binance");
 
     /** The groups that send commands to the exchange or read its outputs. They may depend on its client. */
-    private static final Set<String> CLIENTS = Set.of("data", "gateway", "marketdata", "reporting", "history", "fix");
+    private static final Set<String> CLIENTS =
+            Set.of("data", "gateway", "marketdata", "reporting", "history", "fix", "binance");
 
     /**
      * The packages of the exchange's module core. {@link #EXCHANGE_CLIENT} has those of its client. All others belong
@@ -293,11 +295,12 @@ final class ArchitectureRules {
             // The protocol that it serves.
             allowed.add(root + ".client..");
         }
-        if (group.equals("fix")) {
-            // FIX is a further protocol of the gateway, with its users, rights and limits.
+        if (group.equals("fix") || group.equals("binance")) {
+            // Each is a further protocol of the gateway, with its users, rights and limits.
             allowed.add(root + ".gateway..");
             // Its market data comes from the same model as that of the other APIs.
-            allowed.addAll(List.of(root + ".marketdata.market", root + ".marketdata.trade"));
+            allowed.addAll(
+                    List.of(root + ".marketdata.market", root + ".marketdata.trade", root + ".marketdata.candle"));
         }
         if (CLIENTS.contains(group)) {
             allowed.addAll(exchange(EXCHANGE_CORE));

@@ -96,6 +96,7 @@ final class Packages {
             "web.site",
             "web.storage",
             "web.stream",
+            "binance..",
             "fix",
             "fix.session",
             "fix.store",

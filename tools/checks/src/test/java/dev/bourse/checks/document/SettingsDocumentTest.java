@@ -2,6 +2,7 @@ package dev.bourse.checks.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.binance.BinanceGroup;
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
 import dev.bourse.exchange.ExchangeGroup;
@@ -118,7 +119,8 @@ class SettingsDocumentTest {
                 }),
                 new HistoryGroup(),
                 new ReportingGroup(),
-                new FixGroup());
+                new FixGroup(),
+                BinanceGroup.after(new GatewayGroup()));
         groups.forEach(group -> processes.put(group.name(), new Group[] {group}));
         TradingGroup trading = new TradingGroup(ended -> {});
         processes.put(STANDALONE, new Group[] {new ServersGroup(), new DataGroup(trading::feed), trading});

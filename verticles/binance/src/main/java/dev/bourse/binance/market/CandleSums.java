@@ -5,13 +5,13 @@ import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.candle.CandleRing;
 import dev.bourse.marketdata.trade.Prices;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Adds up stored candles to longer ones, going back in time. So each span must be before the one asked last. */
 final class CandleSums {
-    private final CandleRing ring;
-    private int position;
+    private final List<Candle> candles;
+    private int end;
     private long tradeId;
 
     /**
@@ -19,7 +19,7 @@ final class CandleSums {
      *
      * @param until the microsecond after the span
      * @param turnover in ticks x lots
-     * @param lastId -1 without trades
+     * @param lastId -1 without trades, or with only invented ones
      */
     record Sum(
             long from,
@@ -31,7 +31,7 @@ final class CandleSums {
             long trades,
             long lastId) {
         long firstId() {
-            return trades == 0 ? -1 : lastId - trades + 1;
+            return Math.min(lastId, Math.max(1, lastId - trades + 1));
         }
 
         long openMillis() {
@@ -44,7 +44,8 @@ final class CandleSums {
     }
 
     CandleSums(CandleRing ring, long newestTradeId) {
-        this.ring = ring;
+        candles = ring.between(Long.MIN_VALUE, Long.MAX_VALUE);
+        end = candles.size();
         tradeId = newestTradeId;
     }
 
@@ -52,7 +53,7 @@ final class CandleSums {
         takeFrom(until);
         long lastId = tradeId;
         List<Candle> parts = takeFrom(from);
-        long previous = position < ring.size() ? ring.newest(position).prices().close() : 0;
+        long previous = end > 0 ? candles.get(end - 1).prices().close() : 0;
         return new Sum(
                 from,
                 until,
@@ -61,22 +62,20 @@ final class CandleSums {
                 parts.stream().mapToLong(Candle::volume).sum(),
                 parts.stream().map(Candle::turnover).reduce(BigInteger.ZERO, BigInteger::add),
                 lastId - tradeId,
-                parts.isEmpty() ? -1 : lastId);
+                parts.isEmpty() || lastId < 1 ? -1 : lastId);
     }
 
-    /** Passes the candles from a time on and returns them, oldest first. One whose trades were cancelled is none. */
+    /** The start of the oldest candle. */
+    OptionalLong oldest() {
+        return candles.stream().mapToLong(Candle::start).findFirst();
+    }
+
+    /** Passes the candles from a time on, and returns them. */
     private List<Candle> takeFrom(long time) {
-        List<Candle> taken = new ArrayList<>();
-        for (; position < ring.size(); position++) {
-            Candle candle = ring.newest(position);
-            if (candle.trades() > 0) {
-                if (candle.start() < time) {
-                    break;
-                }
-                taken.add(candle);
-                tradeId -= candle.trades();
-            }
+        int before = end;
+        while (end > 0 && candles.get(end - 1).start() >= time) {
+            tradeId -= candles.get(--end).trades();
         }
-        return taken.reversed();
+        return candles.subList(end, before);
     }
 }

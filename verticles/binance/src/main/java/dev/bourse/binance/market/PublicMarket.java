@@ -5,6 +5,7 @@ import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.snapshot.Snapshot;
+import dev.bourse.marketdata.candle.CandlePast;
 import dev.bourse.marketdata.candle.Candles;
 import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.market.MarketListener;
@@ -40,12 +41,16 @@ final class PublicMarket implements ExchangeModel, MarketListener {
             1,
             MarketLimits.DEFAULTS.calendar());
 
-    private final MarketModel model = new MarketModel(LIMITS, this);
+    private final MarketModel model;
 
     /** By instrument, the candles of only those trades in which the buyer was the taker. */
     private final Map<Integer, Candles> takerBuys = new TreeMap<>();
 
     private final Map<Integer, List<DepthDifferences>> watchers = new HashMap<>();
+
+    PublicMarket(CandlePast past) {
+        model = new MarketModel(LIMITS.withPast(past), this);
+    }
 
     long number() {
         return model.number();

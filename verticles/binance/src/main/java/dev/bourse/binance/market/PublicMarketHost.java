@@ -4,6 +4,7 @@ import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.gateway.GatewayParts;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.marketdata.candle.CandlePast;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
@@ -32,10 +33,10 @@ public final class PublicMarketHost {
 
     private record WaitingQuery(long output, Consumer<PublicMarket> query) {}
 
-    public PublicMarketHost(GatewayParts gateway, Clock clock) {
+    public PublicMarketHost(GatewayParts gateway, CandlePast past, Clock clock) {
         context = gateway.context();
         exchange = gateway.exchange();
-        host = new Host(gateway, clock);
+        host = new Host(gateway, past, clock);
     }
 
     /** Starts the thread. */
@@ -77,11 +78,11 @@ public final class PublicMarketHost {
     private static final class Host extends ModelHost<PublicMarket> {
         private final Queue<WaitingQuery> waiting = new ArrayDeque<>();
 
-        Host(GatewayParts gateway, Clock clock) {
+        Host(GatewayParts gateway, CandlePast past, Clock clock) {
             super(
                     gateway.outputs(),
                     new ModelSnapshots("binance", gateway.snapshots()),
-                    PublicMarket::new,
+                    () -> new PublicMarket(past),
                     clock,
                     MAX_QUERIES);
         }

@@ -122,15 +122,16 @@ final class SymbolMarket {
     /** The klines that begin in a range, oldest first and without holes, in the form of the stream. */
     List<JsonObject> klines(KlineInterval interval, HistoryRange range, long now) {
         CandleRing ring = market.candles().ring(interval.parts());
-        if (ring.size() == 0) {
+        CandleSums all = sums(ring.period());
+        if (all.oldest().isEmpty()) {
             return List.of();
         }
-        long oldest = ring.newest(ring.size() - 1).start();
+        long oldest = all.oldest().getAsLong();
         long known = ring.hasOverwritten() ? interval.start(oldest - 1, 1) : interval.start(oldest, 0);
         long first = Math.max(known, interval.start(range.from() - 1, 1));
         long last = interval.start(Math.min(now, range.until() - 1), 0);
         long start = range.oldestFirst() ? Math.min(last, interval.start(first, range.limit() - 1)) : last;
-        CandleSums all = sums(ring.period());
+
         Optional<CandleSums> bought = takerBuys.map(candles -> new CandleSums(candles.ring(ring.period()), 0));
         List<JsonObject> klines = new ArrayList<>();
         for (; start >= first && klines.size() < range.limit(); start = interval.start(start, -1)) {

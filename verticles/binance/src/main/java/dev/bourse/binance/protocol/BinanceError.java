@@ -110,7 +110,8 @@ public final class BinanceError extends RuntimeException {
             case UNKNOWN_OUTCOME ->
                 of(
                                 -1007,
-                                "Timeout waiting for response from backend server. Send status unknown; execution status unknown.")
+                                "Timeout waiting for response from backend server. Send status unknown;"
+                                        + " execution status unknown.")
                         .status(504);
             // The model can also fall behind after the command was committed.
             case MODEL_BEHIND ->

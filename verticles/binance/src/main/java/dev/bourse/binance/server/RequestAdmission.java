@@ -177,8 +177,7 @@ public final class RequestAdmission {
         private void useOnce(RequestSignature signature) {
             if (!signatures.useOnce(principal, signature.bytes(), signature.untilMillis(), clock.millis())) {
                 throw BinanceError.badSignature()
-                        .because(
-                                "This request was received before. Give each one its own timestamp or newClientOrderId");
+                        .because("The request came before. Give each its own timestamp or newClientOrderId");
             }
         }
     }

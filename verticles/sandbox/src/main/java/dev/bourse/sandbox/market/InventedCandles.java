@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 /** The past of a simulation in ticks and lots. A series is computed when somebody first asks for it. */
 final class InventedCandles implements CandlePast {
 
-    /** As many as a client can ask for at once. */
-    private static final int CANDLES = 1_000;
+    /** More than a client can ask for at once, and enough minutes for a ticker of 24 hours. */
+    private static final int CANDLES = 1_500;
 
     private static final int MAX_SERIES = 64;
 
