@@ -106,7 +106,8 @@ public final class AccountOperations {
     public Action list(BinanceRequest request) {
         Account account = gateway.readable(request);
         OrderLookup lookup = OrderLookup.ofList(request.parameters(), "origClientOrderId");
-        return () -> existing(account, lookup).map(leg -> LegDocuments.list(new OrderLegs(account).of(leg.order())));
+        return () -> existing(account, lookup)
+                .map(leg -> LegDocuments.list(gateway.legs(account).of(leg.order())));
     }
 
     /** The open orders in one symbol or in all. */
@@ -157,7 +158,7 @@ public final class AccountOperations {
         HistoryRange range = HistoryRange.read(request.parameters(), "fromId");
         return gateway.read(request, account -> {
             EventRing<AccountEvent> events = account.events();
-            OrderLegs legs = new OrderLegs(account);
+            OrderLegs legs = gateway.legs(account);
             Stream<AccountEvent.Executed> fills = IntStream.range(
                             Math.max(0, events.size() - OrderLegs.MAX_READ), events.size())
                     .mapToObj(events::get)
@@ -195,16 +196,16 @@ public final class AccountOperations {
         return request.parameters().has("symbol") ? symbol(request) : ListedInstrument::hasDecimalPrices;
     }
 
-    private static Stream<OrderLeg> legs(Account account, Stream<Order> orders, Predicate<ListedInstrument> wanted) {
+    private Stream<OrderLeg> legs(Account account, Stream<Order> orders, Predicate<ListedInstrument> wanted) {
         return orders.filter(order -> wanted.test(order.instrument()))
-                .map(new OrderLegs(account)::of)
+                .map(gateway.legs(account)::of)
                 .flatMap(List::stream);
     }
 
-    private static List<JsonObject> lists(Account account, Collection<Order> orders) {
+    private List<JsonObject> lists(Account account, Collection<Order> orders) {
         return orders.stream()
                 .filter(order -> order.placed().isOco())
-                .map(new OrderLegs(account)::of)
+                .map(gateway.legs(account)::of)
                 .map(LegDocuments::list)
                 .toList();
     }

@@ -13,7 +13,7 @@ import dev.bourse.gateway.model.Order;
  * @param value of the fills, in units of the quote asset
  * @param workingMillis when the order entered the book, -1 while it waits for its stop price
  */
-record OrderLeg(Order order, Part part, long quantity, long filled, long value, long workingMillis) {
+record OrderLeg(Order order, Part part, String clientId, long quantity, long filled, long value, long workingMillis) {
     enum Part {
         WHOLE,
         LIMIT,
@@ -24,13 +24,8 @@ record OrderLeg(Order order, Part part, long quantity, long filled, long value, 
         return BinanceIds.orderId(order.id()) + (part == Part.STOP ? 1 : 0);
     }
 
-    /** The core stores one id of the client, and in a list that is the list's. */
-    String clientId() {
-        return part == Part.WHOLE ? BinanceIds.clientId(order) : BinanceIds.generated(id());
-    }
-
     boolean hasClientId(String id) {
-        return id.equals(clientId()) || id.equals(order.clientOrderId());
+        return id.equals(clientId()) || id.equals(BinanceIds.clientId(order));
     }
 
     String type() {

@@ -18,6 +18,7 @@ final class OrderLegs {
     /** Events or orders that one request reads at most, because the gateway does nothing else in that time. */
     static final int MAX_READ = 50_000;
 
+    private final LegClientIds clientIds;
     private final EventRing<AccountEvent> events;
     private final Map<Long, SinceTrigger> triggers = new HashMap<>();
     private int read;
@@ -31,7 +32,8 @@ final class OrderLegs {
         long value;
     }
 
-    OrderLegs(Account account) {
+    OrderLegs(Account account, LegClientIds clientIds) {
+        this.clientIds = clientIds;
         events = account.events();
     }
 
@@ -44,6 +46,7 @@ final class OrderLegs {
             return List.of(new OrderLeg(
                     order,
                     Part.WHOLE,
+                    BinanceIds.clientId(order),
                     order.quantity(),
                     order.filled(),
                     order.value(),
@@ -51,10 +54,18 @@ final class OrderLegs {
         }
         long before = order.filled() - since.filled;
         return List.of(
-                new OrderLeg(order, Part.LIMIT, order.quantity(), before, order.value() - since.value, created),
+                new OrderLeg(
+                        order,
+                        Part.LIMIT,
+                        clientIds.of(order, 0),
+                        order.quantity(),
+                        before,
+                        order.value() - since.value,
+                        created),
                 new OrderLeg(
                         order,
                         Part.STOP,
+                        clientIds.of(order, 1),
                         order.quantity() - (order.isTriggered() ? before : 0),
                         since.filled,
                         since.value,

@@ -38,10 +38,12 @@ record OrderLookup(OptionalLong orderId, Optional<String> clientId, Predicate<Or
                 orderId, clientId, fits.and(order -> order.instrument().id() == instrument.id()));
     }
 
-    Optional<OrderLeg> find(Account account) {
-        long id = orderId.orElseGet(() -> BinanceIds.resolve(account, clientId.orElseThrow()));
-        Optional<OrderLeg> found =
-                BinanceIds.find(account, id).filter(fits).map(order -> new OrderLegs(account).withId(order, id));
+    Optional<OrderLeg> find(Account account, LegClientIds legIds) {
+        long id = orderId.orElseGet(() -> Math.max(
+                BinanceIds.resolve(account, clientId.orElseThrow()), legIds.resolve(account, clientId.orElseThrow())));
+        Optional<OrderLeg> found = BinanceIds.find(account, id)
+                .filter(fits)
+                .map(order -> new OrderLegs(account, legIds).withId(order, id));
         if (found.isPresent()
                 && orderId.isPresent()
                 && clientId.filter(given -> !found.get().hasClientId(given)).isPresent()) {

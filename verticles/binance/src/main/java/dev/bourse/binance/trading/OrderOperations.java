@@ -39,7 +39,7 @@ public final class OrderOperations {
 
     /** Places an order. */
     public Action place(BinanceRequest request) {
-        Fields order = translation(request).order();
+        OrderTranslation.Translated order = translation(request).order();
         boolean plain = Set.of("LIMIT", "MARKET").contains(request.parameters().text("type"));
         return submit(request, order, plain ? "FULL" : "ACK");
     }
@@ -90,7 +90,7 @@ public final class OrderOperations {
                         throw Problem.of(
                                 ErrorCode.UNKNOWN_ORDER, "The account has no open order in " + instrument.symbol());
                     }
-                    OrderLegs legs = new OrderLegs(account);
+                    OrderLegs legs = gateway.legs(account);
                     return eventsAfter(account, before, AccountEvent.Cancelled.class)
                             .filter(event -> event.reason() == CancelReason.ACCOUNT
                                     && event.sequence() <= answer.getLong("sequence")
@@ -154,18 +154,15 @@ public final class OrderOperations {
         return new OrderTranslation(request.parameters(), gateway.instrument(request));
     }
 
-    private Action submit(BinanceRequest request, Fields body, String usualForm) {
+    private Action submit(BinanceRequest request, OrderTranslation.Translated order, String usualForm) {
         BinanceParameters parameters = request.parameters();
         Account account = gateway.tradable(request, Call.PLACE_ORDER);
         String form = parameters.has("newOrderRespType")
                 ? parameters.choice("newOrderRespType", "ACK", "RESULT", "FULL")
                 : usualForm;
         long before = gateway.model().applied();
-        return () -> gateway.call(request, Call.PLACE_ORDER, Map.of(), body).map(answer -> {
-            if (answer.containsKey("repeated")) {
-                throw Problem.of(ErrorCode.DUPLICATE_CLIENT_ORDER_ID);
-            }
-            OrderLegs all = new OrderLegs(account);
+        return () -> gateway.place(request, account, order).map(answer -> {
+            OrderLegs all = gateway.legs(account);
             Function<OrderLeg, JsonObject> report = leg -> switch (form) {
                 case "ACK" -> LegDocuments.acknowledged(leg);
                 case "RESULT" -> LegDocuments.placed(leg);
@@ -204,12 +201,12 @@ public final class OrderOperations {
                     }
                     return gateway.call(request, Call.CANCEL_ORDER, idOf(leg), Fields.ABSENT);
                 })
-                .map(answer -> cancelled(new OrderLegs(account).of(gateway.orderOf(answer)), cancelId));
+                .map(answer -> cancelled(gateway.legs(account).of(gateway.orderOf(answer)), cancelId));
     }
 
     private JsonObject amended(Account account, long orderId, JsonObject answer) {
         Order order = gateway.orderOf(answer);
-        OrderLegs legs = new OrderLegs(account);
+        OrderLegs legs = gateway.legs(account);
         OrderLeg leg = legs.withId(order, orderId);
         JsonObject json = JsonObject.of("transactTime", BinanceNumbers.millis(order.updatedMicros()))
                 .put("executionId", LegDocuments.executionId(leg, answer.getLong("sequence")))

@@ -8,8 +8,11 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates the parameters of a new order or list into the body of {@code POST /v1/order}. Use it once. */
@@ -22,6 +25,9 @@ final class OrderTranslation {
     private final SymbolFilters filters;
     private final boolean buy;
     private final Map<String, @Nullable Object> body = new LinkedHashMap<>();
+
+    /** @param legIds the client's ids of the limit leg and the stop leg of a list */
+    record Translated(Fields body, List<Optional<String>> legIds) {}
 
     OrderTranslation(BinanceParameters parameters, ListedInstrument instrument) {
         this.parameters = parameters;
@@ -43,7 +49,7 @@ final class OrderTranslation {
         }
     }
 
-    Fields order() {
+    Translated order() {
         if (parameters.has("pegPriceType")) {
             throw BinanceError.rejected("Pegged orders are not supported for this symbol.");
         }
@@ -87,7 +93,7 @@ final class OrderTranslation {
     }
 
     /** A list whose legs are called above and below. */
-    Fields oco() {
+    Translated oco() {
         String limit = buy ? "below" : "above";
         String stop = buy ? "above" : "below";
         boolean hasLimitLeg = legType(limit).equals("LIMIT_MAKER");
@@ -106,15 +112,15 @@ final class OrderTranslation {
         if (legType(stop).equals("STOP_LOSS_LIMIT")) {
             stopLimit(stop + "Price", stop + "TimeInForce");
         }
-        return list(limit + "Price", stop + "StopPrice");
+        return list(limit + "Price", stop + "StopPrice", limit, stop);
     }
 
     /** A list in the form that Binance has deprecated. */
-    Fields oldOco() {
+    Translated oldOco() {
         if (parameters.has("stopLimitPrice")) {
             stopLimit("stopLimitPrice", "stopLimitTimeInForce");
         }
-        return list("price", "stopPrice");
+        return list("price", "stopPrice", "limit", "stop");
     }
 
     private String legType(String leg) {
@@ -131,7 +137,7 @@ final class OrderTranslation {
         parameters.choice(timeInForceName, invalidTimeInForce(), "GTC");
     }
 
-    private Fields list(String priceName, String stopName) {
+    private Translated list(String priceName, String stopName, String... legs) {
         body.put("orderType", OrderReader.OCO);
         body.put("postOnly", true);
         quantityAt(put("price", filters.price(parameters, priceName)));
@@ -139,7 +145,7 @@ final class OrderTranslation {
         if (buy && !body.containsKey("stopLimitPrice")) {
             put("stopLimitPrice", highestPrice(stop));
         }
-        return named("listClientOrderId");
+        return named("listClientOrderId", legs);
     }
 
     private void timeInForce(String... allowed) {
@@ -206,9 +212,15 @@ final class OrderTranslation {
         return number;
     }
 
-    private Fields named(String idName) {
-        BinanceIds.readNew(parameters, idName).ifPresent(id -> body.put("clientOrderId", id));
-        return new Fields(body);
+    /** A list without an id takes that of a leg, so that the core recognises it if it is sent again. */
+    private Translated named(String idName, String... legs) {
+        List<Optional<String>> legIds = Stream.of(legs)
+                .map(leg -> BinanceIds.readNew(parameters, leg + "ClientOrderId"))
+                .toList();
+        BinanceIds.readNew(parameters, idName)
+                .or(() -> legIds.stream().flatMap(Optional::stream).findFirst())
+                .ifPresent(id -> body.put("clientOrderId", id));
+        return new Translated(new Fields(body), legIds);
     }
 
     private static BigDecimal raised(BigDecimal price, long bps) {

@@ -1,5 +1,6 @@
 package dev.bourse.binance.trading;
 
+import dev.bourse.binance.protocol.BinanceError;
 import dev.bourse.binance.protocol.BinanceRequest;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.gateway.access.Call;
@@ -18,16 +19,22 @@ import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The gateway as a trader of this API uses it: its calls, its rights and its read model. Runs on its context. */
 public final class TraderAccess {
+    private static final int MAX_ACCOUNTS_WITH_LEG_IDS = 2_000;
+
     private final ExchangeService exchange;
     private final AccountAccess accounts;
     private final Calls calls;
+    private final SequencedMap<Integer, LegClientIds> legIds = new LinkedHashMap<>();
     private Future<Void> synchronising = Future.succeededFuture();
     private boolean synchronisingWaits;
 
@@ -77,6 +84,35 @@ public final class TraderAccess {
                         exchange.reached(reply.body().getLong("sequence")).map(reply.body()));
     }
 
+    OrderLegs legs(Account account) {
+        return new OrderLegs(account, legIdsOf(account));
+    }
+
+    /** Places an order, and remembers the ids of its legs unless it is rejected. */
+    Future<JsonObject> place(BinanceRequest request, Account account, OrderTranslation.Translated order) {
+        Supplier<Future<JsonObject>> send =
+                () -> call(request, Call.PLACE_ORDER, Map.of(), order.body()).map(answer -> {
+                    if (answer.containsKey("repeated")) {
+                        throw Problem.of(ErrorCode.DUPLICATE_CLIENT_ORDER_ID);
+                    }
+                    return answer;
+                });
+        if (order.legIds().stream().allMatch(Optional::isEmpty)) {
+            return send.get();
+        }
+        LegClientIds ids = legIdsOf(account);
+        legIds.putLast(account.id(), ids);
+        if (legIds.size() > MAX_ACCOUNTS_WITH_LEG_IDS) {
+            legIds.pollFirstEntry();
+        }
+        LegClientIds.Named named = ids.add(account, order.body().clientId("clientOrderId"), order.legIds());
+        return send.get().onFailure(failure -> {
+            if (!BinanceError.from(failure).leavesOutcomeOpen()) {
+                ids.remove(named);
+            }
+        });
+    }
+
     /** The order that an answer is about. */
     Order orderOf(JsonObject answer) {
         return model().order(Long.parseLong(answer.getString("id")))
@@ -89,7 +125,7 @@ public final class TraderAccess {
      * its way or have come through another gateway.
      */
     Future<Optional<OrderLeg>> find(Account account, OrderLookup lookup) {
-        Supplier<Optional<OrderLeg>> search = () -> lookup.find(accounts.account(account.id()));
+        Supplier<Optional<OrderLeg>> search = () -> lookup.find(accounts.account(account.id()), legIdsOf(account));
         return exchange.caughtUp().compose(caughtUp -> {
             Optional<OrderLeg> found = search.get();
             return found.isPresent() || accounts.isOfApplicant(account.id())
@@ -103,6 +139,10 @@ public final class TraderAccess {
         return model().feeSchedule(account.id())
                 .or(() -> account.firm() == 0 ? Optional.empty() : model().feeSchedule(account.firm()))
                 .orElse(instrument.fees());
+    }
+
+    private LegClientIds legIdsOf(Account account) {
+        return Objects.requireNonNullElseGet(legIds.get(account.id()), LegClientIds::new);
     }
 
     /** Callers share the next command, so that queries cannot take the places of orders. */

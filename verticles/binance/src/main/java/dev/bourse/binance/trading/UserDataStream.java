@@ -26,6 +26,7 @@ import java.util.Objects;
  * on the gateway's context.
  */
 public final class UserDataStream implements EventStreams.EventSink {
+    private final TraderAccess gateway;
     private final Principal principal;
     private final Account account;
     private final WebSocketConnection connection;
@@ -44,6 +45,7 @@ public final class UserDataStream implements EventStreams.EventSink {
             long id) {
         this.connection = connection;
         this.id = id;
+        this.gateway = gateway;
         principal = request.principal();
         account = gateway.readable(request);
         account.balances().forEach((asset, balance) -> totals.put(asset, balance.total()));
@@ -83,7 +85,7 @@ public final class UserDataStream implements EventStreams.EventSink {
 
     private void reportOrder(AccountEvent event) {
         Order order = event.order();
-        List<OrderLeg> legs = new OrderLegs(account).of(order);
+        List<OrderLeg> legs = gateway.legs(account).of(order);
         List<OrderLeg> live = order.isTriggered() ? List.of(legs.getLast()) : legs;
         boolean ends = order.status() != Order.Status.NEW && !(event instanceof AccountEvent.Amended);
         if (order.placed().isOco() && (ends || event instanceof AccountEvent.Accepted)) {

@@ -1,6 +1,6 @@
 /**
  * Orders and accounts in Binance's terms. Requests become calls of the gateway, and its read model becomes answers and
- * events. Nothing is stored here.
+ * events.
  */
 @NullMarked
 package dev.bourse.binance.trading;

@@ -1,0 +1,72 @@
+package dev.bourse.binance.trading;
+
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Order;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The ids that a client has given to the legs of its lists. A list is one order, for which the core stores one id, but
+ * ccxt always sends three. This is the only thing that the API remembers. Where it is lost, legs have generated ids.
+ */
+final class LegClientIds {
+    private static final int MAX_LISTS = 200;
+
+    private final Deque<Named> lists = new ArrayDeque<>();
+
+    /**
+     * @param listId the id that the core stores
+     * @param afterOrder an earlier order with the same id, or 0
+     * @param legs of the limit leg and of the stop leg
+     */
+    record Named(String listId, long afterOrder, List<Optional<String>> legs) {}
+
+    /** Call it before the list is sent, because its first report comes before its answer. */
+    Named add(Account account, String listId, List<Optional<String>> legs) {
+        if (lists.size() == MAX_LISTS) {
+            lists.remove(lists.stream()
+                    .filter(named -> orderOf(account, named)
+                            .filter(order -> order.status() == Order.Status.NEW)
+                            .isEmpty())
+                    .findFirst()
+                    .orElseGet(lists::getFirst));
+        }
+        lists.add(new Named(listId, account.orderOfClient(listId).map(Order::id).orElse(0L), legs));
+        return lists.getLast();
+    }
+
+    /** Forgets a list that was rejected. */
+    void remove(Named named) {
+        lists.removeLastOccurrence(named);
+    }
+
+    /** @param leg 0 for the limit leg, 1 for the stop leg */
+    String of(Order order, int leg) {
+        return lists.stream()
+                .filter(named ->
+                        named.afterOrder() < order.id() && named.listId().equals(order.clientOrderId()))
+                .max(Comparator.comparingLong(Named::afterOrder))
+                .flatMap(named -> named.legs().get(leg))
+                .orElseGet(() -> BinanceIds.generated(BinanceIds.orderId(order.id()) + leg));
+    }
+
+    /** The {@code orderId} of the newest leg with an id, 0 if there is none. */
+    long resolve(Account account, String clientId) {
+        Optional<String> wanted = Optional.of(clientId);
+        return lists.stream()
+                .filter(named -> named.legs().contains(wanted))
+                .flatMap(named -> orderOf(account, named)
+                        .filter(order -> of(order, named.legs().indexOf(wanted)).equals(clientId))
+                        .map(order ->
+                                BinanceIds.orderId(order.id()) + named.legs().indexOf(wanted))
+                        .stream())
+                .reduce(0L, Math::max);
+    }
+
+    private static Optional<Order> orderOf(Account account, Named named) {
+        return account.orderOfClient(named.listId()).filter(order -> order.id() > named.afterOrder());
+    }
+}
