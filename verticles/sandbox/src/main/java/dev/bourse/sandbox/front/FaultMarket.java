@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.front;
 
+import dev.bourse.binance.trading.BinanceIds;
 import dev.bourse.sandbox.fault.ClientRequest;
 import io.vertx.core.Future;
 import java.util.List;
@@ -7,7 +8,14 @@ import java.util.List;
 /** The market's side of faults. Each future completes once the doors show the effect. */
 public interface FaultMarket {
     /** An open order. Without an id, it is the account's first in the symbol, or in any symbol if that is empty too. */
-    record Target(long account, String symbol, String orderId) {}
+    record Target(long account, String symbol, String orderId) {
+        /** Whether an order of the core is meant. The id can be the core's or, millions of times smaller, Binance's. */
+        public boolean matches(long owner, long coreId) {
+            return owner == account
+                    && List.of("", String.valueOf(coreId), String.valueOf(BinanceIds.orderId(coreId)))
+                            .contains(orderId);
+        }
+    }
 
     /** Trades a part of an order's open quantity, in so many trades at most. False if nothing could trade. */
     Future<Boolean> fill(Target order, int percent, int pieces);

@@ -108,8 +108,7 @@ public final class HouseFaults implements FaultMarket {
             List<Long> resting = new ArrayList<>();
             for (Side side : Side.values()) {
                 book().visitOrders(side, order -> {
-                    if (order.accountId == target.account()
-                            && (target.orderId().isEmpty() || target.orderId().equals(String.valueOf(order.orderId)))) {
+                    if (target.matches(order.accountId, order.orderId)) {
                         resting.add(order.orderId);
                     }
                 });

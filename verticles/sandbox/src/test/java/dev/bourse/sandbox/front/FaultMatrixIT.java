@@ -1,0 +1,430 @@
+package dev.bourse.sandbox.front;
+
+import static dev.bourse.sandbox.front.FaultedProgram.BROKEN;
+import static dev.bourse.sandbox.front.FaultedProgram.SYMBOL;
+import static dev.bourse.sandbox.front.FaultedProgram.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.time.Clock;
+import dev.bourse.sandbox.Sandbox;
+import dev.bourse.sandbox.SandboxOptions;
+import dev.bourse.sandbox.fault.ClientProtocol;
+import dev.bourse.sandbox.fault.FaultScript;
+import dev.bourse.sandbox.fault.Transcript;
+import dev.bourse.sandbox.fault.TranscriptEntry;
+import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
+import dev.bourse.sandbox.market.DrivenMarket;
+import dev.bourse.sandbox.scenario.SandboxScenario;
+import dev.bourse.sandbox.scenario.SandboxTrader;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Each fault over each protocol, as a program sees it. A lasting fault is set to an hour and ended by the test, so that
+ * nothing depends on the speed of the machine.
+ */
+@ParameterizedClass
+@EnumSource(names = {"BINANCE_REST", "BINANCE_SOCKET", "BOURSE_REST", "BOURSE_SOCKET"})
+class FaultMatrixIT {
+    private static final String FILL = "\"x\":\"TRADE\"|\"event\":\"executed\"|\\|150=F\\|";
+    private static final String BOOK = "depthUpdate|\"type\":\"change\"|\\|35=X\\|";
+    private static final String OPEN = "\"status\":\"(NEW|new|open)\"|\\|39=0\\|";
+    private static final String FILLED = "\"status\":\"(FILLED|filled)\"|\\|39=2\\|";
+    private static final int OTHER_ACCOUNT = 1;
+    private static final Map<ClientProtocol, FaultedProgram> PROGRAMS = new EnumMap<>(ClientProtocol.class);
+    private static Vertx vertx;
+    private static Sandbox sandbox;
+
+    private final ClientProtocol protocol;
+    private final FaultedProgram program;
+    private final String id = newId();
+
+    FaultMatrixIT(ClientProtocol protocol) {
+        this.protocol = protocol;
+        SandboxTrader trader = sandbox.traders().stream()
+                .filter(each -> each.name().equals(protocol.word()))
+                .findAny()
+                .orElseThrow();
+        boolean byRest = !protocol.hasReports();
+        program = PROGRAMS.computeIfAbsent(protocol, _ -> switch (protocol) {
+            case FIX -> new FaultedFixProgram(sandbox, trader);
+            case BOURSE_REST, BOURSE_SOCKET -> new FaultedJsonProgram.OfBourse(vertx, sandbox, trader, byRest);
+            default -> new FaultedJsonProgram.OfBinance(vertx, sandbox, trader, byRest);
+        });
+    }
+
+    @BeforeAll
+    static void start() {
+        vertx = Vertx.vertx();
+        sandbox = await(Sandbox.start(SandboxOptions.DEFAULTS
+                .withEmptyMarket()
+                .withPaused(true)
+                .withScenario(SandboxScenario.parse("test", """
+                traders: [{name: other}, {name: binance-rest}, {name: binance-socket},
+                          {name: bourse-rest}, {name: bourse-socket}, {name: fix}]
+                """))));
+    }
+
+    @AfterAll
+    static void stop() {
+        PROGRAMS.values().forEach(FaultedProgram::close);
+        await(vertx.close());
+        await(sandbox.stop());
+    }
+
+    @BeforeEach
+    void connect() {
+        program.connect();
+        program.forget();
+    }
+
+    @AfterEach
+    void theProgramCanTradeAgain() {
+        script("");
+        program.connect();
+        passAnotherOrder();
+        await(sandbox.market()
+                .call(market -> market.send(market.writer().cancelAllOfInstrument(0, market.instrument(SYMBOL)))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lost-answer,1", "lost-request,0"})
+    void aTimeoutDoesNotTellWhetherTheOrderWasExecuted(String fault, int open) {
+        script("{'fault':'" + fault + "','duration':'1ms'}");
+
+        Future<String> answer = program.buy(id, "99.00");
+
+        awaitFired();
+        if (protocol == ClientProtocol.FIX) {
+            await(program.query(id));
+            assertThat(answer.isComplete()).isFalse();
+        } else {
+            assertThat(await(answer)).contains("\"status\":504", word("-1007", "unknown-outcome", ""));
+        }
+        assertThat(openOrders()).isEqualTo(open);
+    }
+
+    @Test
+    void aTimeoutCanHaveNoAnswerAtAll() {
+        script("{'fault':'lost-answer','ending':'silence'}");
+
+        Future<String> answer = program.buy(id, "99.00");
+
+        awaitFired();
+        assertThat(await(program.query(id))).containsPattern(OPEN);
+        assertThat(answer.isComplete()).isFalse();
+    }
+
+    @Test
+    void aRefusedRequestSucceedsWhenItIsRepeated() {
+        script("{'fault':'refusal'},{'fault':'refusal','on':'cancel'}");
+
+        assertThat(await(program.buy(id, "99.00"))).contains(word("-1001", "overloaded", "|150=8|"));
+        assertThat(await(program.buy(id, "99.00"))).containsPattern(OPEN);
+        assertThat(await(program.cancel(id))).contains(word("-1001", "overloaded", "|35=9|"));
+        assertThat(openOrders()).isOne();
+        await(program.cancel(id));
+        assertThat(openOrders()).isZero();
+    }
+
+    @Test
+    void aFillArrivesBeforeAnAnswerThatCallsTheOrderNew() {
+        script("{'fault':'fill-before-answer','duration':'1h'}");
+
+        Future<String> answer = program.buy(id, "99.00");
+
+        program.awaitReceived(1, FILL, id);
+        assertThat(answer.isComplete()).isFalse();
+        script("");
+        assertThat(await(answer)).containsPattern(OPEN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cancel", "replace"})
+    void aFillCrossesARequestEvenDeepInTheBook(String request) {
+        other(Side.BUY, 99_00);
+        other(Side.BUY, 60_00);
+        await(program.buy(id, "60.00"));
+        other(Side.BUY, 60_00);
+        script("{'fault':'fill-crosses-" + request + "'}");
+
+        String answer = await(request.equals("cancel") ? program.cancel(id) : program.replace(id, "61.00"));
+
+        assertThat(answer).contains(word("-2011", "unknown-order", "|35=9|"));
+        assertThat(await(program.query(id))).containsPattern(FILLED);
+        assertThat(count(market -> market.view().openOrders()))
+                .as("the order behind it")
+                .isOne();
+    }
+
+    @Test
+    void aRestingOrderIsPartlyFilledInPieces() {
+        script("{'fault':'fill-in-pieces','pieces':4}");
+
+        await(program.buy(id, "99.00"));
+
+        program.awaitReceived(4, FILL, id);
+        assertThat(await(program.query(id)))
+                .contains(word("\"executedQty\":\"10", "\"filledQuantity\":\"10", "|14=10|"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 50})
+    void anOrderThatTakesIsFilledInPiecesWhateverTheSpread(int spread) {
+        other(Side.SELL, 100_00);
+        other(Side.BUY, 100_00 - spread);
+        script("{'fault':'fill-in-pieces','pieces':4}");
+
+        await(program.buy(id, "100.00"));
+
+        program.awaitReceived(5, FILL, id);
+        awaitFired();
+        assertThat(openOrders()).isZero();
+        assertThat(count(market -> market.view().openOrders(market.house()))).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"late-report", "stream-silence"})
+    void aReportIsHeldBackAndThenArrives(String fault) {
+        fillWith("{'fault':'" + fault + "','on':'fill','duration':'1h'}");
+
+        if (fault.equals("late-report") && program instanceof FaultedJsonProgram.OfBinance) {
+            passAnotherOrder();
+        }
+        assertThat(program.received(FILL, id)).isEmpty();
+        script("");
+
+        program.awaitReceived(1, FILL, id);
+        assertThat(handlingsOfFill()).containsExactly(Handling.DELAYED, Handling.DELIVERED);
+    }
+
+    @Test
+    void aReportIsDoubled() {
+        fillWith("{'fault':'doubled-report'}");
+
+        List<String> both = program.awaitReceived(2, FILL, id);
+
+        assertThat(both.getLast()).contains(word(both.getFirst(), both.getFirst(), "|97=Y|"));
+        assertThat(handlingsOfFill()).containsExactly(Handling.DELIVERED, Handling.REPEATED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"missing-report", "stream-close"})
+    void aLostReportComesBackOnlyInFix(String fault) {
+        fillWith("{'fault':'" + fault + "','on':'fill'}");
+        if (fault.equals("stream-close")) {
+            program.awaitReceived(1, BROKEN);
+            program.connect();
+        }
+
+        passAnotherOrder();
+
+        assertThat(program.received(FILL, id))
+                .hasSize(protocol == ClientProtocol.FIX ? 1 : 0)
+                .allMatch(report -> report.contains("|43=Y|"));
+        assertThat(await(program.query(id))).containsPattern(FILLED);
+    }
+
+    @Test
+    void aMarketStreamHasAGap() {
+        other(Side.BUY, 91_01);
+        program.awaitReceived(1, BOOK, "91\\.01");
+        script("{'fault':'stream-gap'}");
+
+        other(Side.BUY, 91_02);
+        awaitFired();
+        other(Side.BUY, 91_03);
+        passAnotherOrder();
+        other(Side.BUY, 91_04);
+
+        program.awaitReceived(1, BOOK, "91\\.04");
+        assertThat(program.received(BOOK, "91\\.02")).isEmpty();
+    }
+
+    @Test
+    void anAnswerIsStaleOnce() {
+        script("{'fault':'stale-answer'}");
+        await(program.buy(id, "99.00"));
+        await(program.query(id));
+        await(program.query(id));
+        other(Side.SELL, 99_00);
+        program.awaitReceived(1, FILL, id);
+
+        assertThat(await(program.query(id))).containsPattern(OPEN);
+        assertThat(await(program.query(id))).containsPattern(FILLED);
+    }
+
+    @Test
+    void aRateLimitLastsAndSaysHowLong() {
+        script("{'fault':'rate-limit','duration':'1h'}");
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(await(program.buy(id, "99.00")))
+                    .contains(
+                            word("-1003", "\"status\":429", "too-many-requests"),
+                            word("retryAfter", "retryAfter", "Wait for"));
+        }
+        assertThat(openOrders()).isZero();
+    }
+
+    @Test
+    void aWrongClockRefusesTimestamps() {
+        script("{'fault':'wrong-clock','on':'request','duration':'1h'}");
+
+        String answer = await(
+                program instanceof FaultedJsonProgram.OfBourse own && !own.byRest
+                        ? own.logIn()
+                        : program.buy(id, "99.00"));
+
+        assertThat(answer + program.received()).contains(word("-1021", "invalid-signature", "|373=10|"));
+        if (program instanceof FaultedJsonProgram.OfBinance binance) {
+            String time =
+                    await(binance.rest("GET", "/api/v3/time", Map.of(), "")).replaceAll(".*:|}", "");
+            binance.clockOffsetMillis = Long.parseLong(time) - Clock.SYSTEM.millis();
+            assertThat(await(program.buy(id, "99.00")))
+                    .as("with the venue's time")
+                    .containsPattern(OPEN);
+            binance.clockOffsetMillis = 0;
+        }
+    }
+
+    @Test
+    void maintenanceIsAnnouncedAndExecutesNothing() {
+        script("{'fault':'maintenance','duration':'1h'}");
+
+        assertThat(await(program.buy(id, "99.00")))
+                .contains(word("-1008", "exchange-unavailable", "exchange-unavailable"));
+
+        reconnect();
+        assertThat(program.received(word("serverShutdown", "with 1001", "58=maintenance")))
+                .isNotEmpty();
+        assertThat(openOrders()).isZero();
+    }
+
+    @Test
+    void aFailoverBreaksAllConnectionsAfterTheOrderIsExecuted() {
+        script("{'fault':'failover','duration':'1h'}");
+
+        assertThat(await(program.buy(id, "99.00"))).isEqualTo(BROKEN);
+
+        reconnect();
+        assertThat(await(program.query(id))).containsPattern(OPEN);
+    }
+
+    @Test
+    void aHaltRefusesOrders() {
+        script("{'fault':'halt','duration':'1h'}");
+
+        assertThat(await(program.buy(id, "99.00"))).containsPattern("(?i)closed|halted");
+    }
+
+    @Test
+    void aJumpOfThePriceFillsTheOrdersInItsWay() {
+        other(Side.BUY, 100_00);
+        await(program.buy(newId(), "100.01"));
+        other(Side.SELL, 100_01);
+        await(program.buy(id, "96.00"));
+        script("{'fault':'price-jump','on':'cancel','percent':-5}");
+
+        await(program.cancel(id));
+
+        program.awaitReceived(1, FILL, id);
+    }
+
+    private static String newId() {
+        return UUID.randomUUID().toString();
+    }
+
+    private String word(String binance, String bourse, String fix) {
+        return protocol == ClientProtocol.FIX
+                ? fix
+                : program instanceof FaultedJsonProgram.OfBinance ? binance : bourse;
+    }
+
+    private void script(String items) {
+        await(sandbox.front()
+                .inject(
+                        protocol.word(),
+                        FaultScript.read(new JsonArray("[" + items.replace('\'', '"') + "]").getList())));
+    }
+
+    private Transcript transcript() {
+        return await(sandbox.front().transcript(protocol.word()));
+    }
+
+    private void awaitFired() {
+        Eventually.equal(1, () -> transcript().fired().size());
+    }
+
+    private List<Handling> handlingsOfFill() {
+        return transcript().entries().stream()
+                .flatMap(entry -> entry instanceof TranscriptEntry.Reported sent
+                                && sent.report().isFill()
+                                && sent.report().clientOrderId().equals(id)
+                        ? Stream.of(sent.handling())
+                        : Stream.empty())
+                .toList();
+    }
+
+    private void fillWith(String fault) {
+        await(program.buy(id, "99.00"));
+        script(fault);
+        other(Side.SELL, 99_00);
+        awaitFired();
+    }
+
+    /** All that was sent before its report has then arrived. */
+    private void passAnotherOrder() {
+        String another = newId();
+        assertThat(await(program.buy(another, "10.00"))).containsPattern(OPEN);
+        program.awaitReceived(1, "\"event\"|\\|35=8\\|", another);
+    }
+
+    private void reconnect() {
+        program.awaitReceived(protocol == ClientProtocol.FIX ? 1 : 2, BROKEN);
+        script("");
+        program.connect();
+    }
+
+    private long openOrders() {
+        return count(market -> market.view().openOrders(program.trader.account()));
+    }
+
+    private static long count(Function<DrivenMarket, Number> counter) {
+        return await(sandbox.market().call(counter)).longValue();
+    }
+
+    private static void other(Side side, long ticks) {
+        await(sandbox.market().call(market -> {
+            market.writer()
+                    .place(0, OTHER_ACCOUNT, market.instrument(SYMBOL))
+                    .side(side)
+                    .timeInForce(TimeInForce.GTC)
+                    .price(ticks)
+                    .quantity(20);
+            market.execute(CommandWriter.PLACE);
+            return true;
+        }));
+    }
+}
