@@ -158,7 +158,7 @@ final class FullPartitionsIT {
         Node failing = new Node(
                 node.name(),
                 node.vertx(),
-                node.hazelcast(),
+                node.member(),
                 node.ownership(),
                 node.logs(),
                 node.news(),

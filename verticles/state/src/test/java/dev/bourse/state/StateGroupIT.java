@@ -143,7 +143,7 @@ class StateGroupIT {
         Node other = new Node(
                 "other",
                 node.vertx(),
-                node.hazelcast(),
+                node.member(),
                 instruments,
                 node.logs(),
                 node.news(),

@@ -11,6 +11,7 @@ import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.telemetry.Counter;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.web.bridge.Bridge;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.chart.Charts;
@@ -24,6 +25,7 @@ import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.HistoryQueries;
 import dev.bourse.web.observe.OwnerQueries;
 import dev.bourse.web.proxy.ApiProxy;
+import dev.bourse.web.proxy.SandboxRun;
 import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.proxy.Upstreams;
 import dev.bourse.web.rest.AnalysisApi;
@@ -65,6 +67,7 @@ public final class WebServer extends VerticleBase {
     private final Node node;
     private final WebOptions options;
     private final Upstreams upstreams;
+    private final Clock marketClock;
     private final ConflatingBuffer updates;
     private final Runnable onInstrumentsAdded;
     private final MarketView market = new MarketView();
@@ -95,6 +98,7 @@ public final class WebServer extends VerticleBase {
         this.node = node;
         this.options = options;
         this.upstreams = localUpstreams.except(options.upstreams());
+        this.marketClock = upstreams.sandbox().map(SandboxRun::clock).orElse(node.clock());
         this.updates = updates;
         this.news = news;
         this.chatOptions = chatOptions;
@@ -110,7 +114,7 @@ public final class WebServer extends VerticleBase {
                 options.frameInterval().toMillis(),
                 HEARTBEAT_MILLIS,
                 options.clientTimeout().toMillis(),
-                STALE_MILLIS);
+                upstreams.sandbox().isPresent() ? Long.MAX_VALUE : STALE_MILLIS);
         this.clients = new BrowserClients(market, signals, sortedRowsCache, charts, options.maxCharts(), timing);
         Counter cut = node.telemetry().counter("web.cut", "sockets closed by the server", "reason", "evicted");
         this.guard = new ConnectionGuard(
@@ -233,6 +237,11 @@ public final class WebServer extends VerticleBase {
                 .simulation()
                 .ifPresent(simulation -> configuration.put(
                         "featured", simulation.companies().getFirst().symbol()));
+        upstreams
+                .sandbox()
+                .ifPresent(run -> configuration.put(
+                        "sandbox",
+                        JsonObject.of("run", run.id(), "time", run.clock().millis())));
         upstreams.notice().ifPresent(notice -> configuration.put("notice", notice));
         context.response()
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
@@ -256,7 +265,7 @@ public final class WebServer extends VerticleBase {
             setInstruments(universe);
         }
         updates.drainTo(market, signals);
-        clients.tick(node.clock().monotonicMillis(), node.clock().millis());
+        clients.tick(node.clock().monotonicMillis(), marketClock.millis());
         stream.sendSignals();
     }
 

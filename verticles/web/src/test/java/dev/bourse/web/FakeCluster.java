@@ -119,7 +119,7 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
         return new Node(
                 "test",
                 vertx,
-                none,
+                Optional.of(none),
                 new NoGroups(PARTITIONS),
                 Logs.none(),
                 SharedTexts.NONE,

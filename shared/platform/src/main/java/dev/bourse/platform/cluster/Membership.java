@@ -273,7 +273,7 @@ public final class Membership {
         Node node = new Node(
                 identity.name(),
                 vertx,
-                hazelcast,
+                Optional.of(hazelcast),
                 ownership,
                 Logs.of(vertx, hazelcast, logs, clock, behind::isEmpty),
                 new HazelcastTexts(vertx, hazelcast.getMap("bourse.news")),

@@ -9,13 +9,14 @@ import dev.bourse.platform.partition.Partitions;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
+import java.util.Optional;
 
 /**
  * The services that a process provides to its groups.
  *
  * @param name the name of the process in logs and in the cluster
  * @param vertx the Vert.x of the cluster, whose event bus can send batches
- * @param hazelcast the Hazelcast member
+ * @param member the Hazelcast member, which a {@link LocalNode} lacks
  * @param ownership the owners of partitions
  * @param logs the replay logs and checkpoints
  * @param news the news items
@@ -27,7 +28,7 @@ import io.vertx.core.Vertx;
 public record Node(
         String name,
         Vertx vertx,
-        HazelcastInstance hazelcast,
+        Optional<HazelcastInstance> member,
         Ownership ownership,
         Logs logs,
         SharedTexts news,
@@ -35,6 +36,11 @@ public record Node(
         InstrumentRegistry instruments,
         Telemetry telemetry,
         Clock clock) {
+
+    /** The Hazelcast member, for what works only in a cluster. */
+    public HazelcastInstance hazelcast() {
+        return member.orElseThrow(() -> new IllegalStateException(name + " is no member of a cluster"));
+    }
 
     /** The partitions of the instruments, the same on all members. */
     public Partitions partitions() {

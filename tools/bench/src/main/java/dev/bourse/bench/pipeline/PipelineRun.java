@@ -2,12 +2,17 @@ package dev.bourse.bench.pipeline;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.bourse.classification.ClassificationGroup;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.Batch;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.LocalNode;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.partition.Partitions;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.state.StateGroup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -20,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
 
 /** Deploys the stages and feeds them. Used by one thread. */
@@ -72,7 +78,10 @@ final class PipelineRun implements AutoCloseable {
     /** @param outputs gets the batches of the last stage, unless that is classification */
     PipelineRun(Plan plan, Map<String, String> values, Consumer<Batch> outputs) {
         this.plan = plan;
-        this.node = LocalNode.of(vertx, telemetry, PARTITIONS, plan.instruments());
+        Universe instruments = Universe.of(IntStream.range(0, plan.instruments())
+                .mapToObj(id -> new Instrument(id, "S" + id, 2, 0, 1, 1, 10_000))
+                .toList());
+        this.node = LocalNode.of("bench", vertx, new Partitions(PARTITIONS), instruments, telemetry, Clock.SYSTEM);
         List<Future<?>> deployed = new ArrayList<>();
         Settings settings = Settings.of(values);
         // Groups are deployed one after another. Otherwise all verticles of a group could get the same event loop, and

@@ -1,6 +1,5 @@
 package dev.bourse.data.feed;
 
-import com.hazelcast.core.HazelcastInstance;
 import dev.bourse.data.exchange.ExchangeTick;
 import dev.bourse.data.exchange.ExchangeTrades;
 import dev.bourse.data.exchange.OutputCounters;
@@ -11,6 +10,7 @@ import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.state.Timelines;
+import dev.bourse.market.instrument.ExchangeListing;
 import dev.bourse.platform.config.Settings;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ public final class ExchangeFeed implements Feed {
         throw new IllegalStateException("the exchange feed is not configured");
     };
     private long historyMillis;
+    private boolean skipsOldTrades = true;
     private @Nullable FeedContext context;
     private volatile @Nullable ExchangeOutputReader reading;
     private volatile @Nullable OutputCounters counters;
@@ -91,6 +93,13 @@ public final class ExchangeFeed implements Feed {
         this.sources = sources;
     }
 
+    /** Reads trades of any age, for an exchange whose time is not that of this machine. */
+    public static ExchangeFeed ofAllTrades(FollowedOutputs.Source outputs) {
+        ExchangeFeed feed = new ExchangeFeed(settings -> outputs);
+        feed.skipsOldTrades = false;
+        return feed;
+    }
+
     @Override
     public String name() {
         return NAME;
@@ -112,16 +121,13 @@ public final class ExchangeFeed implements Feed {
     @Override
     public Future<Void> start(FeedContext feedContext) {
         context = feedContext;
-        HazelcastInstance cluster = feedContext.node().hazelcast();
+        Map<Integer, Integer> assets = listing(feedContext, LISTING.getFirst());
+        Map<Integer, ExchangeListing> listed = listing(feedContext, LISTING.getLast());
         OutputCounters outputs = new OutputCounters(new RecordCounters(feedContext.rejections()));
         counters = outputs;
         ExchangeOutputReader reader = new ExchangeOutputReader(
                 source,
-                () -> new ExchangeTrades(
-                        feedContext.instruments(),
-                        cluster.getMap(LISTING.getFirst()),
-                        cluster.getMap(LISTING.getLast()),
-                        outputs),
+                () -> new ExchangeTrades(feedContext.instruments(), assets, listed, outputs),
                 feedContext.node().clock(),
                 () -> feedContext.context().runOnContext(ready -> pump()));
         reading = reader;
@@ -135,11 +141,20 @@ public final class ExchangeFeed implements Feed {
         return Future.succeededFuture();
     }
 
+    private static <V> Map<Integer, V> listing(FeedContext of, String name) {
+        return of.node()
+                .member()
+                .<Map<Integer, V>>map(cluster -> cluster.getMap(name))
+                .orElseGet(ConcurrentHashMap::new);
+    }
+
     @Override
     public Future<Void> acquire(int partition, Optional<FeedPosition> after) {
         FeedContext active = started();
         ExchangePosition position = after.map(ExchangePosition::of).orElse(ExchangePosition.START);
-        long since = position.output() > 0 ? 0 : active.node().clock().millis() - historyMillis;
+        long since = position.output() > 0 || !skipsOldTrades
+                ? 0
+                : active.node().clock().millis() - historyMillis;
         if (joining.isEmpty()) {
             gather(active, 0, 1);
         }

@@ -83,6 +83,11 @@ public final class ApiProxy {
         Optional<Origin> origin = upstreams.origin(upstream);
         if (origin.isPresent()) {
             forward(context, upstream.group(), origin.get());
+        } else if (upstreams.sandbox().isPresent()) {
+            Responses.fail(
+                    context,
+                    Problem.of(
+                            ErrorCode.NOT_CONFIGURED, "A sandbox keeps no records, so it has no " + upstream.group()));
         } else {
             Responses.fail(
                     context,

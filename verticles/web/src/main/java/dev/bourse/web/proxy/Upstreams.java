@@ -34,6 +34,11 @@ public interface Upstreams {
         return Optional.empty();
     }
 
+    /** Present if the market is that of a sandbox. */
+    default Optional<SandboxRun> sandbox() {
+        return Optional.empty();
+    }
+
     /** These groups, but with the given addresses for some of them. */
     default Upstreams except(Map<Upstream, Origin> named) {
         Upstreams others = this;
@@ -61,6 +66,11 @@ public interface Upstreams {
             @Override
             public Optional<Simulation> simulation() {
                 return others.simulation();
+            }
+
+            @Override
+            public Optional<SandboxRun> sandbox() {
+                return others.sandbox();
             }
         };
     }
