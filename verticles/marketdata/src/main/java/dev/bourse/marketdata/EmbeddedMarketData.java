@@ -90,6 +90,14 @@ public final class EmbeddedMarketData extends VerticleBase {
         return port;
     }
 
+    /** Runs a query on the model's thread. Thread-safe. */
+    public <T> Future<T> ask(Function<MarketModel, T> query) {
+        Promise<T> answer = Promise.promise();
+        return Objects.requireNonNull(market).reader().ask(query, answer::complete, answer::fail)
+                ? answer.future()
+                : Future.failedFuture(Problem.of(ErrorCode.OVERLOADED));
+    }
+
     /** Completes when requests are answered from a market that has this output. Thread-safe. */
     public Future<Void> publish(long output) {
         Promise<Void> done = Promise.promise();

@@ -2,6 +2,7 @@ package dev.bourse.sandbox;
 
 import dev.bourse.binance.BinanceDoor;
 import dev.bourse.binance.BinanceOptions;
+import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.EmbeddedGateway;
 import dev.bourse.gateway.GatewayOptions;
 import dev.bourse.gateway.memory.MemoryStores;
@@ -22,10 +23,12 @@ import dev.bourse.sandbox.market.MarketBlueprint;
 import dev.bourse.sandbox.market.MarketCourse;
 import dev.bourse.sandbox.market.MarketPace;
 import dev.bourse.sandbox.market.SandboxMarket;
+import dev.bourse.sandbox.page.SandboxPage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -38,6 +41,8 @@ final class Generation implements Backends {
     private final SandboxMarket market;
     private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
     private final Deque<Supplier<Future<Void>>> stops = new ArrayDeque<>();
+    private final Map<Door, Future<Integer>> demanded = new EnumMap<>(Door.class);
+    private boolean stopping;
     private @Nullable EmbeddedGateway gateway;
     private @Nullable EmbeddedMarketData marketData;
     private int binancePort;
@@ -46,16 +51,18 @@ final class Generation implements Backends {
     record Shared(
             Vertx vertx,
             MarketBlueprint blueprint,
+            boolean page,
             GatewayOptions gateway,
             Contract gatewayContract,
             Settings marketData,
             Contract marketDataContract) {
 
         /** Blocks. */
-        static Shared of(Vertx vertx, MarketBlueprint blueprint) {
+        static Shared of(Vertx vertx, MarketBlueprint blueprint, boolean page) {
             return new Shared(
                     vertx,
                     blueprint,
+                    page,
                     EmbeddedGateway.options(Map.of("gateway.kept-orders", "50000", "gateway.kept-events", "200000")),
                     Contract.of(Contract.readAll(), GatewayApi.GROUP),
                     Settings.of(Map.of(
@@ -140,7 +147,11 @@ final class Generation implements Backends {
             case BINARY -> Future.succeededFuture(gateway().binaryPort());
             case MARKETDATA -> Future.succeededFuture(marketData().port());
             case BINANCE -> Future.succeededFuture(binancePort);
-            case FIX, PAGE -> Future.failedFuture(Problem.of(ErrorCode.UNKNOWN_PATH));
+            case FIX -> onDemand(door, this::startFix);
+            case PAGE ->
+                shared.page()
+                        ? onDemand(door, this::startPage)
+                        : Future.failedFuture(Problem.of(ErrorCode.UNKNOWN_PATH));
         };
     }
 
@@ -149,8 +160,32 @@ final class Generation implements Backends {
         return new HouseFaults(market);
     }
 
+    /** Starts a door for its first client, so that all others pay for it neither with time nor with memory. */
+    private synchronized Future<Integer> onDemand(Door door, Supplier<Future<Integer>> start) {
+        return stopping
+                ? Future.failedFuture(Problem.of(ErrorCode.UNAVAILABLE, "The sandbox was reset, restored or stopped"))
+                : demanded.computeIfAbsent(door, _ -> start.get());
+    }
+
+    private Future<Integer> startFix() {
+        FixGroup fix = new FixGroup(gateway().parts());
+        Settings settings = Settings.of(
+                Map.of("fix.port", "0", "calendar", shared.blueprint().calendarSetting()));
+        Future<Integer> port = fix.deploy(Clock.SYSTEM, telemetry, settings).map(_ -> fix.port());
+        stops.push(() -> port.transform(_ -> fix.stop().mapEmpty()));
+        return port;
+    }
+
+    private Future<Integer> startPage() {
+        SandboxPage page = new SandboxPage(market, gateway(), marketData());
+        Future<Integer> port = page.start(Map.of("calendar", shared.blueprint().calendarSetting()));
+        stops.push(() -> port.transform(_ -> page.stop()));
+        return port;
+    }
+
     /** Stops the groups in the reverse order of their start, even if one fails. */
-    Future<Void> stop() {
+    synchronized Future<Void> stop() {
+        stopping = true;
         Supplier<Future<Void>> step = stops.poll();
         if (step == null) {
             market.close();

@@ -75,7 +75,9 @@ public final class Sandbox implements SandboxControl {
         this.options = options;
         this.context = context;
         shared = Generation.Shared.of(
-                context.owner(), new MarketBlueprint(options.scenario(), options.others(), this::credential));
+                context.owner(),
+                new MarketBlueprint(options.scenario(), options.others(), this::credential),
+                options.page());
         users = new MemoryStores(random).addOperator(OPERATOR);
         traders().forEach(each -> users.addTrader(each.name(), each.account(), each.key(), each.secret()));
         token = options.scenario().token().orElseGet(this::credential);

@@ -1,6 +1,5 @@
 package dev.bourse.web;
 
-import com.hazelcast.core.HazelcastInstance;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentChange;
@@ -38,7 +37,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -115,11 +113,11 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
     }
 
     Node node() {
-        HazelcastInstance none = absent(HazelcastInstance.class);
+
         return new Node(
                 "test",
                 vertx,
-                Optional.of(none),
+                Optional.empty(),
                 new NoGroups(PARTITIONS),
                 Logs.none(),
                 SharedTexts.NONE,
@@ -341,12 +339,5 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
     @Override
     public Health health() {
         return health;
-    }
-
-    private static <T> T absent(Class<T> type) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, given) -> {
-                    throw new UnsupportedOperationException(method + " is not a part of these tests");
-                }));
     }
 }

@@ -21,6 +21,7 @@ final class Packages {
             "sandbox",
             "sandbox.control",
             "sandbox.market",
+            "sandbox.page",
             "sandbox.scenario",
             "exchange",
             "exchange.access",

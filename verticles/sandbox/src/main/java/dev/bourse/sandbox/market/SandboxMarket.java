@@ -47,8 +47,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class SandboxMarket implements Exchange, FollowedOutputs.Source, AutoCloseable {
 
+    /** Readers can go back by so many outputs. */
+    public static final int STORED_OUTPUTS = 50_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(SandboxMarket.class);
-    private static final int STORED_OUTPUTS = 50_000;
+
     private static final int MAX_UNREAD_OUTPUTS = 4_096;
     private static final int MAX_WAITING = 4_096;
     private static final int STORED_HEADLINES = 100;

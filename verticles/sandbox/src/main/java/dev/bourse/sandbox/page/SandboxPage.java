@@ -1,0 +1,146 @@
+package dev.bourse.sandbox.page;
+
+import dev.bourse.classification.ClassificationGroup;
+import dev.bourse.data.DataGroup;
+import dev.bourse.data.feed.ExchangeFeed;
+import dev.bourse.gateway.EmbeddedGateway;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.marketdata.EmbeddedMarketData;
+import dev.bourse.platform.bus.CandleRequest;
+import dev.bourse.platform.cluster.LocalNode;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.launch.DedicatedVertx;
+import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.partition.Partitions;
+import dev.bourse.platform.telemetry.PrometheusTelemetry;
+import dev.bourse.platform.time.Clock;
+import dev.bourse.sandbox.market.SandboxMarket;
+import dev.bourse.simulator.Headline;
+import dev.bourse.state.StateGroup;
+import dev.bourse.web.WebGroup;
+import dev.bourse.web.news.NewsItem;
+import dev.bourse.web.proxy.SandboxRun;
+import dev.bourse.web.proxy.Simulation;
+import dev.bourse.web.proxy.Upstream;
+import dev.bourse.web.proxy.Upstreams;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The groups web, classification, state and data for one market, on a node without a cluster. They have a Vert.x of
+ * their own, so that a browser does not delay an order. Thread-safe.
+ */
+public final class SandboxPage {
+    private static final String NAME = "analysis";
+    private static final int WORKERS = 2;
+    private static final Map<String, String> SETTINGS =
+            Map.of("market.simulated", "true", "web.port", "0", "web.chart-interval", "250ms", "state.bars", "1s:600");
+
+    private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
+    private final Vertx vertx = DedicatedVertx.start(NAME, WORKERS);
+    private final Node node = LocalNode.of(NAME, vertx, new Partitions(1), Universe.EMPTY, telemetry, Clock.SYSTEM);
+    private final SandboxMarket market;
+    private final EarlierCandles candles;
+    private final RecentOutputs outputs;
+    private final WebGroup web;
+    private final List<Group> groups;
+    private long headlines;
+
+    /** Nothing runs before {@link #start}. */
+    public SandboxPage(SandboxMarket market, EmbeddedGateway gateway, EmbeddedMarketData marketData) {
+        this.market = market;
+        candles = new EarlierCandles(marketData, market.limits().calendar());
+        outputs = new RecentOutputs(market);
+        SandboxRun run = new SandboxRun(UUID.randomUUID().toString(), () -> market.now() * 1_000);
+        web = new WebGroup(new OwnUpstreams(gateway, marketData.port(), market.simulation(), run));
+        // There are no logs to catch up from, so the ticks begin when all others listen.
+        groups = List.of(
+                new StateGroup(),
+                new ClassificationGroup(),
+                web,
+                new DataGroup(settings -> Optional.of(ExchangeFeed.ofAllTrades(outputs))));
+    }
+
+    /**
+     * Returns the port on loopback, once the analysis has read the trades so far.
+     *
+     * @param ofMarket settings such as the calendar
+     */
+    public Future<Integer> start(Map<String, String> ofMarket) {
+        return Future.future(started -> vertx.runOnContext(own -> deploy(ofMarket)
+                .compose(deployed -> market.onNews(this::publish))
+                .compose(told -> outputs.read())
+                .map(read -> web.port())
+                .onComplete(started)));
+    }
+
+    private Future<?> deploy(Map<String, String> ofMarket) {
+        Map<String, String> all = new HashMap<>(SETTINGS);
+        all.putAll(ofMarket);
+        Settings settings = Settings.of(all);
+        Future<?> deployed = vertx.eventBus()
+                .consumer(CandleRequest.ADDRESS, candles::answer)
+                .completion();
+        for (Group group : groups) {
+            deployed = deployed.compose(before -> group.deploy(node, settings));
+        }
+        return deployed;
+    }
+
+    private void publish(Headline headline) {
+        new NewsItem(
+                        "simulation",
+                        String.valueOf(++headlines),
+                        headline.time(),
+                        headline.symbols(),
+                        headline.text(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        /* simulated= */ true)
+                .storeIn(node.news());
+    }
+
+    /** Closes the port and ends all threads, also after a start that has failed. */
+    public Future<Void> stop() {
+        return Future.join(groups.stream().<Future<?>>map(Group::stop).toList())
+                .transform(stopped -> vertx.close())
+                .onComplete(closed -> telemetry.close());
+    }
+
+    private record OwnUpstreams(EmbeddedGateway gateway, int marketDataPort, Simulation invented, SandboxRun run)
+            implements Upstreams {
+        @Override
+        public Optional<Origin> origin(Upstream upstream) {
+            return switch (upstream) {
+                case GATEWAY -> gateway.endpoint().origin();
+                case MARKETDATA ->
+                    Origin.of("http://" + new HostPort(gateway.endpoint().host(), marketDataPort));
+                case REPORTING, HISTORY -> Optional.empty();
+            };
+        }
+
+        @Override
+        public Optional<SessionSource> sessions() {
+            return Optional.of(gateway::ended);
+        }
+
+        @Override
+        public Optional<Simulation> simulation() {
+            return Optional.of(invented);
+        }
+
+        @Override
+        public Optional<SandboxRun> sandbox() {
+            return Optional.of(run);
+        }
+    }
+}
