@@ -37,7 +37,11 @@ publish(() => ({
 mountStatus(byId('status'));
 void loadServices().then(start);
 
-function start(): void {
+async function start(): Promise<void> {
+  const { sandbox } = configuration.value;
+  if (sandbox !== undefined) {
+    (await import('./sandbox/sandbox.ts')).mountSandbox(sandbox);
+  }
   followAddress();
   watchAlerts();
   mountSummary(byId('summary'));
@@ -53,7 +57,10 @@ function start(): void {
 }
 
 function offeredPanels(): readonly PanelType[] {
-  return PANELS.filter(({ needs }) => needs === undefined || configuration.value[needs]);
+  const offered = configuration.value;
+  return PANELS.filter(
+    ({ needs, needsServers }) => (needs === undefined || offered[needs]) && !(needsServers && offered.sandbox),
+  );
 }
 
 function showLayouts(workspace: Workspace): Layouts {

@@ -117,6 +117,7 @@ export const PANELS: readonly PanelType[] = [
     title: 'Cluster',
     group: 'Operator',
     needs: 'trading',
+    needsServers: true,
     load: () => import('./system/cluster-panel.ts'),
   },
   {
@@ -124,6 +125,7 @@ export const PANELS: readonly PanelType[] = [
     title: 'Latency',
     group: 'Operator',
     needs: 'trading',
+    needsServers: true,
     load: () => import('./system/latency-panel.ts'),
   },
   {
@@ -131,6 +133,7 @@ export const PANELS: readonly PanelType[] = [
     title: 'Queues',
     group: 'Operator',
     needs: 'trading',
+    needsServers: true,
     load: () => import('./system/queues-panel.ts'),
   },
 
@@ -140,6 +143,7 @@ export const PANELS: readonly PanelType[] = [
     title: 'Reports',
     group: 'Trading',
     needs: 'trading',
+    needsServers: true,
     load: () => import('./reports/reports-panel.ts'),
   },
   { id: 'keys', title: 'API keys', group: 'Trading', needs: 'trading', load: () => import('./keys/keys-panel.ts') },
@@ -190,6 +194,7 @@ export const PANELS: readonly PanelType[] = [
     title: 'Amend trades',
     group: 'Operator',
     needs: 'trading',
+    needsServers: true,
     load: () => import('./admin/trades/trades-panel.ts'),
   },
   {
@@ -218,6 +223,7 @@ export const PANELS: readonly PanelType[] = [
     title: 'Configuration',
     group: 'Operator',
     needs: 'trading',
+    needsServers: true,
     load: () => import('./admin/configuration/configuration-panel.ts'),
   },
 ];

@@ -24,6 +24,8 @@ export interface Configuration {
   readonly featured?: string;
   /** A text that all users must see, such as the time of a restored exchange. */
   readonly notice?: string;
+  /** Present in a sandbox. Each reset or restore begins another run. The market's time is in milliseconds. */
+  readonly sandbox?: { readonly run: string; readonly time: number };
 }
 
 export async function fetchConfiguration(): Promise<Configuration> {

@@ -18,6 +18,7 @@ import {
   type Schema,
 } from '../../../clients/typescript/src/bourse.ts';
 import { Emitter, type Value } from '../kit/value.ts';
+import { marketTime } from '../market-time.ts';
 import { Blotter, MOST_EXECUTIONS, MOST_ORDERS } from './blotter.ts';
 import { withFees, type TradedInstrument } from './fees.ts';
 import type { SessionStore } from './session-store.ts';
@@ -220,7 +221,7 @@ export class AccountStore extends Store {
 
   /** Loads the last executions of 24 hours. The pages begin with the oldest one. */
   private async newestExecutions(): Promise<Schema<'Executions'>> {
-    const startTime = Date.now() * 1_000 - DAY_MICROS;
+    const startTime = marketTime() * 1_000 - DAY_MICROS;
     let executions: readonly Execution[] = [];
     for (let after = '0'; ;) {
       const page = await this.bourse.call('GET', pathOf('/v1/execution', { startTime, after, limit: PAGE }));

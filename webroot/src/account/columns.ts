@@ -4,6 +4,7 @@ import type { NewOrder } from '../../../clients/typescript/src/bourse.ts';
 import { formatDecimal } from '../format/number.ts';
 import { formatClock, formatDate } from '../format/time.ts';
 import type { Column } from '../kit/table.ts';
+import { marketTime } from '../market-time.ts';
 import { sideOf } from './order-text.ts';
 
 export const SYMBOL: Column<{ readonly symbol: string }> = { title: 'Symbol', text: (row) => row.symbol };
@@ -27,7 +28,7 @@ export function numberColumn<Row>(
 export function timeColumn<Row>(microsOf: (row: Row) => number): Column<Row> {
   const cell = (row: Row): unknown => {
     const time = microsOf(row) / 1_000;
-    const date = formatDate(time) === formatDate(Date.now()) ? '' : `${formatDate(time)} `;
+    const date = formatDate(time) === formatDate(marketTime()) ? '' : `${formatDate(time)} `;
     return html`<span class="number quiet">${date}${formatClock(time)}</span>`;
   };
   return { title: 'Time', text: (row) => new Date(microsOf(row) / 1_000).toISOString(), cell };

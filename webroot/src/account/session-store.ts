@@ -50,6 +50,15 @@ export class SessionStore extends Store {
     this.enter('in');
   }
 
+  /** Takes up a session that another call has put into the cookie. */
+  async signInByCookie(): Promise<void> {
+    this.session.forget();
+    this.state = 'restoring';
+    this.hasEnded = false;
+    this.changed();
+    await this.restore(this.session.epoch);
+  }
+
   /** Signs out at once. Fails if the server could not end the session. */
   async signOut(): Promise<void> {
     const ended = this.session.signOut();

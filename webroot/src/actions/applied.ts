@@ -1,6 +1,7 @@
 import { pathOf } from '../../../clients/typescript/src/bourse.ts';
 import { poll } from '../kit/schedule.ts';
 import { Emitter, Value, type Readable } from '../kit/value.ts';
+import { marketTime } from '../market-time.ts';
 import { server } from '../rest.ts';
 import { inPresentTerms, newestTime, presentSymbol, type Action, type Priced } from './terms.ts';
 
@@ -40,7 +41,7 @@ export async function loadActions(): Promise<void> {
 
 /** The time for a price that the user sets now. It is after all known splits, even if the browser's clock is late. */
 export function pricingTime(): number {
-  return Math.max(Date.now(), newestTime(known.value));
+  return Math.max(marketTime(), newestTime(known.value));
 }
 
 /** Gives the items of a list their present symbols and prices, now and after each change. */

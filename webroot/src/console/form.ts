@@ -107,14 +107,18 @@ export function formButton(form: Form, label = form.action): TemplateResult {
   </button>`;
 }
 
-/** Shows secrets that the server returns only once. */
-export function showSecrets(title: string, secrets: Values): Promise<void> {
+/** Shows secrets to copy. Usually the server returns them only once. */
+export function showSecrets(
+  title: string,
+  secrets: Values,
+  text = 'Copy this now. It cannot be shown again.',
+): Promise<void> {
   const select = (event: Event): void => (event.target as HTMLInputElement).select();
   return openDialog(
     title,
     (close) =>
       html`<div class="stack console-form">
-        <p>Copy this now. It cannot be shown again.</p>
+        <p>${text}</p>
         ${Object.entries(secrets).map(([label, secret]) => field(label, html`<input readonly .value=${secret} @focus=${select} />`))}
         <div class="actions"><button type="button" class="button primary" @click=${() => close()}>Done</button></div>
       </div>`,

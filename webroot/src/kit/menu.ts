@@ -39,7 +39,7 @@ export function openMenu(event: Event, groups: Readonly<Record<string, readonly 
     return key.key === 'Tab' ? close() : focusByArrow(key);
   });
   menu.addEventListener('toggle', ({ newState }) => newState === 'closed' && menu.remove());
-  (anchor.closest('dialog, main, header, footer') ?? document.body).append(menu);
+  (anchor.closest('dialog, main, header, aside, footer') ?? document.body).append(menu);
   menu.showPopover();
   const { left, bottom } = anchor.getBoundingClientRect();
   menu.style.left = `${Math.min(left, innerWidth - menu.offsetWidth - MARGIN)}px`;

@@ -5,6 +5,7 @@ import { segments } from '../kit/controls.ts';
 import { holding, holdRows } from '../kit/hold.ts';
 import { poll } from '../kit/schedule.ts';
 import { during, Value } from '../kit/value.ts';
+import { marketTime } from '../market-time.ts';
 import { fetchNews, type NewsItem } from '../rest.ts';
 import { showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
@@ -86,7 +87,7 @@ function row({ vendor, time, symbols, headline, summary, url, simulated }: NewsI
       ${symbols.map(button)}
       <span class="gap"></span>
       <span class="quiet">${simulated ? 'Simulated' : vendor}</span>
-      <span class="number quiet" title="${formatMinute(time)} UTC">${formatRecent(time, Date.now())}</span>
+      <span class="number quiet" title="${formatMinute(time)} UTC">${formatRecent(time, marketTime())}</span>
     </div>
     <p>
       ${url === undefined ? headline : html`<a href=${url} target="_blank" rel="noopener noreferrer">${headline}</a>`}

@@ -1,3 +1,4 @@
+import { pathOf } from '../../../clients/typescript/src/bourse.ts';
 import { showAccount } from '../account/account-panel.ts';
 import { numberColumn, SIDE, SYMBOL, timeColumn } from '../account/columns.ts';
 import { trading } from '../account/trading.ts';
@@ -13,6 +14,10 @@ export function mount(panel: Panel): void {
     empty: 'No fills.',
     key: (fill) => fill.sequence,
     recent: () => trading.account.fills,
+    remembered: async (query) => {
+      const page = await trading.bourse.call('GET', pathOf('/v1/execution', query));
+      return { ...page, rows: page.executions };
+    },
     activate: (fill) => panel.select(fill.symbol),
     columns: [
       timeColumn((fill) => fill.time),

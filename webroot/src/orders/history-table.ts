@@ -7,11 +7,13 @@ import { saveFile } from '../kit/download.ts';
 import { toCsv } from '../kit/table-rows.ts';
 import { DataTable, type TableOptions } from '../kit/table.ts';
 import { toast } from '../kit/toast.ts';
+import { configuration } from '../shell/services.ts';
 import {
   matches,
   NO_FILTER,
   queryOf,
   readHistory,
+  readRemembered,
   type HistoryFilter,
   type HistoryPage,
   type HistoryRow,
@@ -30,6 +32,8 @@ export interface HistoryOptions<Row> extends TableOptions<Row> {
   readonly report: 'orders' | 'trades';
   /** Rows that the page knows before the report has them. */
   recent?(): readonly Row[];
+  /** A page of the rows that the gateway remembers. A sandbox has only those. */
+  remembered(query: Query): Promise<HistoryPage<Row>>;
 }
 
 /** A report of the account as a table. The server applies the filter, so it covers the whole history. */
@@ -88,6 +92,9 @@ export class HistoryTable<Row extends HistoryRow> {
   }
 
   private read(count: number): Promise<HistoryPage<Row>> {
+    if (configuration.value.sandbox !== undefined) {
+      return readRemembered(this.options.remembered, this.filter, count);
+    }
     const page = (query: Query): Promise<HistoryPage<Row>> =>
       bourse.call('GET', pathOf(`/v1/reports/${this.options.report}`, query)) as Promise<unknown> as Promise<
         HistoryPage<Row>

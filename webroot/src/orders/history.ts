@@ -3,6 +3,7 @@ import type { Query } from '../../../clients/typescript/src/bourse.ts';
 
 const DAY_MICROS = 86_400_000_000;
 const PAGE = 10_000;
+const GATEWAY_PAGE = 1_000;
 
 export interface HistoryRow {
   readonly symbol: string;
@@ -37,6 +38,21 @@ export function queryOf({ symbol, from, to }: HistoryFilter): {
 export function matches(row: HistoryRow, filter: HistoryFilter): boolean {
   const { symbol = row.symbol, startTime = 0, endTime = Infinity } = queryOf(filter);
   return row.symbol === symbol && row.time >= startTime && row.time < endTime;
+}
+
+/** Reads the newest rows of a list of the gateway, whose pages begin with the oldest. */
+export async function readRemembered<Row extends HistoryRow>(
+  read: (query: Query) => Promise<HistoryPage<Row>>,
+  filter: HistoryFilter,
+  count: number,
+): Promise<HistoryPage<Row>> {
+  const rows: Row[] = [];
+  let page: HistoryPage<Row> | undefined;
+  do {
+    page = await read({ after: page?.next, limit: GATEWAY_PAGE });
+    rows.push(...page.rows.filter((row) => matches(row, filter)));
+  } while (page.next !== undefined);
+  return { rows: rows.slice(-count).reverse(), sequence: page.sequence, ...(rows.length > count && { next: 'older' }) };
 }
 
 /** Reads the newest rows, up to `count`. */

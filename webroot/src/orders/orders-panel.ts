@@ -1,5 +1,5 @@
 import { html, nothing } from 'lit';
-import type { OpenOrder, Schema } from '../../../clients/typescript/src/bourse.ts';
+import { pathOf, type OpenOrder, type Schema } from '../../../clients/typescript/src/bourse.ts';
 import { showAccount } from '../account/account-panel.ts';
 import { filled } from '../account/blotter.ts';
 import { numberColumn, SIDE, SYMBOL, timeColumn } from '../account/columns.ts';
@@ -16,7 +16,7 @@ import { HistoryTable, UPDATE_EVERY } from './history-table.ts';
 const { session, account, orders } = trading;
 
 /** A row of GET /v1/reports/orders. */
-type ReportedOrder = Schema<'ReportedOrder'>;
+type ReportedOrder = Omit<Schema<'ReportedOrder'>, 'account'>;
 
 /** The buttons come first, so that they are in view in a narrow panel. */
 const OPEN: readonly Column<OpenOrder>[] = [
@@ -97,6 +97,10 @@ export function mount(panel: Panel): void {
   const history = new HistoryTable<ReportedOrder>({
     label: 'Order history',
     report: 'orders',
+    remembered: async (query) => {
+      const page = await trading.bourse.call('GET', pathOf('/v1/orders', { ...query, status: 'all' }));
+      return { ...page, rows: page.orders.map((order) => ({ ...order, orderId: order.id, time: order.creationTime })) };
+    },
     columns: HISTORY,
     key: (order) => order.orderId,
     empty: 'No orders.',

@@ -2,8 +2,11 @@ import { html, render } from 'lit';
 import { stored } from '../kit/storage.ts';
 import type { Configuration } from '../rest.ts';
 
-/** Three tips, until the user dismisses them. They cover nothing and do not take the focus. */
-export function mountTips(root: HTMLElement, { demo, trading }: Configuration): void {
+/**
+ * Three tips, until the user dismisses them. They cover nothing and do not take the focus.
+ * A sandbox has its bar in their place.
+ */
+export function mountTips(root: HTMLElement, { demo, trading, sandbox }: Configuration): void {
   const seen = stored('tips-seen', false);
   const start = demo ? '“Try it” gives you play money.' : 'Sign in, then click a price.';
   const second = trading
@@ -18,5 +21,5 @@ export function mountTips(root: HTMLElement, { demo, trading }: Configuration): 
       <button type="button" class="button" @click=${() => seen.set(true)}>Got it</button>`,
     root,
   );
-  seen.watch((isSeen) => (root.hidden = isSeen));
+  seen.watch((isSeen) => (root.hidden = isSeen || sandbox !== undefined));
 }

@@ -14,6 +14,7 @@ import { registrationButton } from '../account/sign-in-dialog.ts';
 import { isZero } from '../format/decimal.ts';
 import { formatDecimal } from '../format/number.ts';
 import { closeOn, onNextFrame, poll } from '../kit/schedule.ts';
+import { marketTime } from '../market-time.ts';
 import { markets } from '../market/markets.ts';
 import { decimalText } from '../market/scaled.ts';
 import type { Panel, PanelStatus, PickedPrice } from '../workspace/panel.ts';
@@ -99,7 +100,7 @@ class Ticket {
   /** The order of the draft, if it has no faults. */
   private get order(): NewOrder | undefined {
     const { instrument, draft } = this;
-    const isValid = instrument !== undefined && Object.keys(check(draft, instrument, Date.now())).length === 0;
+    const isValid = instrument !== undefined && Object.keys(check(draft, instrument, marketTime())).length === 0;
     return isValid ? orderOf(draft, instrument.symbol) : undefined;
   }
 
@@ -156,7 +157,7 @@ class Ticket {
       field in FIELDS && has(field as Field, this.draft)
         ? this.showFaults({ [field]: message })
         : this.showFaults({}, message);
-    this.showFaults(check(draft, instrument, Date.now()));
+    this.showFaults(check(draft, instrument, marketTime()));
     if (Object.keys(this.faults).length === 0) {
       void this.send(() => orders.place(orderOf(draft, instrument.symbol), { failed }));
     }

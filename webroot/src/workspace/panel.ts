@@ -10,6 +10,8 @@ export interface PanelType {
   readonly linked?: boolean;
   /** A service without which the panel is not offered. */
   readonly needs?: 'trading' | 'orderBooks';
+  /** The panel shows the cluster or its databases, which a sandbox does not have. */
+  readonly needsServers?: boolean;
   /** A key that opens and focuses the panel. */
   readonly key?: string;
   load(): Promise<{ mount(panel: Panel): void }>;

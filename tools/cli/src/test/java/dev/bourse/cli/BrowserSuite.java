@@ -30,11 +30,14 @@ final class BrowserSuite {
     private static final String SUFFIX = ".test.ts";
     /** Stops all trading, so it runs alone and last. */
     private static final String WHOLE_MARKET = "whole-market";
+    /** Needs a sandbox in place of a whole Bourse. */
+    private static final String SANDBOX = "sandbox";
     /** Chromiums at a time. One works while the other one waits for a timer of the page. */
     private static final int LANES = 2;
 
     private static final long TIMEOUT_MINUTES = 25;
 
+    private final String logs;
     private final Map<String, String> environment;
     private final Map<String, Result> results = new LinkedHashMap<>();
 
@@ -64,8 +67,19 @@ final class BrowserSuite {
     }
 
     BrowserSuite(String address, Path operatorPassword) {
-        environment = Map.of(
-                "BOURSE_SERVER", address, "BOURSE_PASSWORD_FILE", operatorPassword.toString(), "BOURSE_PATIENCE", "45");
+        this("browser-tests-", address, "BOURSE_PASSWORD_FILE", operatorPassword.toString());
+    }
+
+    private BrowserSuite(String logs, String address, String credential, String value) {
+        this.logs = logs;
+        environment = Map.of("BOURSE_SERVER", address, credential, value, "BOURSE_PATIENCE", "45");
+    }
+
+    /** Runs the tests of a paused sandbox. Blocks. */
+    static Stream<DynamicTest> runInSandbox(String address, String token) throws IOException, InterruptedException {
+        BrowserSuite suite = new BrowserSuite("browser-tests-sandbox-", address, "BOURSE_SANDBOX_TOKEN", token);
+        suite.run(List.of(SANDBOX), 1);
+        return suite.results.values().stream().map(Result::asTest);
     }
 
     /** Runs the compiled tests. Blocks until the last one has ended. */
@@ -73,7 +87,9 @@ final class BrowserSuite {
         try (Stream<Path> folder = Files.list(WEBROOT.resolve("test/browser"))) {
             run(
                     folder.map(file -> file.getFileName().toString())
-                            .filter(name -> name.endsWith(SUFFIX) && !name.startsWith(WHOLE_MARKET))
+                            .filter(name -> name.endsWith(SUFFIX)
+                                    && !name.startsWith(WHOLE_MARKET)
+                                    && !name.startsWith(SANDBOX))
                             .map(name -> name.replace(SUFFIX, ""))
                             .sorted()
                             .toList(),
@@ -114,8 +130,8 @@ final class BrowserSuite {
         }
     }
 
-    private static Path file(int lane, String extension) {
-        return WEBROOT.resolve("target/browser-tests-" + lane + "." + extension).toAbsolutePath();
+    private Path file(int lane, String extension) {
+        return WEBROOT.resolve("target/" + logs + lane + "." + extension).toAbsolutePath();
     }
 
     private ChildProcess start(int lane, List<String> files) throws IOException {

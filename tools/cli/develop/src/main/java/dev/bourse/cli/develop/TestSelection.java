@@ -97,7 +97,7 @@ final class TestSelection {
     String mavenArguments() {
         boolean releases = hasIntegrationTests() && modules.contains("tools/release");
         // The browser tests, which an IT of tools/cli starts, are compiled with the page's own tests.
-        boolean page = modules.contains("webroot") || selects("LiveMarketIT");
+        boolean page = modules.contains("webroot") || selects("LiveMarketIT") || selects("SandboxBrowserIT");
         return "-pl %s -am -Dtest=%s -Dsurefire.failIfNoSpecifiedTests=false -Dpage-tests.skip=%s %s %s"
                 .formatted(
                         String.join(",", modules),

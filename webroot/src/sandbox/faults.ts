@@ -1,0 +1,125 @@
+import { html } from 'lit';
+import { pathOf } from '../../../clients/typescript/src/bourse.ts';
+import { attempt, openForm, type Form } from '../console/form.ts';
+import { filled, wordText } from '../console/values.ts';
+import { formatMillis } from '../format/time.ts';
+import { openDialog } from '../kit/dialog.ts';
+import type { MenuItem } from '../kit/menu.ts';
+import { toast } from '../kit/toast.ts';
+import { Value } from '../kit/value.ts';
+import { control, state, watchedTrader } from './control.ts';
+
+interface Fault {
+  readonly fault: string;
+  readonly on: string;
+  readonly nth: number;
+}
+
+interface FiredFault extends Fault {
+  /** On the wall clock, in microseconds. */
+  readonly time: number;
+  readonly phrase: string;
+}
+
+const KINDS = [
+  'lost-answer',
+  'lost-request',
+  'refusal',
+  'fill-before-answer',
+  'fill-crosses-cancel',
+  'fill-crosses-replace',
+  'fill-in-pieces',
+  'late-report',
+  'doubled-report',
+  'missing-report',
+  'stream-gap',
+  'stream-silence',
+  'stream-close',
+  'stale-answer',
+  'rate-limit',
+  'wrong-clock',
+  'maintenance',
+  'halt',
+  'price-jump',
+  'failover',
+];
+
+/** The faults that the watched trader has met, oldest first. */
+export const fired = new Value<readonly FiredFault[]>([]);
+
+export async function refreshFaults(): Promise<void> {
+  if (state.value !== undefined) {
+    const answer = await control('GET', pathOf('/faults', { trader: watchedTrader(state.value) }));
+    fired.set((answer as { fired: FiredFault[] }).fired);
+  }
+}
+
+export function faultsMenu(trader: string): Record<string, readonly MenuItem[]> {
+  const clear = async (): Promise<void> => {
+    await control('DELETE', pathOf('/faults', { trader }));
+    toast(`${trader} has no faults now.`, 'success');
+  };
+  return {
+    [`Faults of ${trader}`]: [
+      { label: 'Arm a fault…', run: () => openForm(byKind(trader)) },
+      { label: 'Arm the faults of a seed…', run: () => openForm(bySeed(trader)) },
+      { label: 'Show those that fired…', run: () => showFired(trader) },
+      { label: 'Remove all', run: () => attempt(clear()) },
+    ],
+  };
+}
+
+function byKind(trader: string): Form {
+  return {
+    ...arming(trader),
+    title: 'Arm a fault',
+    inputs: [
+      { name: 'fault', label: 'Fault', options: KINDS },
+      {
+        name: 'nth',
+        label: 'At which occasion',
+        value: '1',
+        hint: '1 is the next order, cancel or report that it applies to.',
+      },
+      { name: 'duration', label: 'Duration', optional: true, hint: 'For a fault that lasts, such as 5s.' },
+    ],
+    submit: (values) => control('POST', '/faults', { trader, script: [filled(values)] }),
+  };
+}
+
+function bySeed(trader: string): Form {
+  return {
+    ...arming(trader),
+    title: 'Arm the faults of a seed',
+    inputs: [{ name: 'seed', label: 'Seed', value: '1', hint: 'The same seed always gives the same faults.' }],
+    submit: ({ seed }) => control('POST', '/faults', { trader, seed }),
+  };
+}
+
+function arming(trader: string): Pick<Form, 'text' | 'action' | 'next'> {
+  return {
+    text: `This replaces the faults of ${trader}. Only programs meet them, so the page still shows the truth.`,
+    action: 'Arm',
+    next: (answer) => {
+      const armed = (answer as { script: Fault[] }).script.map(
+        ({ fault, on, nth }) => `${wordText(fault)} at ${on} ${nth}.`,
+      );
+      toast(`Armed: ${armed.join(' ')}`, 'success');
+    },
+  };
+}
+
+async function showFired(trader: string): Promise<void> {
+  const closed = new AbortController();
+  let redraw = (): void => {};
+  fired.watch(() => redraw(), closed.signal);
+  await openDialog(`Faults that ${trader} has met`, (_, update) => {
+    redraw = update;
+    return fired.value.length === 0
+      ? html`<p>None has fired yet.</p>`
+      : html`<ol class="sandbox-faults">
+          ${fired.value.map(({ time, fault, phrase }) => html`<li><span class="number quiet">${formatMillis(Math.floor(time / 1_000))}</span> <b>${wordText(fault)}:</b> ${phrase}</li>`)}
+        </ol>`;
+  });
+  closed.abort();
+}

@@ -1,0 +1,60 @@
+import { trading } from '../account/trading.ts';
+import { attempt } from '../console/form.ts';
+import { byId } from '../kit/dom.ts';
+import { poll } from '../kit/schedule.ts';
+import { toast } from '../kit/toast.ts';
+import { takeMarketTimeFrom } from '../market-time.ts';
+import { fetchConfiguration, type Configuration } from '../rest.ts';
+import { feed } from '../shell/services.ts';
+import { mountBar } from './bar.ts';
+import { refresh, state, unlock } from './control.ts';
+import { refreshFaults } from './faults.ts';
+
+const REFRESH_EVERY = 500;
+/** Has the id of the focused element while the page loads again. */
+const RELOADED = 'bourse.sandbox-reloaded';
+
+/** Lets the page follow and drive a sandbox. Call it before anything else reads the address. */
+export function mountSandbox({ run, time }: NonNullable<Configuration['sandbox']>): void {
+  takeMarketTimeFrom(() => Math.max(time, feed.time, Math.floor((state.value?.time ?? 0) / 1_000)));
+  // It may have asked for the fills of the browser's day already.
+  trading.account.reload();
+  const bar = document.createElement('aside');
+  byId('workspace').before(bar);
+  mountBar(bar);
+  takeToken();
+  addEventListener('hashchange', takeToken);
+  poll(REFRESH_EVERY, () => (document.hidden ? undefined : follow(run)), new AbortController().signal);
+  attempt(refresh().then(resumeAfterReload));
+}
+
+/** A fragment reaches no server and no log. It leaves the address at once, so that nobody copies it by mistake. */
+function takeToken(): void {
+  const given = /^#token=(.+)/.exec(location.hash)?.[1];
+  if (given !== undefined) {
+    history.replaceState(null, '', location.pathname + location.search);
+    attempt(unlock(given));
+  }
+}
+
+/** After a reset, every price, order and sequence number that the page knows is void, so it loads again. */
+async function follow(run: string): Promise<void> {
+  if ((await fetchConfiguration()).sandbox?.run === run) {
+    await refresh();
+    await refreshFaults();
+  } else {
+    sessionStorage.setItem(RELOADED, document.activeElement?.id ?? '');
+    location.reload();
+    // Another reload would cancel this one.
+    await new Promise(() => {});
+  }
+}
+
+function resumeAfterReload(): void {
+  const focused = sessionStorage.getItem(RELOADED);
+  if (focused !== null) {
+    sessionStorage.removeItem(RELOADED);
+    document.getElementById(focused)?.focus();
+    toast('The sandbox was reset or restored.');
+  }
+}

@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import type { Locator, Page } from 'playwright-core';
+import { Bourse } from '../../../clients/typescript/src/bourse.ts';
+import { clipped, expect, NARROW, open, SERVER, violations } from './harness/index.ts';
+
+const TOKEN = process.env['BOURSE_SANDBOX_TOKEN'];
+const BID = { symbol: 'BTCUSDT', side: 'buy', orderType: 'limit', price: '1234.56', quantity: '0.1' } as const;
+
+describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKEN is not set' }, () => {
+  it('is driven by the keyboard, and shows what a program does', async () => {
+    const bot = await reset();
+    const { page } = await open({ path: `?panels=orders,news#token=${TOKEN}` });
+    const clock = page.getByRole('timer');
+    const orders = page.locator('[data-panel=orders]');
+    await expect(page.getByTestId('trade-user')).toHaveText('alice');
+    await expect(page).toHaveURL(/#BTCUSDT$/);
+
+    await button(page, 'Step +10s').press('Enter');
+    await expect(clock).toHaveText('2025-01-06 15:00:10 UTC');
+    await expect(page.getByTestId('clock')).toHaveText('15:00:10 UTC');
+    await submit(page, 'Saves', 'Save the market…', { Name: 'early' });
+    await submit(page, 'Market', 'Publish news…', { Headline: 'A whale wakes up' });
+    await expect(page.locator('[data-panel=news]')).toContainText('A whale wakes up');
+
+    await submit(page, 'Faults', 'Arm a fault…', { 'At which occasion': '1' });
+    await assert.rejects(bot.call('POST', '/v1/order', BID), { code: 'unknown-outcome' });
+    await expect(orders).toContainText('1,234.56');
+    await choose(page, 'Faults 1 fired', 'Show those that fired…');
+    await expect(page.getByRole('dialog')).toContainText('timed out but was executed');
+    assert.deepEqual(await violations(page, 'dialog'), []);
+    await page.keyboard.press('Escape');
+    await orders.getByRole('radio', { name: 'History' }).press('Enter');
+    await expect(orders.getByLabel('Order history').first()).toContainText('1,234.56');
+
+    await button(page, 'Step +1s').press('Enter');
+    await expect(clock).toContainText('15:00:11');
+    await choose(page, 'Saves', 'early');
+    await Promise.all([page.waitForEvent('load'), page.keyboard.press('Enter')]);
+    await expect(clock).toContainText('15:00:10');
+    await expect(orders).toContainText('No open orders.');
+    await expect(page.getByTestId('trade-user')).toHaveText('alice');
+    await expect(page.getByTestId('connection')).toHaveText('Live');
+
+    assert.deepEqual(await violations(page, '.sandbox-bar'), []);
+    await page.setViewportSize(NARROW);
+    assert.deepEqual(await clipped(page, '.sandbox-bar'), []);
+  });
+
+  it('can be watched but not driven without its token', async () => {
+    const { page } = await open({ path: '?panels=watchlist#token=wrong' });
+
+    await expect(page.getByTestId('toast')).toHaveText('This is not the token of this sandbox.');
+    await expect(page.locator('[data-panel=watchlist]')).toContainText('BTCUSDT');
+    await expect(page.locator('.sandbox-bar button')).toHaveText(['Enter the token']);
+  });
+});
+
+/** Returns a program with the key of the first trader. */
+async function reset(): Promise<Bourse> {
+  const answer = await fetch(`${SERVER}/v1/sandbox/reset`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${TOKEN}` },
+  });
+  const [{ key, secret }] = ((await answer.json()) as { traders: [{ key: string; secret: string }] }).traders;
+  return new Bourse(SERVER, { key, secret });
+}
+
+function button(page: Page, name: string): Locator {
+  return page.getByRole('complementary', { name: 'Sandbox' }).getByRole('button', { name, exact: true });
+}
+
+async function choose(page: Page, menu: string, item: string): Promise<void> {
+  await button(page, menu).press('Enter');
+  await page.getByRole('menuitem', { name: item }).press('Enter');
+}
+
+async function submit(page: Page, menu: string, item: string, values: Record<string, string>): Promise<void> {
+  await choose(page, menu, item);
+  for (const [label, value] of Object.entries(values)) {
+    await page.getByRole('dialog').getByLabel(label).fill(value);
+  }
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog')).toBeHidden();
+}
