@@ -35,6 +35,7 @@ paths:
     post:
       operationId: pause
       summary: Stops the market's time. Orders are still served
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}}
       responses:
         '200': {$ref: '#/components/responses/State'}
         default: {$ref: '#/components/responses/Problem'}
@@ -42,6 +43,7 @@ paths:
     post:
       operationId: resume
       summary: Lets the market's time pass again
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}}
       responses:
         '200': {$ref: '#/components/responses/State'}
         default: {$ref: '#/components/responses/Problem'}
@@ -83,6 +85,7 @@ paths:
     post:
       operationId: open
       summary: Runs to the end of the next opening auction
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}}
       responses:
         '200': {$ref: '#/components/responses/State'}
         default: {$ref: '#/components/responses/Problem'}
@@ -90,6 +93,7 @@ paths:
     post:
       operationId: close
       summary: Runs to the end of the next closing auction
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}}
       responses:
         '200': {$ref: '#/components/responses/State'}
         default: {$ref: '#/components/responses/Problem'}
@@ -317,6 +321,7 @@ components:
         application/problem+json:
           schema: {type: object}
   schemas:
+    NoFields: {type: object, additionalProperties: false, properties: {}}
     Script:
       description: a list of faults, each an object as in docs/guides/faults.md
       type: array

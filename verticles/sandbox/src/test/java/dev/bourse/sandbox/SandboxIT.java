@@ -150,7 +150,7 @@ class SandboxIT {
 
     @Test
     void aWrongValueIsNamedAndChangesNothing() {
-        List<JsonObject> before = List.of(drive("pause", ""), read(BOOK), read("/v1/account"));
+        List<JsonObject> before = List.of(drive("pause", "{}"), read(BOOK), read("/v1/account"));
         """
         step duration {'duration':'25h'}
         step duration {'duration':5}

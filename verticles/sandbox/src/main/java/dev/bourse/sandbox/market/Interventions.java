@@ -37,6 +37,7 @@ final class Interventions {
     /** Each of the most traders can have this of an asset, in its smallest units. */
     private static final long MAX_BALANCE = Money.MAX / 64;
 
+    private static final int MAX_RISE = 100;
     private static final BigDecimal LOWEST_PERCENT = new BigDecimal("-90");
     private static final BigDecimal HIGHEST_PERCENT = new BigDecimal("1000");
 
@@ -156,12 +157,27 @@ final class Interventions {
                 .multiply(BigDecimal.valueOf(price(instrument)))
                 .longValue();
         long target = book.grid().ceil(Math.max(1, moved));
+        requireAffordable(symbol, percent, target);
         int band = book.guard().band();
         int collar = book.guard().collar();
         market.execute(writer.setPriceBands(0, instrument, 0, 0, target));
         market.shock(instrument, percent);
         tradeUpTo(instrument, percent.signum() > 0, target);
         market.execute(writer.setPriceBands(0, instrument, band, collar, CommandWriter.KEEP));
+    }
+
+    /** Much higher prices would be beyond the money of the crowd and the house. */
+    private void requireAffordable(String symbol, BigDecimal percent, long target) {
+        if (percent.signum() > 0
+                && market.blueprint().instruments().stream()
+                        .anyMatch(listed ->
+                                listed.symbol().equals(symbol) && target / MAX_RISE > listed.referencePrice())) {
+            throw Problem.of(
+                            ErrorCode.INVALID_FIELD,
+                            "percent is " + percent.toPlainString() + ", allowed is a rise to " + MAX_RISE
+                                    + " times the first price")
+                    .field("percent");
+        }
     }
 
     private void tradeUpTo(int instrument, boolean rises, long target) {
