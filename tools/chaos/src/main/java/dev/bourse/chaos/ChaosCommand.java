@@ -87,7 +87,7 @@ public final class ChaosCommand implements Callable<Integer> {
                         FixScenario.all().stream().map(FixScenario::name),
                         SiteLoss.NAMES.stream(),
                         ExchangeScenario.all().stream().map(ExchangeScenario::name),
-                        Stream.of(UpgradeScenario.NAME))
+                        Stream.of(UpgradeScenario.NAME, BotPair.SCENARIO))
                 .flatMap(names -> names)
                 .toList();
         static final List<String> SIMULATIONS =
@@ -129,6 +129,7 @@ public final class ChaosCommand implements Callable<Integer> {
         for (String name : SiteLoss.NAMES) {
             good &= !names.contains(name) || SiteLoss.run(name, HEAP_MEGABYTES, folder, out::println);
         }
+        good &= !names.contains(BotPair.SCENARIO) || BotPair.runAll(seed, folder, out::println);
         ExchangeSuite exchange = new ExchangeSuite(HEAP_MEGABYTES, folder, orders, seed);
         good &= !names.contains(UpgradeScenario.NAME)
                 || UpgradeScenario.run(exchange, Optional.ofNullable(from), out::println);

@@ -8,6 +8,7 @@ import dev.bourse.cli.backup.RestoreCommand;
 import dev.bourse.cli.backup.VerifyCommand;
 import dev.bourse.cli.cluster.RunsGroups;
 import dev.bourse.cli.configure.ConfigCommand;
+import dev.bourse.cli.crashtest.CrashTestCommand;
 import dev.bourse.cli.develop.Develop;
 import dev.bourse.cli.history.HistoryCommand;
 import dev.bourse.cli.inspect.InspectCommand;
@@ -68,6 +69,7 @@ public final class Bourse implements Runnable {
                             MulticastCommand.class,
                             EngineCommand.class,
                             TradeCommand.class,
+                            CrashTestCommand.class,
                             SqlCommand.class,
                             HistoryCommand.class,
                             ReportCommand.class)),

@@ -14,6 +14,7 @@ final class Packages {
             "bench..",
             "chaos..",
             "cli..",
+            "crashtest",
             "standalone..",
             "sandbox.front",
             // Reads durations as the settings have them.
@@ -201,6 +202,10 @@ final class Packages {
         "dev.bourse.chaos.ScenarioRun",
         "dev.bourse.chaos.Observer",
         "dev.bourse.chaos.ReplayedVenues",
+        // The threads of a crash test, each of which follows one run.
+        "dev.bourse.crashtest.SandboxPool",
+        "dev.bourse.crashtest.TestedProcess",
+        "dev.bourse.cli.crashtest.WatchedRun",
         // The thread that reads a file, which cannot continue without the instrument.
         "dev.bourse.data.feed.RegistryInstruments",
         // The main thread of a command, while the previous states are classified.

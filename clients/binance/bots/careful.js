@@ -1,0 +1,70 @@
+// Ways to ask, place and cancel that survive every fault. A bot with a mistake departs from them in one place.
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { errors, exchange, SYMBOL } from './venue.js';
+
+export const pause = () => sleep(100);
+export const isOpen = (order) => order.status === 'open';
+
+/** Timeouts, rate limits, maintenance, a wrong clock and halts pass. Any other error is the bot's own. */
+const passes = (error) => error instanceof errors.OperationFailed || /Market is closed/.test(error.message);
+
+/** Repeats a call until it works. This is safe only if it does no harm when it is executed twice. */
+export async function retry(call) {
+  for (;;) {
+    try {
+      return await call();
+    } catch (error) {
+      if (!passes(error)) throw error;
+      await pause();
+    }
+  }
+}
+
+export function ignoreNotFound(error) {
+  if (!(error instanceof errors.OrderNotFound)) throw error;
+}
+
+export const lastPrice = async () => (await retry(() => exchange.fetchTicker(SYMBOL))).last;
+export const refresh = (order) => retry(() => exchange.fetchOrder(order.id, SYMBOL));
+
+/** Places an order exactly once: it has an id of ours, by which we look for it before each further attempt. */
+export function place(side, amount, price, clientOrderId = randomUUID()) {
+  let attempts = 0;
+  const find = () => exchange.fetchOrder(undefined, SYMBOL, { clientOrderId }).catch(ignoreNotFound);
+  const send = () => exchange.createOrder(SYMBOL, price ? 'limit' : 'market', side, amount, price, { clientOrderId });
+  return retry(async () => {
+    try {
+      return (attempts++ > 0 && (await find())) || (await send());
+    } catch (error) {
+      // Then "not found" was a stale answer, and we look again.
+      throw /Duplicate order/.test(error.message) ? new errors.OperationFailed(error.message) : error;
+    }
+  });
+}
+
+/** Asks until an order has ended. That state is final, so it cannot be stale. */
+export async function ended(order) {
+  while (isOpen((order = await refresh(order)))) await pause();
+  return order;
+}
+
+/** Cancels an order and returns its final state, which says how much has traded after all. */
+export async function cancel(order) {
+  return (await retry(() => exchange.cancelOrder(order.id, SYMBOL).catch(ignoreNotFound))) ?? ended(order);
+}
+
+/** Passes on each execution report as it comes, and connects again when the stream breaks. */
+export async function onReport(listener) {
+  const handle = exchange.handleOrderUpdate;
+  exchange.handleOrderUpdate = (client, report) => {
+    handle.call(exchange, client, report);
+    queueMicrotask(() => listener(exchange.parseWsOrder(report), Number(report.l)));
+  };
+  await retry(() => exchange.authenticate());
+  (async () => {
+    for (;;) await exchange.watchOrders(SYMBOL).catch(pause);
+  })();
+}
+
+await retry(() => exchange.loadMarkets(true));

@@ -1,0 +1,15 @@
+// Buys in three equal slices, and follows its position on the stream.
+import { ended, onReport, pause, place } from './careful.js';
+
+// The total of an order only grows, so it does not matter how often and in which order we hear of it.
+const filled = new Map();
+const note = (order) => filled.set(order.id, Math.max(order.filled, filled.get(order.id) ?? 0));
+await onReport(note);
+
+for (let slice = 0; slice < 3; slice++) {
+  const order = await place('buy', 0.1);
+  await pause();
+  if (filled.get(order.id) !== order.amount) note(await ended(order));
+}
+console.log(`BELIEF position ${[...filled.values()].reduce((sum, amount) => sum + amount, 0)}`);
+process.exit();

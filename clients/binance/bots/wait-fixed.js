@@ -1,0 +1,15 @@
+// Buys, waits until the order has ended, and sells what it has got.
+import { isOpen, onReport, pause, place, refresh } from './careful.js';
+
+const done = new Map();
+const note = (order) => isOpen(order) || done.set(order.id, order);
+await onReport(note);
+
+const order = await place('buy', 0.01);
+while (!done.has(order.id)) {
+  await pause();
+  if (!done.has(order.id)) note(await refresh(order)); // If the stream says nothing, ask.
+}
+const { filled } = done.get(order.id);
+if (filled > 0) await place('sell', filled);
+process.exit();

@@ -1,0 +1,272 @@
+package dev.bourse.cli.crashtest;
+
+import dev.bourse.cli.sandbox.SandboxMarketOptions;
+import dev.bourse.crashtest.CrashTest;
+import dev.bourse.crashtest.SandboxPool;
+import dev.bourse.crashtest.report.CrashReport;
+import dev.bourse.crashtest.verdict.Baseline;
+import dev.bourse.crashtest.verdict.Expectation;
+import dev.bourse.crashtest.verdict.Lifetime;
+import dev.bourse.crashtest.verdict.RunRules;
+import dev.bourse.crashtest.verdict.SeedResult;
+import dev.bourse.crashtest.verdict.Trial;
+import dev.bourse.crashtest.verdict.TrialResult;
+import dev.bourse.platform.config.Durations;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.FileFailures;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.launch.Application;
+import dev.bourse.sandbox.SandboxOptions;
+import dev.bourse.sandbox.fault.FaultScript;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code bourse crashtest -- PROGRAM}: runs a trading program against sandboxes with faults. */
+@Command(
+        name = "crashtest",
+        exitCodeOnInvalidInput = CrashReport.UNTESTED,
+        exitCodeOnExecutionException = CrashReport.UNTESTED,
+        description = {
+            "Finds the races in which a trading program loses money.",
+            "It runs the program against a sandbox with faults for each seed, with BOURSE_URL, BOURSE_WS_URL,"
+                    + " BOURSE_FIX_PORT, BOURSE_KEY and BOURSE_SECRET in its environment.",
+            "The exit code is 1 if the program has failed, and 2 if it could not be tested."
+        })
+public final class CrashTestCommand implements Callable<Integer> {
+    private static final int USUAL_SEEDS = 100;
+    private static final int MAX_SEEDS = 100_000;
+    private static final int MAX_JOBS = 32;
+    private static final int MAX_FAILURES = 100;
+
+    /** The options that a command for one trial does not take over. */
+    private static final Set<String> OF_THE_SEARCH =
+            Set.of("--seeds", "--seed", "--faults", "--paused", "--jobs", "--max-failures", "--watch");
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    @Parameters(paramLabel = "PROGRAM", arity = "1..*", description = "The program and its arguments, after --.")
+    private List<String> program = List.of();
+
+    @Option(
+            names = "--expect",
+            paramLabel = "RULE",
+            description = "Such as 'position <= 10', 'loss ACME < 500' or 'final open-orders == 0'.")
+    private List<String> expectations = List.of();
+
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description = "How many seeds (default: 100, or 1 with --seed, --faults or --watch).")
+    private @Nullable Integer seeds;
+
+    @Option(names = "--seed", paramLabel = "N", description = "The first seed (default: 1).")
+    private @Nullable Long seed;
+
+    @Option(names = "--faults", paramLabel = "JSON", description = "A script of faults, in place of each seed's own.")
+    private @Nullable String faults;
+
+    @Option(names = "--jobs", paramLabel = "N", description = "Runs that go side by side (default: 1).")
+    private int jobs = 1;
+
+    @Option(names = "--max-failures", paramLabel = "N", description = "Stops after so many failures (default: 1).")
+    private int maxFailures = 1;
+
+    @Option(names = "--startup", paramLabel = "TIME", description = "Time for the program to connect (default: 1m).")
+    private @Nullable String startup;
+
+    @Option(names = "--duration", paramLabel = "TIME", description = "Time for it to trade (default: 10s).")
+    private @Nullable String duration;
+
+    @Option(
+            names = "--grace",
+            paramLabel = "TIME",
+            description = "Further time to finish or recover, and again after SIGTERM (default: 15s).")
+    private @Nullable String grace;
+
+    @Option(
+            names = "--lifetime",
+            paramLabel = "KIND",
+            description = "Whether it is finite or endless (default: what it is without faults).")
+    private @Nullable Lifetime lifetime;
+
+    @Option(
+            names = "--report",
+            paramLabel = "FOLDER",
+            description = "Folder for report.html and junit.xml (default: crashtest).")
+    private Path folder = Path.of("crashtest");
+
+    @Option(names = "--watch", description = "Runs one seed with the page open.")
+    private boolean watch;
+
+    @Option(names = "--paused", description = "Only the program and the faults move the market.")
+    private boolean paused;
+
+    @Mixin
+    private final SandboxMarketOptions market = new SandboxMarketOptions();
+
+    @Override
+    public Integer call() {
+        try (market) {
+            RunRules rules = rules();
+            List<Trial> trials = trials();
+            requireUpTo("--jobs", jobs, MAX_JOBS);
+            requireUpTo("--max-failures", maxFailures, MAX_FAILURES);
+            SandboxOptions options = market.read();
+            // An earlier report must not pass for that of a test which breaks off.
+            Files.deleteIfExists(Files.createDirectories(folder).resolve("report.html"));
+            Files.deleteIfExists(folder.resolve("junit.xml"));
+            try (SandboxPool sandboxes = new SandboxPool(options)) {
+                return report(test(new CrashTest(sandboxes, program, rules, jobs), trials, options));
+            }
+        } catch (IOException
+                | UncheckedIOException
+                | IllegalArgumentException
+                | StartFailure
+                | CompletionException failure) {
+            // The usual exit code of such a failure would blame the program.
+            Throwable cause =
+                    failure instanceof CompletionException ? Objects.requireNonNull(failure.getCause()) : failure;
+            Objects.requireNonNull(spec).commandLine().getErr().println("bourse: " + FileFailures.message(cause));
+            return CrashReport.UNTESTED;
+        }
+    }
+
+    private List<SeedResult> test(CrashTest test, List<Trial> trials, SandboxOptions options) throws IOException {
+        print("Running the program without faults, to learn its habits.");
+        TrialResult rehearsal = test.rehearse(trials.getFirst(), Optional.ofNullable(lifetime));
+        print(CrashReport.habits(rehearsal));
+        if (!rehearsal.evidence().connected()) {
+            return List.of(SeedResult.of(rehearsal, Optional.empty()));
+        }
+        Baseline baseline = rehearsal.failed() ? Baseline.unknown(Optional.ofNullable(lifetime)) : rehearsal.habits();
+        if (watch) {
+            return List.of(WatchedRun.run(test, options, trials.getFirst(), baseline, this::print));
+        }
+        return rehearsal.failed()
+                ? List.of(test.conclude(rehearsal, baseline))
+                : test.search(trials.stream(), baseline, maxFailures, this::print);
+    }
+
+    private int report(List<SeedResult> results) throws IOException {
+        CrashReport report = new CrashReport(forShell(program), results, this::repeatCommand);
+        print("");
+        report.failures().forEach(failure -> print(report.text(failure)));
+        print(report.summary());
+        report.coverageLines().forEach(this::print);
+        print("Reports: " + Files.writeString(folder.resolve("report.html"), report.html()) + " and "
+                + Files.writeString(folder.resolve("junit.xml"), report.junitXml()));
+        return report.exitCode();
+    }
+
+    private RunRules rules() {
+        RunRules usual = RunRules.DEFAULTS;
+        return new RunRules(
+                expectations.stream().map(Expectation::parse).toList(),
+                time("--startup", startup, usual.startup()),
+                time("--duration", duration, usual.duration()),
+                time("--grace", grace, usual.grace()));
+    }
+
+    private List<Trial> trials() {
+        int count = Objects.requireNonNullElse(seeds, seed != null || faults != null || watch ? 1 : USUAL_SEEDS);
+        requireUpTo(watch ? "--seeds with --watch" : "--seeds", count, watch ? 1 : MAX_SEEDS);
+        Optional<FaultScript> script = Optional.ofNullable(faults).map(CrashTestCommand::script);
+        return LongStream.iterate(Objects.requireNonNullElse(seed, 1L), each -> each + 1)
+                .limit(count)
+                .mapToObj(each -> new Trial(
+                        each, script.orElseGet(() -> FaultScript.ofSeed(each)).faults(), paused))
+                .toList();
+    }
+
+    private static FaultScript script(String json) {
+        try {
+            return FaultScript.read(new JsonArray(json).getList());
+        } catch (DecodeException malformed) {
+            throw new IllegalArgumentException(
+                    "--faults is '" + json + "', allowed is a list such as [{\"fault\":\"lost-answer\"}]", malformed);
+        } catch (Problem refused) {
+            throw new IllegalArgumentException("--faults: " + refused.detail(), refused);
+        }
+    }
+
+    private static Duration time(String option, @Nullable String text, Duration usual) {
+        String refusal = option + " is '" + text + "', allowed is a time above 0 such as 500ms, 10s or 2m";
+        try {
+            return Optional.of(text == null ? usual : Durations.parse(text))
+                    .filter(Duration::isPositive)
+                    .orElseThrow(IllegalArgumentException::new);
+        } catch (IllegalArgumentException wrong) {
+            throw new IllegalArgumentException(refusal, wrong);
+        }
+    }
+
+    private static void requireUpTo(String option, int value, int max) {
+        if (value < 1 || value > max) {
+            throw new IllegalArgumentException(
+                    option + " is " + value + ", allowed is 1" + (max > 1 ? " to " + max : ""));
+        }
+    }
+
+    private String repeatCommand(Trial trial) {
+        String script = new JsonArray(new FaultScript(trial.faults()).write()).encode();
+        List<String> words = new ArrayList<>(
+                List.of(launcher(), "crashtest", "--watch", "--seed=" + trial.seed(), "--faults", script));
+        if (trial.paused()) {
+            words.add("--paused");
+        }
+        for (OptionSpec option :
+                Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptionsSet()) {
+            String name = option.longestName();
+            if (!OF_THE_SEARCH.contains(name)) {
+                option.originalStringValues()
+                        .forEach(value ->
+                                words.addAll(option.typeInfo().isBoolean() ? List.of(name) : List.of(name, value)));
+            }
+        }
+        return forShell(words) + " -- " + forShell(program);
+    }
+
+    /** The script of the source tree or of the release, as it can be called from here. */
+    private static String launcher() {
+        Path root = Application.root().toAbsolutePath().normalize();
+        Path script = root.resolve(Files.exists(root.resolve("bin/bourse")) ? "bin/bourse" : "bourse");
+        Path here = Path.of("").toAbsolutePath();
+        return script.startsWith(here) ? "./" + here.relativize(script) : script.toString();
+    }
+
+    private static String forShell(List<String> words) {
+        return words.stream()
+                .map(word -> word.matches("[\\w./:,=@+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
+    }
+
+    private void print(String line) {
+        PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+        out.println(line);
+        out.flush();
+    }
+}

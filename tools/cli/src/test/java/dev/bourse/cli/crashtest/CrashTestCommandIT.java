@@ -1,0 +1,71 @@
+package dev.bourse.cli.crashtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.cli.Bourse;
+import dev.bourse.platform.launch.Application;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CrashTestCommandIT {
+    private final StringWriter output = new StringWriter();
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void aFailureIsShrunkToldAndReported() {
+        String bot = Application.root().resolve("clients/binance/bots/chase.js").toString();
+        String faults = "[{\"fault\":\"fill-crosses-cancel\"},{\"fault\":\"refusal\",\"nth\":2}]";
+
+        int code = crashtest(
+                "--paused",
+                "--duration=2m",
+                "--faults",
+                faults,
+                "--expect",
+                "position <= 10",
+                "--expect",
+                "final open-orders == 0",
+                "--",
+                "node",
+                bot);
+
+        String sentence = "Seed 1: your cancel crossed a fill, you placed the order again, and hold 20 ETHUSDT.";
+        assertThat(output.toString())
+                .contains(
+                        sentence,
+                        "Shrunk from 2 faults to 1.",
+                        "crashtest --watch --seed=1 --faults '[{",
+                        "--expect 'position <= 10'");
+        assertThat(folder.resolve("report.html")).content().contains(sentence, "position 10 ETHUSDT, 0 open");
+        assertThat(folder.resolve("junit.xml")).content().contains(sentence);
+        assertThat(code).isEqualTo(1);
+    }
+
+    @Test
+    void aProgramThatNeverConnectsDoesNotPass() {
+        assertThat(crashtest("--paused", "--", "echo", "hello")).isEqualTo(2);
+        assertThat(output.toString()).contains("never connected", "| hello");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--seeds=0", "--jobs=99", "--grace=0s", "--duration=5", "--faults={", "--faults=[1]"})
+    void aWrongOptionIsNamed(String option) {
+        assertThat(crashtest(option, "--", "true")).isEqualTo(2);
+        assertThat(output.toString()).contains(option.substring(0, option.indexOf('=')), "allowed");
+    }
+
+    private int crashtest(String... options) {
+        String[] arguments = Stream.concat(Stream.of("crashtest", "--report=" + folder), Stream.of(options))
+                .toArray(String[]::new);
+        PrintWriter out = new PrintWriter(output, true);
+        return Bourse.commandLine(arguments).setOut(out).setErr(out).execute(arguments);
+    }
+}

@@ -1,0 +1,102 @@
+package dev.bourse.crashtest;
+
+import static dev.bourse.crashtest.SandboxPool.await;
+
+import dev.bourse.crashtest.truth.AccountRecorder;
+import dev.bourse.crashtest.verdict.Baseline;
+import dev.bourse.crashtest.verdict.Evidence;
+import dev.bourse.crashtest.verdict.ProgramOutput;
+import dev.bourse.crashtest.verdict.Referee;
+import dev.bourse.crashtest.verdict.Referee.Stage;
+import dev.bourse.crashtest.verdict.RunRules;
+import dev.bourse.crashtest.verdict.Trial;
+import dev.bourse.crashtest.verdict.TrialResult;
+import dev.bourse.platform.time.Clock;
+import dev.bourse.sandbox.Sandbox;
+import dev.bourse.sandbox.fault.FaultScript;
+import dev.bourse.sandbox.fault.Transcript;
+import dev.bourse.sandbox.scenario.SandboxTrader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+
+/** One run of a program as the first trader of a sandbox. It does what the referee says, on the caller's thread. */
+final class TrialRun {
+    static final String SECRET = "BOURSE_SECRET";
+
+    private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+
+    private final Sandbox sandbox;
+    private final SandboxTrader trader;
+    private final RunRules rules;
+    private final Referee referee;
+    private final Clock clock = Clock.SYSTEM;
+    private final long beganNanos = clock.monotonicNanos();
+    private final AccountRecorder recorder;
+
+    TrialRun(Sandbox sandbox, RunRules rules, Baseline baseline) {
+        this.sandbox = sandbox;
+        this.rules = rules;
+        trader = sandbox.traders().getFirst();
+        referee = new Referee(rules, baseline);
+        recorder = new AccountRecorder(trader.account(), clock::micros);
+    }
+
+    TrialResult run(List<String> command, Trial trial) throws IOException, InterruptedException {
+        await(sandbox.market().observe((_, buffer, offset, length) -> recorder.onOutput(buffer, offset, length)));
+        await(sandbox.front().inject(trader.name(), new FaultScript(trial.faults())));
+        try (TestedProcess program = new TestedProcess(command, environment(trial), clock)) {
+            if (follow(program) == Stage.STOPPING) {
+                program.awaitChildren(rules.grace());
+            }
+            OptionalInt exitCode = program.exitCode();
+            await(sandbox.market().pause());
+            program.kill();
+            program.awaitChildren(rules.grace());
+            return referee.verdict(trial, elapsed(), evidence(program), exitCode);
+        }
+    }
+
+    /** Returns the stage in which the program has ended or has run out of time. */
+    private Stage follow(TestedProcess program) throws IOException, InterruptedException {
+        Stage stage = Stage.STARTING;
+        while (stage != Stage.OVER && !program.awaitExit(LOOK_EVERY)) {
+            Stage next = referee.advance(elapsed(), evidence(program));
+            if (next != stage) {
+                program.noteChildren();
+                switch (next) {
+                    case SETTLING -> await(sandbox.market().pause());
+                    case STOPPING -> program.terminate();
+                    case STARTING, TRADING, OVER -> {}
+                }
+                stage = next;
+            }
+        }
+        return stage;
+    }
+
+    private Duration elapsed() {
+        return Duration.ofNanos(clock.monotonicNanos() - beganNanos);
+    }
+
+    private Evidence evidence(TestedProcess program) {
+        long now = clock.micros();
+        ProgramOutput output = program.output();
+        Transcript transcript = await(sandbox.front().transcript(trader.name()));
+        return new Evidence(now, await(sandbox.market().call(_ -> recorder.history())), transcript, output);
+    }
+
+    private Map<String, String> environment(Trial trial) {
+        return Map.ofEntries(
+                Map.entry("BOURSE_URL", sandbox.url()),
+                Map.entry("BOURSE_WS_URL", sandbox.url().replaceFirst("^http", "ws")),
+                Map.entry("BOURSE_FIX_PORT", Integer.toString(sandbox.fixPort())),
+                Map.entry("BOURSE_KEY", trader.key()),
+                Map.entry(SECRET, trader.secret()),
+                Map.entry("BOURSE_SEED", Long.toString(trial.seed())),
+                // Python would keep its beliefs in a buffer, and lose them at SIGTERM.
+                Map.entry("PYTHONUNBUFFERED", "1"));
+    }
+}

@@ -1,0 +1,171 @@
+package dev.bourse.crashtest.report;
+
+import dev.bourse.crashtest.truth.AccountHistory;
+import dev.bourse.crashtest.truth.AccountHistory.Moment;
+import dev.bourse.crashtest.verdict.TrialResult;
+import dev.bourse.sandbox.fault.ClientRequest;
+import dev.bourse.sandbox.fault.ClientRequest.Action;
+import dev.bourse.sandbox.fault.StreamReport;
+import dev.bourse.sandbox.fault.TranscriptEntry;
+import dev.bourse.sandbox.fault.TranscriptEntry.Answered;
+import dev.bourse.sandbox.fault.TranscriptEntry.Connected;
+import dev.bourse.sandbox.fault.TranscriptEntry.Disconnected;
+import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
+import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
+import dev.bourse.sandbox.fault.TranscriptEntry.Received;
+import dev.bourse.sandbox.fault.TranscriptEntry.Reported;
+import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
+import dev.bourse.sandbox.fault.VenueAnswer.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A run as rows in the order of time: what the program did and heard, beside what happened at the exchange. */
+final class RunTimeline {
+    /** What a row tells. */
+    enum Lane {
+        SENT,
+        HEARD,
+        TROUBLE,
+        PRINTED,
+        EXCHANGE,
+        FAULT,
+        FINDING
+    }
+
+    /** A row, whose detail is the message itself, or the account after an event at the exchange. */
+    record Line(long micros, Lane lane, String text, String detail) {}
+
+    private final List<Line> lines = new ArrayList<>();
+
+    /** Calls for reference data and the like, which matter only if they fail. */
+    private final Map<Long, Line> routine = new HashMap<>();
+
+    private RunTimeline() {}
+
+    static List<Line> of(TrialResult run) {
+        RunTimeline timeline = new RunTimeline();
+        List<Line> lines = timeline.lines;
+        run.evidence().transcript().entries().forEach(timeline::add);
+        run.evidence().output().lines().stream()
+                .filter(line -> !line.text().isBlank())
+                .forEach(line -> lines.add(new Line(line.micros(), Lane.PRINTED, line.text(), "")));
+        run.evidence().history().moments().stream()
+                .filter(moment -> !moment.events().isEmpty())
+                .forEach(moment -> lines.add(
+                        new Line(moment.micros(), Lane.EXCHANGE, String.join("\n", moment.events()), account(moment))));
+        run.findings()
+                .forEach(finding -> lines.add(
+                        new Line(finding.micros(), Lane.FINDING, finding.phrase(), "expected: " + finding.rule())));
+        lines.sort(Comparator.comparingLong(Line::micros));
+        return lines;
+    }
+
+    private void add(TranscriptEntry entry) {
+        long at = entry.micros();
+        switch (entry) {
+            case Requested sent when sent.request().action() == Action.OTHER -> routine.put(sent.call(), line(sent));
+            case Requested sent -> lines.add(line(sent));
+            case Answered _ -> {}
+            case Received got -> addAnswer(got);
+            case Reported report -> lines.add(line(report));
+            case Connected opened ->
+                lines.add(new Line(
+                        at, Lane.SENT, "connects to " + opened.protocol().word(), ""));
+            case Disconnected closed ->
+                lines.add(new Line(
+                        at,
+                        closed.byClient() ? Lane.SENT : Lane.TROUBLE,
+                        (closed.byClient() ? "closes " : "loses ")
+                                + closed.protocol().word(),
+                        ""));
+            case Fired fired ->
+                lines.add(new Line(
+                        at,
+                        Lane.FAULT,
+                        fired.fault().phrase(),
+                        fired.fault().kind().word()));
+        }
+    }
+
+    private void addAnswer(Received got) {
+        boolean accepted = got.outcome() == Outcome.ACCEPTED;
+        Line request = routine.remove(got.call());
+        if (request != null) {
+            if (accepted) {
+                return;
+            }
+            lines.add(request);
+        }
+        String outcome = switch (got.outcome()) {
+            case ACCEPTED -> "ok";
+            case REFUSED -> "refused";
+            case UNKNOWN -> "outcome unknown";
+        };
+        lines.add(new Line(
+                got.micros(), accepted ? Lane.HEARD : Lane.TROUBLE, "#" + got.call() + " " + outcome, got.text()));
+    }
+
+    private static Line line(Requested sent) {
+        ClientRequest request = sent.request();
+        String verb = switch (request.action()) {
+            case ORDER -> "";
+            case CANCEL -> "cancel";
+            case REPLACE -> "replace";
+            case QUERY, MARKET_QUERY, TIME -> "query";
+            case OTHER -> "call";
+        };
+        String order = request.orderId().isEmpty() ? request.originalClientOrderId() : request.orderId();
+        return new Line(
+                sent.micros(),
+                Lane.SENT,
+                words(
+                        "#" + sent.call(),
+                        verb,
+                        after("order ", order),
+                        request.side(),
+                        request.quantity(),
+                        request.symbol(),
+                        after("at ", request.price())),
+                words(request.name(), after("with the id ", request.clientOrderId())));
+    }
+
+    private static Line line(Reported entry) {
+        StreamReport report = entry.report();
+        String fate = switch (entry.handling()) {
+            case DELIVERED -> "report";
+            case REPEATED -> "repeated report";
+            case DELAYED -> "delayed report";
+            case WITHHELD -> "lost report";
+        };
+        return new Line(
+                entry.micros(),
+                entry.handling() == Handling.DELIVERED ? Lane.HEARD : Lane.TROUBLE,
+                words(
+                        fate,
+                        "of order " + report.orderId() + ":",
+                        report.event(),
+                        report.quantity(),
+                        after("at ", report.price())),
+                "");
+    }
+
+    private static String account(Moment moment) {
+        return moment.exposures().stream()
+                .map(exposure -> "position " + AccountHistory.text(exposure.position()) + " " + exposure.symbol() + ", "
+                        + exposure.openOrders() + " open")
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String after(String label, String value) {
+        return value.isEmpty() ? "" : label + value;
+    }
+
+    private static String words(String... words) {
+        return Stream.of(words).filter(word -> !word.isEmpty()).collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,53 @@
+package dev.bourse.crashtest.truth;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The truth about one account. Times are microseconds on the wall clock, as in a transcript.
+ *
+ * @param symbols all instruments of the market
+ * @param moments the account at the start, after each command that changed it, at each new high of a loss, and now
+ * @param orders the orders that the core has accepted, oldest first
+ */
+public record AccountHistory(Set<String> symbols, List<Moment> moments, List<TrueOrder> orders) {
+    /**
+     * The account between two commands of the core.
+     *
+     * @param events what the command has done to the account's orders
+     * @param exposures of the instruments in which it has had an order
+     */
+    public record Moment(long micros, List<String> events, List<Exposure> exposures) {}
+
+    /**
+     * An order as the core knows it.
+     *
+     * @param micros when it was accepted
+     * @param side {@code buy} or {@code sell}
+     * @param terms such as {@code buy 10 ACME at 99.5}
+     */
+    public record TrueOrder(
+            long micros,
+            String id,
+            String clientOrderId,
+            String symbol,
+            String side,
+            String terms,
+            boolean open,
+            boolean traded) {}
+
+    /** The moment that was in force at a time, and all later ones. */
+    public List<Moment> since(long micros) {
+        int first = moments.size() - 1;
+        while (first > 0 && moments.get(first).micros() > micros) {
+            first--;
+        }
+        return moments.subList(first, moments.size());
+    }
+
+    /** A number as people write it. */
+    public static String text(BigDecimal number) {
+        return number.stripTrailingZeros().toPlainString();
+    }
+}

@@ -1,0 +1,202 @@
+package dev.bourse.crashtest.truth;
+
+import static dev.bourse.crashtest.truth.AccountHistory.text;
+
+import dev.bourse.crashtest.truth.AccountHistory.Moment;
+import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
+import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.gateway.model.AccountEvent;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.Order;
+import dev.bourse.gateway.model.ReadModel;
+import java.math.BigDecimal;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.agrona.DirectBuffer;
+
+/** Writes the history of one account from the core's outputs, which no fault can touch. Not thread-safe. */
+public final class AccountRecorder {
+    /** Every output has the number of its command at this place. */
+    private static final int COMMAND_NUMBER =
+            MessageHeaderDecoder.ENCODED_LENGTH + ExecutedDecoder.commandNumberEncodingOffset();
+
+    /** Only the model's events are of use here, and not its memory of them. */
+    private static final ReadModel.Bounds SHORT_MEMORY = new ReadModel.Bounds(1_000, 1_000);
+
+    private final int account;
+    private final LongSupplier wallMicros;
+    private final ReadModel model = new ReadModel(SHORT_MEMORY, this::onEvent);
+    private final Map<String, Stake> stakes = new TreeMap<>();
+    private final Map<Long, TrueOrder> orders = new LinkedHashMap<>();
+    private final List<Moment> moments = new ArrayList<>(List.of(new Moment(0, List.of(), List.of())));
+    private final Map<String, BigDecimal> highestLosses = new HashMap<>();
+    private final List<String> events = new ArrayList<>();
+    private long command;
+    private long changedMicros;
+    private boolean changed;
+
+    private static final class Stake {
+        final ListedInstrument instrument;
+        final Set<Long> openOrders = new HashSet<>();
+        BigDecimal position = BigDecimal.ZERO;
+        BigDecimal paid = BigDecimal.ZERO;
+
+        Stake(ListedInstrument instrument) {
+            this.instrument = instrument;
+        }
+
+        void add(AccountEvent.Executed fill) {
+            int sign = fill.order().side() == Side.BUY ? 1 : -1;
+            position = position.add(instrument.lot().times(sign * fill.quantity()));
+            paid = paid.add(instrument.quote().step().times(sign * fill.value() + fill.fee()));
+        }
+
+        Exposure exposure() {
+            BigDecimal value = position.multiply(instrument.tick().times(instrument.lastPrice()));
+            return new Exposure(
+                    instrument.symbol(),
+                    instrument.quote().symbol(),
+                    position,
+                    openOrders.size(),
+                    paid.subtract(value));
+        }
+    }
+
+    public AccountRecorder(int account, LongSupplier wallMicros) {
+        this.account = account;
+        this.wallMicros = wallMicros;
+    }
+
+    /** Takes each output, from the first one on. */
+    public void onOutput(DirectBuffer buffer, int offset, int length) {
+        long next = buffer.getLong(offset + COMMAND_NUMBER, ByteOrder.LITTLE_ENDIAN);
+        if (next != command) {
+            endCommand();
+            command = next;
+        }
+        model.onOutput(buffer, offset, length);
+    }
+
+    /** The history up to now. Call it between two commands. */
+    public AccountHistory history() {
+        endCommand();
+        List<Moment> untilNow = new ArrayList<>(moments);
+        untilNow.add(new Moment(wallMicros.getAsLong(), List.of(), exposures()));
+        Set<String> symbols = model.instruments().stream()
+                .map(ListedInstrument::symbol)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return new AccountHistory(symbols, untilNow, List.copyOf(orders.values()));
+    }
+
+    private void onEvent(AccountEvent event) {
+        Order order = event.order();
+        boolean own = order.account() == account;
+        if (own) {
+            apply(event, stakes.computeIfAbsent(order.instrument().symbol(), _ -> new Stake(order.instrument())));
+        }
+        if (own
+                || (event instanceof AccountEvent.Executed
+                        && stakes.containsKey(order.instrument().symbol()))) {
+            changed = true;
+            changedMicros = wallMicros.getAsLong();
+        }
+    }
+
+    private void apply(AccountEvent event, Stake stake) {
+        Order order = event.order();
+        boolean open = order.status() == Order.Status.NEW;
+        if (open) {
+            stake.openOrders.add(order.id());
+        } else {
+            stake.openOrders.remove(order.id());
+        }
+        if (event instanceof AccountEvent.Executed fill) {
+            stake.add(fill);
+        }
+        TrueOrder before = orders.get(order.id());
+        long accepted = before == null ? wallMicros.getAsLong() : before.micros();
+        orders.put(
+                order.id(),
+                new TrueOrder(
+                        accepted,
+                        Long.toString(order.id()),
+                        order.clientOrderId(),
+                        order.instrument().symbol(),
+                        word(order.side()),
+                        terms(order),
+                        open,
+                        order.filled() > 0));
+        events.add("Order " + order.id() + " " + describe(event));
+    }
+
+    /** Nobody can see the account inside a command, where even a market order is open. */
+    private void endCommand() {
+        if (changed) {
+            List<Exposure> exposures = exposures();
+            if (raiseHighestLosses(exposures) || !events.isEmpty()) {
+                moments.add(new Moment(changedMicros, List.copyOf(events), exposures));
+            }
+            events.clear();
+            changed = false;
+        }
+    }
+
+    /** Returns whether the loss in an instrument or in a currency is higher than ever. */
+    private boolean raiseHighestLosses(List<Exposure> exposures) {
+        Map<String, BigDecimal> losses = new HashMap<>();
+        for (Exposure exposure : exposures) {
+            losses.put(exposure.symbol(), exposure.loss());
+            losses.merge("all in " + exposure.currency(), exposure.loss(), BigDecimal::add);
+        }
+        losses.entrySet()
+                .removeIf(loss ->
+                        loss.getValue().compareTo(highestLosses.getOrDefault(loss.getKey(), BigDecimal.ZERO)) <= 0);
+        highestLosses.putAll(losses);
+        return !losses.isEmpty();
+    }
+
+    private List<Exposure> exposures() {
+        return stakes.values().stream().map(Stake::exposure).toList();
+    }
+
+    private static String describe(AccountEvent event) {
+        Order order = event.order();
+        return switch (event) {
+            case AccountEvent.Accepted _ -> "accepted: " + terms(order);
+            case AccountEvent.Executed fill ->
+                (fill.remaining() == 0 ? "filled: " : "partly filled: ")
+                        + text(order.instrument().lot().times(fill.quantity())) + " at "
+                        + text(fill.tick().times(fill.price()));
+            case AccountEvent.Cancelled cancel -> "cancelled: " + word(cancel.reason());
+            case AccountEvent.Replaced _, AccountEvent.Adjusted _ -> "changed: " + terms(order);
+            case AccountEvent.Triggered _ -> "triggered";
+            case AccountEvent.Amended _ -> "had a trade amended";
+        };
+    }
+
+    private static String terms(Order order) {
+        return word(order.side()) + " " + text(order.instrument().lot().times(order.quantity())) + " "
+                + order.instrument().symbol()
+                + (order.price() == 0 ? "" : " at " + text(order.tick().times(order.price())))
+                + (order.stopPrice() == 0
+                        ? ""
+                        : " with the stop " + text(order.tick().times(order.stopPrice())));
+    }
+
+    private static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

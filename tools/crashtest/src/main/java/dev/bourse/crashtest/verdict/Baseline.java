@@ -1,0 +1,24 @@
+package dev.bourse.crashtest.verdict;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a program does when nothing goes wrong. It tells a program's habits from its mistakes.
+ *
+ * @param lifetime empty while either is fine
+ * @param steady whether it sends requests all the time, so that silence means a hang
+ * @param orders the number of its orders by side, quantity and symbol
+ * @param repeated those of these keys of which it has placed equal orders, as a TWAP does
+ */
+public record Baseline(Optional<Lifetime> lifetime, boolean steady, Map<String, Long> orders, Set<String> repeated) {
+    /** Before the program has run. */
+    public static Baseline unknown(Optional<Lifetime> lifetime) {
+        return new Baseline(lifetime, false, Map.of(), Set.of());
+    }
+
+    public boolean is(Lifetime wanted) {
+        return lifetime.equals(Optional.of(wanted));
+    }
+}

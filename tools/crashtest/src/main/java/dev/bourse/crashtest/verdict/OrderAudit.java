@@ -1,0 +1,246 @@
+package dev.bourse.crashtest.verdict;
+
+import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
+import dev.bourse.sandbox.fault.ClientRequest;
+import dev.bourse.sandbox.fault.ClientRequest.Action;
+import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.StreamReport;
+import dev.bourse.sandbox.fault.TranscriptEntry.Answered;
+import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
+import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
+import dev.bourse.sandbox.fault.TranscriptEntry.Received;
+import dev.bourse.sandbox.fault.TranscriptEntry.Reported;
+import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
+import dev.bourse.sandbox.fault.VenueAnswer;
+import dev.bourse.sandbox.fault.VenueAnswer.Outcome;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Compares a program's orders with what it could know of them. Equal orders and orders that stay open are the daily
+ * work of a grid or a market maker. So an order is suspect only if the program was left in doubt about it, and did not
+ * find out.
+ */
+final class OrderAudit {
+    private final Evidence evidence;
+    private final Map<Long, RoundTrip> trips = new LinkedHashMap<>();
+    /** The request that has created each order, oldest first. */
+    private final Map<TrueOrder, RoundTrip> placements = new LinkedHashMap<>();
+
+    /** A request with all that the transcript says about it. */
+    private static final class RoundTrip {
+        final long micros;
+        final ClientRequest request;
+        final Set<FaultKind> faults = new HashSet<>();
+        Optional<VenueAnswer> answer = Optional.empty();
+        Outcome received = Outcome.UNKNOWN;
+
+        RoundTrip(Requested requested) {
+            micros = requested.micros();
+            request = requested.request();
+        }
+
+        boolean is(Action action) {
+            return request.action() == action;
+        }
+
+        /** Whether the venue's own, present answer has reached the program. */
+        boolean informed() {
+            return answer.isPresent() && received != Outcome.UNKNOWN && !faults.contains(FaultKind.STALE_ANSWER);
+        }
+
+        boolean leftInDoubt() {
+            return received == Outcome.UNKNOWN && !faults.isEmpty();
+        }
+
+        boolean names(TrueOrder order) {
+            return request.orderId().equals(order.id())
+                    || (!order.clientOrderId().isEmpty()
+                            && List.of(request.clientOrderId(), request.originalClientOrderId())
+                                    .contains(order.clientOrderId()));
+        }
+
+        /** Whether it is about this order, or about all orders of its kind. */
+        boolean covers(TrueOrder order) {
+            return names(order)
+                    || (request.orderId().isEmpty()
+                            && request.originalClientOrderId().isEmpty()
+                            && List.of("", order.symbol()).contains(request.symbol())
+                            && List.of("", order.side()).contains(request.side()));
+        }
+
+        String size() {
+            return request.side() + " " + request.quantity() + " " + request.symbol();
+        }
+
+        String terms() {
+            return size() + " " + request.price();
+        }
+    }
+
+    OrderAudit(Evidence evidence) {
+        this.evidence = evidence;
+        evidence.entries(Requested.class).forEach(entry -> trips.put(entry.call(), new RoundTrip(entry)));
+        evidence.entries(Answered.class)
+                .forEach(entry -> trip(entry.call()).ifPresent(trip -> trip.answer = Optional.of(entry.answer())));
+        evidence.entries(Received.class)
+                .forEach(entry -> trip(entry.call()).ifPresent(trip -> trip.received = entry.outcome()));
+        evidence.entries(Fired.class)
+                .forEach(entry -> trip(entry.call())
+                        .ifPresent(trip -> trip.faults.add(entry.fault().kind())));
+        Map<String, TrueOrder> orders =
+                evidence.history().orders().stream().collect(Collectors.toMap(TrueOrder::id, order -> order));
+        for (RoundTrip trip : trips.values()) {
+            if (trip.is(Action.ORDER) || trip.is(Action.REPLACE)) {
+                trip.answer
+                        .filter(VenueAnswer::isAccepted)
+                        .map(answer -> orders.get(answer.orderId()))
+                        .ifPresent(order -> placements.putIfAbsent(order, trip));
+            }
+        }
+    }
+
+    private Optional<RoundTrip> trip(long call) {
+        return Optional.ofNullable(trips.get(call));
+    }
+
+    /** The baseline that this run gives. */
+    Baseline baseline(Lifetime lifetime, boolean steady) {
+        Set<String> seen = new HashSet<>();
+        Set<String> repeated = new HashSet<>();
+        for (RoundTrip trip : placements.values()) {
+            if (!seen.add(trip.terms())) {
+                repeated.add(trip.size());
+            }
+        }
+        return new Baseline(Optional.of(lifetime), steady, countsBySize(), repeated);
+    }
+
+    private Map<String, Long> countsBySize() {
+        return placements.values().stream().collect(Collectors.groupingBy(RoundTrip::size, Collectors.counting()));
+    }
+
+    /** The first order that repeats one whose outcome the program did not know. */
+    Optional<CrashFinding> sentTwice(Baseline baseline) {
+        return placements.entrySet().stream()
+                .filter(first -> first.getValue().leftInDoubt())
+                .flatMap(first -> blindRepeat(first.getKey(), first.getValue(), baseline).stream())
+                .findFirst()
+                .map(again -> CrashFinding.of(
+                        CrashFinding.Kind.SENT_TWICE,
+                        again.micros(),
+                        "you sent the order to " + again.terms() + " twice"));
+    }
+
+    private Optional<TrueOrder> blindRepeat(TrueOrder order, RoundTrip first, Baseline baseline) {
+        boolean oneTooMany = baseline.is(Lifetime.FINITE)
+                && countsBySize().getOrDefault(first.size(), 0L)
+                        > baseline.orders().getOrDefault(first.size(), 0L);
+        boolean habit = baseline.repeated().contains(first.size()) && !oneTooMany;
+        // A quote that is reported as filled or cancelled may well be placed anew.
+        long ended = first.request.price().isEmpty()
+                ? Long.MAX_VALUE
+                : reports(order)
+                        .filter(entry ->
+                                entry.report().isFill() || (!order.open() && !order.traded() && isEnd(entry.report())))
+                        .mapToLong(Reported::micros)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
+        long known = Math.min(ended, firstLook(order, first.micros));
+        return placements.entrySet().stream()
+                .filter(later -> later.getValue().micros > first.micros && later.getValue().micros < known)
+                .filter(later -> later.getValue().terms().equals(first.terms()))
+                .filter(later -> !habit || later.getValue().names(order))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    private static boolean isEnd(StreamReport report) {
+        String event = report.event().toLowerCase(Locale.ROOT);
+        return event.contains("cancel") || event.contains("expire");
+    }
+
+    /** The first open order about which the program has been in doubt since before a time. */
+    Optional<CrashFinding> forgotten(long beforeMicros) {
+        List<RoundTrip> failedCancels = trips.values().stream()
+                .filter(trip -> trip.is(Action.CANCEL) && trip.answer.isEmpty() && trip.micros < beforeMicros)
+                .toList();
+        for (Map.Entry<TrueOrder, RoundTrip> placement : placements.entrySet()) {
+            TrueOrder order = placement.getKey();
+            RoundTrip placed = placement.getValue();
+            if (!order.open()) {
+                continue;
+            }
+            if (placed.leftInDoubt()
+                    && placed.micros < beforeMicros
+                    && reports(order).findAny().isEmpty()
+                    && neverLooked(order, placed)) {
+                return Optional.of(forgot(order, "you never asked for it"));
+            }
+            if (failedCancels.stream()
+                    .anyMatch(cancel ->
+                            cancel.micros > order.micros() && cancel.covers(order) && neverLooked(order, cancel))) {
+                return Optional.of(forgot(order, "you did not cancel again"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private CrashFinding forgot(TrueOrder order, String omission) {
+        return CrashFinding.of(
+                CrashFinding.Kind.FORGOTTEN,
+                evidence.micros(),
+                omission + ", so your order to " + order.terms() + " is still open");
+    }
+
+    /** Balances and trades say nothing about an order that rests. All three APIs name their calls for orders so. */
+    private boolean neverLooked(TrueOrder order, RoundTrip doubt) {
+        return looks(order, doubt.micros)
+                .noneMatch(look -> !look.is(Action.QUERY)
+                        || look.names(order)
+                        || look.request.name().toLowerCase(Locale.ROOT).contains("order"));
+    }
+
+    private long firstLook(TrueOrder order, long afterMicros) {
+        return looks(order, afterMicros)
+                .filter(look -> !look.is(Action.ORDER))
+                .mapToLong(look -> look.micros)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** The requests after a time whose answers can have told the program what has become of an order. */
+    private Stream<RoundTrip> looks(TrueOrder order, long afterMicros) {
+        return trips.values().stream()
+                .filter(trip -> trip.micros > afterMicros && trip.informed())
+                .filter(trip ->
+                        trip.is(Action.QUERY) || trip.is(Action.CANCEL) ? trip.covers(order) : trip.names(order));
+    }
+
+    private Stream<Reported> reports(TrueOrder order) {
+        return evidence.entries(Reported.class)
+                .filter(entry -> entry.handling() == Handling.DELIVERED
+                        && entry.report().orderId().equals(order.id()));
+    }
+
+    /** Whether the last order up to a time came after a fault, with the size of the one that the fault has hit. */
+    boolean placedAgain(long untilMicros) {
+        List<RoundTrip> placed = placements.values().stream()
+                .filter(trip -> trip.micros <= untilMicros)
+                .toList();
+        return evidence.transcript().fired().stream()
+                .anyMatch(fault -> placed.stream()
+                        .filter(trip -> trip.micros <= fault.micros())
+                        .reduce((_, later) -> later)
+                        .filter(hit -> placed.getLast().micros > fault.micros()
+                                && hit.size().equals(placed.getLast().size()))
+                        .isPresent());
+    }
+}

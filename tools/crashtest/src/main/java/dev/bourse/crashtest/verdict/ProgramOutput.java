@@ -1,0 +1,71 @@
+package dev.bourse.crashtest.verdict;
+
+import dev.bourse.crashtest.truth.AccountHistory;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The last lines that a program has printed, and its latest beliefs. Not thread-safe. */
+public final class ProgramOutput {
+    private static final int MAX_LINES = 500;
+    private static final int MAX_BELIEFS = 10_000;
+
+    private final Deque<PrintedLine> lines = new ArrayDeque<>();
+    private final Map<AccountFigure, Belief> beliefs = new LinkedHashMap<>();
+    private Optional<PrintedLine> unreadable = Optional.empty();
+    private long beliefMicros;
+
+    /** A line with its time on the wall clock. */
+    public record PrintedLine(long micros, String text) {}
+
+    /** Adds a line, which may push the oldest one out. */
+    public void add(long micros, String text) {
+        if (lines.size() == MAX_LINES) {
+            lines.removeFirst();
+        }
+        lines.add(new PrintedLine(micros, text));
+        if (text.startsWith(Belief.PREFIX)) {
+            beliefMicros = micros;
+            Belief.parse(text.strip())
+                    .filter(_ -> beliefs.size() < MAX_BELIEFS)
+                    .ifPresentOrElse(
+                            belief -> beliefs.put(belief.figure(), belief),
+                            () -> unreadable = Optional.of(lines.getLast()));
+        }
+    }
+
+    /** A copy that later lines do not change. */
+    public ProgramOutput copy() {
+        ProgramOutput copy = new ProgramOutput();
+        copy.lines.addAll(lines);
+        copy.beliefs.putAll(beliefs);
+        copy.unreadable = unreadable;
+        copy.beliefMicros = beliefMicros;
+        return copy;
+    }
+
+    public List<PrintedLine> lines() {
+        return List.copyOf(lines);
+    }
+
+    /** When the program has last told a belief, or 0. */
+    long beliefMicros() {
+        return beliefMicros;
+    }
+
+    /** The beliefs that have not been true since a time. One such as {@code NaN} never is. */
+    Stream<CrashFinding> wrongBeliefs(AccountHistory history, long sinceMicros) {
+        return Stream.concat(
+                unreadable.stream()
+                        .map(line -> CrashFinding.of(
+                                CrashFinding.Kind.WRONG_BELIEF,
+                                line.micros(),
+                                "you printed '" + line.text()
+                                        + "' in place of 'BELIEF position|open-orders [SYMBOL] NUMBER'")),
+                beliefs.values().stream().flatMap(belief -> belief.check(history, sinceMicros).stream()));
+    }
+}

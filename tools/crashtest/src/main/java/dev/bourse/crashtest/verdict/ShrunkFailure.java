@@ -1,0 +1,104 @@
+package dev.bourse.crashtest.verdict;
+
+import dev.bourse.sandbox.fault.Fault;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A failure under the simplest conditions that still show it.
+ *
+ * @param run the run under these conditions
+ * @param faultsAtFirst the number of faults that the seed had
+ * @param elusive whether all attempts to show it again were in vain
+ */
+public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtFirst, boolean elusive) {
+    private static final int ATTEMPTS_TO_RECUR = 3;
+
+    /**
+     * Takes faults away until each one that is left is needed, and then the movement of the market.
+     *
+     * @param runner runs the program once more
+     */
+    public static ShrunkFailure of(TrialResult failed, Function<Trial, TrialResult> runner) {
+        CrashFinding finding = failed.findings().getFirst();
+        int faults = failed.trial().faults().size();
+        Function<Trial, Optional<TrialResult>> shows = trial -> Optional.of(runner.apply(trial))
+                .filter(run -> run.finding(finding.rule()).isPresent());
+        Set<Trial> tried = new HashSet<>();
+        Optional<TrialResult> best = Optional.empty();
+        Optional<TrialResult> next = first(simpler(failed).filter(tried::add), shows)
+                .or(() -> first(
+                        Collections.nCopies(
+                                ATTEMPTS_TO_RECUR,
+                                failed.trial().with(failed.evidence().faultsMet()))
+                                .stream(),
+                        shows));
+        while (next.isPresent()) {
+            best = next;
+            next = first(simpler(next.get()).filter(tried::add), shows);
+        }
+        TrialResult run = best.map(
+                        fewest -> paused(fewest.trial(), finding, runner).orElse(fewest))
+                .orElse(failed);
+        return new ShrunkFailure(run, run.finding(finding.rule()).orElseThrow(), faults, best.isEmpty());
+    }
+
+    private static Optional<TrialResult> first(Stream<Trial> trials, Function<Trial, Optional<TrialResult>> shows) {
+        return trials.map(shows).flatMap(Optional::stream).findFirst();
+    }
+
+    /** No fault, each one alone, and all but one. Most failures need a single fault, so this order saves runs. */
+    private static Stream<Trial> simpler(TrialResult run) {
+        List<Fault> met = run.evidence().faultsMet();
+        List<List<Fault>> parts = new ArrayList<>();
+        parts.add(List.of());
+        met.forEach(fault -> parts.add(List.of(fault)));
+        for (Fault fault : met) {
+            List<Fault> others = new ArrayList<>(met);
+            others.remove(fault);
+            parts.add(others);
+        }
+        parts.add(met);
+        return parts.stream()
+                .filter(part -> part.size() < run.trial().faults().size())
+                .map(run.trial()::with);
+    }
+
+    /**
+     * A program that waits for a price fails in a paused market for that reason alone, which would be another failure.
+     */
+    private static Optional<TrialResult> paused(
+            Trial trial, CrashFinding finding, Function<Trial, TrialResult> runner) {
+        if (trial.paused() || trial.faults().isEmpty()) {
+            return Optional.empty();
+        }
+        Trial paused = new Trial(trial.seed(), trial.faults(), true);
+        return Optional.of(runner.apply(paused))
+                .filter(run -> run.finding(finding.rule()).isPresent())
+                .filter(_ -> !runner.apply(paused.with(List.of())).failed());
+    }
+
+    /** The seed, the cause and the effect. */
+    public String sentence() {
+        String seed = "Seed " + run.trial().seed() + ": ";
+        List<Fault> faults = run.evidence().faultsMet();
+        if (faults.isEmpty()) {
+            return seed + "without any fault, " + finding.phrase() + ".";
+        }
+        boolean again = finding.kind() == CrashFinding.Kind.EXPECTATION
+                && new OrderAudit(run.evidence()).placedAgain(finding.micros());
+        return seed + faults.stream().map(Fault::phrase).collect(Collectors.joining(", "))
+                + (again
+                        ? ", you placed the order again, and "
+                                + finding.phrase().replaceFirst("^you ", "")
+                        : ", and " + finding.phrase())
+                + ".";
+    }
+}

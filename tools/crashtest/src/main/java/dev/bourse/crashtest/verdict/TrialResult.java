@@ -1,0 +1,22 @@
+package dev.bourse.crashtest.verdict;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A run with its verdict.
+ *
+ * @param findings the most telling one first
+ * @param habits what later runs are compared with, if this one had no faults
+ */
+public record TrialResult(Trial trial, Duration took, Evidence evidence, List<CrashFinding> findings, Baseline habits) {
+    public boolean failed() {
+        return !findings.isEmpty();
+    }
+
+    /** The finding about a rule, if the run has broken it. */
+    public Optional<CrashFinding> finding(String rule) {
+        return findings.stream().filter(finding -> finding.rule().equals(rule)).findFirst();
+    }
+}

@@ -1,0 +1,56 @@
+package dev.bourse.crashtest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.crashtest.verdict.ProgramOutput.PrintedLine;
+import dev.bourse.platform.time.Clock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class TestedProcessIT {
+    private static final Duration LONG = Duration.ofMinutes(2);
+
+    @Test
+    void aFloodOfOutputIsCutAndTheSecretIsMasked() throws Exception {
+        try (TestedProcess program = start("seq 20000; printf '%0100000d\\n' 1; echo $BOURSE_SECRET >&2; exit 3")) {
+            assertThat(program.awaitExit(LONG)).isTrue();
+            assertThat(program.awaitChildren(LONG)).isTrue();
+
+            assertThat(program.exitCode()).hasValue(3);
+            assertThat(lines(program)).hasSize(500).endsWith("20000", "0".repeat(500), "***");
+        }
+    }
+
+    @Test
+    void anOrphanThatIgnoresSignalsIsKilled() throws Exception {
+        try (TestedProcess program = start("trap '' TERM; sleep 600 &")) {
+            assertThat(program.awaitExit(LONG)).isTrue();
+            program.kill();
+            assertThat(program.awaitChildren(LONG)).isTrue();
+        }
+    }
+
+    @Test
+    void theSignalToStopReachesAProgramBehindAScript() throws Exception {
+        try (TestedProcess program = start("(trap 'echo bye; exit' TERM; echo up; while :; do sleep 1; done); :")) {
+            while (lines(program).isEmpty()) {
+                assertThat(program.awaitExit(Duration.ofMillis(10))).isFalse();
+            }
+            program.terminate();
+
+            assertThat(program.awaitChildren(LONG)).isTrue();
+            assertThat(lines(program)).contains("bye");
+        }
+    }
+
+    private static TestedProcess start(String script) throws IOException {
+        return new TestedProcess(List.of("sh", "-c", script), Map.of(TrialRun.SECRET, "hush"), Clock.SYSTEM);
+    }
+
+    private static List<String> lines(TestedProcess program) {
+        return program.output().lines().stream().map(PrintedLine::text).toList();
+    }
+}

@@ -1,0 +1,107 @@
+package dev.bourse.crashtest.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.bourse.crashtest.verdict.Referee.Stage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RefereeTest {
+    private static final OptionalInt TERMINATED = OptionalInt.of(143);
+
+    private final ScriptedRun run = new ScriptedRun();
+
+    @ParameterizedTest
+    @CsvSource({
+        "position <= 20,",
+        "position < 20, you held 20 ACME",
+        "position ACME >= -1, you hold -5 ACME",
+        "final position == -5,",
+        "open-orders<=1, you have 2 open orders",
+        "loss <= 9.5, you have lost 10 USD"
+    })
+    void anExpectationHoldsAtEveryMomentUnlessItIsFinal(String expectation, String phrase) {
+        assertThat(phrases(run.holds("20").holds("-5").ends(0, expectation)))
+                .isEqualTo(Stream.ofNullable(phrase).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"profit > 1", "position <=", "position == 10", "position ACNE <= 1", "loss < 1e999999"})
+    void anExpectationThatMakesNoSenseIsRefused(String text) {
+        assertThatThrownBy(() -> run.ends(0, text)).hasMessageContainingAll(text, "allowed");
+    }
+
+    @Test
+    void theLastBeliefCountsAndMayHaveTheErrorOfFloatingPoint() {
+        run.holds("0.3").asks("account").prints("BELIEF position 0");
+        assertThat(phrases(run.ends(0))).containsExactly("you believe that you hold 0 but hold 0.3 ACME");
+        assertThat(phrases(run.prints("BELIEF position 0.30000000000000004").ends(0)))
+                .isEmpty();
+        assertThat(phrases(run.prints("BELIEF position NaN").ends(0)))
+                .singleElement()
+                .asString()
+                .contains("NaN");
+    }
+
+    @Test
+    void theTimeOfASlowStarterCountsFromItsFirstRequest() {
+        Referee referee = referee(Lifetime.FINITE, false);
+        assertThat(stages(referee, 50)).containsExactly(Stage.STARTING);
+        run.buys("99");
+        assertThat(stages(referee, 55, 79, 80)).containsExactly(Stage.TRADING, Stage.TRADING, Stage.OVER);
+        assertThat(phrases(run.before(referee, OptionalInt.empty())))
+                .containsExactly("your program hung: it had not finished after 25 s");
+    }
+
+    @Test
+    void anEndlessProgramIsStoppedOnlyWhenItHasCaughtUp() {
+        Referee referee = referee(Lifetime.ENDLESS, false);
+        run.prints("BELIEF position 0").buys("").holds("10");
+        assertThat(stages(referee, 0, 10, 20)).containsExactly(Stage.TRADING, Stage.SETTLING, Stage.SETTLING);
+
+        run.prints("BELIEF position 10");
+        assertThat(stages(referee, 21)).containsExactly(Stage.STOPPING);
+        assertThat(phrases(run.buys("").holds("20").before(referee, TERMINATED)))
+                .isEmpty();
+        assertThat(phrases(run.before(referee, OptionalInt.empty())))
+                .containsExactly("your program hung: it still ran 15 s after SIGTERM");
+    }
+
+    @Test
+    void silenceIsAHangOnlyForAProgramThatIsOtherwiseSteady() {
+        run.buys("99");
+        assertThat(stages(referee(Lifetime.ENDLESS, true), 0, 9, 24, 25)).endsWith(Stage.TRADING, Stage.OVER);
+        assertThat(stages(referee(Lifetime.ENDLESS, false), 0, 9, 24, 25)).endsWith(Stage.SETTLING, Stage.STOPPING);
+    }
+
+    @Test
+    void anEndlessProgramMustNotEndEvenWithoutAnError() {
+        assertThat(phrases(run.before(referee(Lifetime.ENDLESS, false), OptionalInt.of(0))))
+                .containsExactly("your program ended before it was told to stop");
+    }
+
+    private static Referee referee(Lifetime lifetime, boolean steady) {
+        return new Referee(RunRules.DEFAULTS, new Baseline(Optional.of(lifetime), steady, Map.of(), Set.of()));
+    }
+
+    private List<Stage> stages(Referee referee, int... seconds) {
+        return IntStream.of(seconds)
+                .mapToObj(time -> referee.advance(Duration.ofSeconds(time), run.evidence()))
+                .toList();
+    }
+
+    private static List<String> phrases(TrialResult result) {
+        return result.findings().stream().map(CrashFinding::phrase).toList();
+    }
+}
