@@ -35,7 +35,7 @@ public final class Expectation {
         if (!match.matches()) {
             throw new IllegalArgumentException(
                     "'" + text
-                            + "' is no expectation, allowed is '[final] position|open-orders|loss [SYMBOL] <|<=|==|>=|> NUMBER'");
+                            + "' is no expectation, allowed is " + "'[final] position|open-orders|loss [SYMBOL] <|<=|==|>=|> NUMBER'");
         }
         Expectation expectation = new Expectation(match);
         boolean limitsAGain =

@@ -1,5 +1,6 @@
 package dev.bourse.crashtest.verdict;
 
+import java.util.regex.Pattern;
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.sandbox.fault.ClientRequest;
 import dev.bourse.sandbox.fault.ClientRequest.Action;
@@ -29,7 +30,10 @@ import java.util.stream.Stream;
  * find out.
  */
 final class OrderAudit {
-    private final Evidence evidence;
+    /** The names of the calls for balances and trades, which say nothing about an order that rests. */
+private static final Pattern OF_HOLDINGS = Pattern.compile("account|position|execution|myTrades");
+
+private final Evidence evidence;
     private final Map<Long, RoundTrip> trips = new LinkedHashMap<>();
     /** The request that has created each order, oldest first. */
     private final Map<TrueOrder, RoundTrip> placements = new LinkedHashMap<>();
@@ -200,12 +204,10 @@ final class OrderAudit {
                 omission + ", so your order to " + order.terms() + " is still open");
     }
 
-    /** Balances and trades say nothing about an order that rests. All three APIs name their calls for orders so. */
+    
     private boolean neverLooked(TrueOrder order, RoundTrip doubt) {
         return looks(order, doubt.micros)
-                .noneMatch(look -> !look.is(Action.QUERY)
-                        || look.names(order)
-                        || look.request.name().toLowerCase(Locale.ROOT).contains("order"));
+                .noneMatch(look -> look.names(order) || !OF_HOLDINGS.matcher(look.request.name()).find());
     }
 
     private long firstLook(TrueOrder order, long afterMicros) {
@@ -221,7 +223,7 @@ final class OrderAudit {
         return trips.values().stream()
                 .filter(trip -> trip.micros > afterMicros && trip.informed())
                 .filter(trip ->
-                        trip.is(Action.QUERY) || trip.is(Action.CANCEL) ? trip.covers(order) : trip.names(order));
+                        (trip.is(Action.QUERY) || trip.is(Action.CANCEL)) ? trip.covers(order) : trip.names(order));
     }
 
     private Stream<Reported> reports(TrueOrder order) {
