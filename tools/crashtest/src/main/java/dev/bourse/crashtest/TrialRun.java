@@ -13,6 +13,7 @@ import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.Sandbox;
+import dev.bourse.binance.trading.BinanceIds;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.fault.Transcript;
 import dev.bourse.sandbox.scenario.SandboxTrader;
@@ -41,7 +42,7 @@ final class TrialRun {
         this.rules = rules;
         trader = sandbox.traders().getFirst();
         referee = new Referee(rules, baseline);
-        recorder = new AccountRecorder(trader.account(), clock::micros);
+        recorder = new AccountRecorder(trader.account(), clock::micros, BinanceIds::orderId);
     }
 
     TrialResult run(List<String> command, Trial trial) throws IOException, InterruptedException {

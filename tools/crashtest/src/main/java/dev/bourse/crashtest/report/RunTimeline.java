@@ -1,5 +1,7 @@
 package dev.bourse.crashtest.report;
 
+import dev.bourse.sandbox.fault.ClientProtocol;
+import java.util.Set;
 import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.truth.AccountHistory.Moment;
 import dev.bourse.crashtest.verdict.TrialResult;
@@ -26,6 +28,8 @@ import java.util.stream.Stream;
 
 /** A run as rows in the order of time: what the program did and heard, beside what happened at the exchange. */
 final class RunTimeline {
+private static final Set<ClientProtocol> BINANCE = Set.of(ClientProtocol.BINANCE_REST, ClientProtocol.BINANCE_SOCKET);
+
     /** What a row tells. */
     enum Lane {
         SENT,
@@ -50,6 +54,7 @@ final class RunTimeline {
     static List<Line> of(TrialResult run) {
         RunTimeline timeline = new RunTimeline();
         List<Line> lines = timeline.lines;
+boolean binance = run.evidence().transcript().entries().stream().anyMatch(entry -> entry instanceof Requested sent && BINANCE.contains(sent.protocol()));
         run.evidence().transcript().entries().forEach(timeline::add);
         run.evidence().output().lines().stream()
                 .filter(line -> !line.text().isBlank())
@@ -57,7 +62,7 @@ final class RunTimeline {
         run.evidence().history().moments().stream()
                 .filter(moment -> !moment.events().isEmpty())
                 .forEach(moment -> lines.add(
-                        new Line(moment.micros(), Lane.EXCHANGE, String.join("\n", moment.events()), account(moment))));
+                        new Line(moment.micros(), Lane.EXCHANGE, events(moment, binance), account(moment))));
         run.findings()
                 .forEach(finding -> lines.add(
                         new Line(finding.micros(), Lane.FINDING, finding.phrase(), "expected: " + finding.rule())));
@@ -154,7 +159,12 @@ final class RunTimeline {
                 "");
     }
 
-    private static String account(Moment moment) {
+    /** Calls the orders by the ids that the program knows. */
+private static String events(Moment moment, boolean binance) {
+return moment.events().stream().map(event -> words("Order", binance ? event.order().binanceId() : event.order().id(), event.text())).collect(Collectors.joining("\n"));
+}
+
+private static String account(Moment moment) {
         return moment.exposures().stream()
                 .map(exposure -> "position " + AccountHistory.text(exposure.position()) + " " + exposure.symbol() + ", "
                         + exposure.openOrders() + " open")

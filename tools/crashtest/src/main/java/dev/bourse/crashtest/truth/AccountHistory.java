@@ -18,24 +18,30 @@ public record AccountHistory(Set<String> symbols, List<Moment> moments, List<Tru
      * @param events what the command has done to the account's orders
      * @param exposures of the instruments in which it has had an order
      */
-    public record Moment(long micros, List<String> events, List<Exposure> exposures) {}
+    public record Moment(long micros, List<TrueEvent> events, List<Exposure> exposures) {}
+
+/** What has happened to an order, such as {@code filled: 10 at 99.5}. */
+public record TrueEvent(TrueOrder order, String text) {}
 
     /**
      * An order as the core knows it.
      *
      * @param micros when it was accepted
+     * @param binanceId its id in the API that is compatible with Binance's
      * @param side {@code buy} or {@code sell}
      * @param terms such as {@code buy 10 ACME at 99.5}
      */
     public record TrueOrder(
             long micros,
-            String id,
+            String id, String binanceId,
             String clientOrderId,
             String symbol,
             String side,
             String terms,
             boolean open,
-            boolean traded) {}
+            boolean traded) {
+public List<String> ids() { return List.of(id, binanceId); }
+}
 
     /** The moment that was in force at a time, and all later ones. */
     public List<Moment> since(long micros) {

@@ -3,7 +3,8 @@ package dev.bourse.crashtest.truth;
 import static dev.bourse.crashtest.truth.AccountHistory.text;
 
 import dev.bourse.crashtest.truth.AccountHistory.Moment;
-import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
+import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;import dev.bourse.crashtest.truth.AccountHistory.TrueEvent;
+import java.util.function.LongUnaryOperator;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.Side;
@@ -38,12 +39,13 @@ public final class AccountRecorder {
 
     private final int account;
     private final LongSupplier wallMicros;
+private final LongUnaryOperator binanceIds;
     private final ReadModel model = new ReadModel(SHORT_MEMORY, this::onEvent);
     private final Map<String, Stake> stakes = new TreeMap<>();
     private final Map<Long, TrueOrder> orders = new LinkedHashMap<>();
     private final List<Moment> moments = new ArrayList<>(List.of(new Moment(0, List.of(), List.of())));
     private final Map<String, BigDecimal> highestLosses = new HashMap<>();
-    private final List<String> events = new ArrayList<>();
+    private final List<TrueEvent> events = new ArrayList<>();
     private long command;
     private long changedMicros;
     private boolean changed;
@@ -75,9 +77,9 @@ public final class AccountRecorder {
         }
     }
 
-    public AccountRecorder(int account, LongSupplier wallMicros) {
+    public AccountRecorder(int account, LongSupplier wallMicros, LongUnaryOperator binanceIds) {
         this.account = account;
-        this.wallMicros = wallMicros;
+        this.wallMicros = wallMicros;this.binanceIds = binanceIds;
     }
 
     /** Takes each output, from the first one on. */
@@ -128,18 +130,17 @@ public final class AccountRecorder {
         }
         TrueOrder before = orders.get(order.id());
         long accepted = before == null ? wallMicros.getAsLong() : before.micros();
-        orders.put(
-                order.id(),
-                new TrueOrder(
+        TrueOrder after = new TrueOrder(
                         accepted,
-                        Long.toString(order.id()),
+                        Long.toString(order.id()), Long.toString(binanceIds.applyAsLong(order.id())),
                         order.clientOrderId(),
                         order.instrument().symbol(),
                         word(order.side()),
                         terms(order),
                         open,
-                        order.filled() > 0));
-        events.add("Order " + order.id() + " " + describe(event));
+                        order.filled() > 0);
+orders.put(order.id(), after);
+        events.add(new TrueEvent(after, describe(event)));
     }
 
     /** Nobody can see the account inside a command, where even a market order is open. */

@@ -1,5 +1,6 @@
 package dev.bourse.crashtest.verdict;
 
+import java.util.HashMap;
 import java.util.regex.Pattern;
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.sandbox.fault.ClientRequest;
@@ -65,7 +66,7 @@ private final Evidence evidence;
         }
 
         boolean names(TrueOrder order) {
-            return request.orderId().equals(order.id())
+            return order.ids().contains(request.orderId())
                     || (!order.clientOrderId().isEmpty()
                             && List.of(request.clientOrderId(), request.originalClientOrderId())
                                     .contains(order.clientOrderId()));
@@ -100,7 +101,8 @@ private final Evidence evidence;
                 .forEach(entry -> trip(entry.call())
                         .ifPresent(trip -> trip.faults.add(entry.fault().kind())));
         Map<String, TrueOrder> orders =
-                evidence.history().orders().stream().collect(Collectors.toMap(TrueOrder::id, order -> order));
+                new HashMap<>();
+evidence.history().orders().forEach(order -> order.ids().forEach(id -> orders.put(id, order)));
         for (RoundTrip trip : trips.values()) {
             if (trip.is(Action.ORDER) || trip.is(Action.REPLACE)) {
                 trip.answer
@@ -229,7 +231,7 @@ private final Evidence evidence;
     private Stream<Reported> reports(TrueOrder order) {
         return evidence.entries(Reported.class)
                 .filter(entry -> entry.handling() == Handling.DELIVERED
-                        && entry.report().orderId().equals(order.id()));
+                        && order.ids().contains(entry.report().orderId()));
     }
 
     /** Whether the last order up to a time came after a fault, with the size of the one that the fault has hit. */
