@@ -2,6 +2,7 @@ package dev.bourse.crashtest;
 
 import static dev.bourse.crashtest.SandboxPool.await;
 
+import dev.bourse.binance.trading.BinanceIds;
 import dev.bourse.crashtest.truth.AccountRecorder;
 import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.Evidence;
@@ -13,7 +14,6 @@ import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.Sandbox;
-import dev.bourse.binance.trading.BinanceIds;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.fault.Transcript;
 import dev.bourse.sandbox.scenario.SandboxTrader;

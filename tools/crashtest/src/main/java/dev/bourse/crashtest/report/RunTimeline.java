@@ -1,10 +1,9 @@
 package dev.bourse.crashtest.report;
 
-import dev.bourse.sandbox.fault.ClientProtocol;
-import java.util.Set;
 import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.truth.AccountHistory.Moment;
 import dev.bourse.crashtest.verdict.TrialResult;
+import dev.bourse.sandbox.fault.ClientProtocol;
 import dev.bourse.sandbox.fault.ClientRequest;
 import dev.bourse.sandbox.fault.ClientRequest.Action;
 import dev.bourse.sandbox.fault.StreamReport;
@@ -23,12 +22,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A run as rows in the order of time: what the program did and heard, beside what happened at the exchange. */
 final class RunTimeline {
-private static final Set<ClientProtocol> BINANCE = Set.of(ClientProtocol.BINANCE_REST, ClientProtocol.BINANCE_SOCKET);
+    private static final Set<ClientProtocol> BINANCE =
+            Set.of(ClientProtocol.BINANCE_REST, ClientProtocol.BINANCE_SOCKET);
 
     /** What a row tells. */
     enum Lane {
@@ -54,15 +55,16 @@ private static final Set<ClientProtocol> BINANCE = Set.of(ClientProtocol.BINANCE
     static List<Line> of(TrialResult run) {
         RunTimeline timeline = new RunTimeline();
         List<Line> lines = timeline.lines;
-boolean binance = run.evidence().transcript().entries().stream().anyMatch(entry -> entry instanceof Requested sent && BINANCE.contains(sent.protocol()));
+        boolean binance = run.evidence().transcript().entries().stream()
+                .anyMatch(entry -> entry instanceof Requested sent && BINANCE.contains(sent.protocol()));
         run.evidence().transcript().entries().forEach(timeline::add);
         run.evidence().output().lines().stream()
                 .filter(line -> !line.text().isBlank())
                 .forEach(line -> lines.add(new Line(line.micros(), Lane.PRINTED, line.text(), "")));
         run.evidence().history().moments().stream()
                 .filter(moment -> !moment.events().isEmpty())
-                .forEach(moment -> lines.add(
-                        new Line(moment.micros(), Lane.EXCHANGE, events(moment, binance), account(moment))));
+                .forEach(moment ->
+                        lines.add(new Line(moment.micros(), Lane.EXCHANGE, events(moment, binance), account(moment))));
         run.findings()
                 .forEach(finding -> lines.add(
                         new Line(finding.micros(), Lane.FINDING, finding.phrase(), "expected: " + finding.rule())));
@@ -160,11 +162,16 @@ boolean binance = run.evidence().transcript().entries().stream().anyMatch(entry 
     }
 
     /** Calls the orders by the ids that the program knows. */
-private static String events(Moment moment, boolean binance) {
-return moment.events().stream().map(event -> words("Order", binance ? event.order().binanceId() : event.order().id(), event.text())).collect(Collectors.joining("\n"));
-}
+    private static String events(Moment moment, boolean binance) {
+        return moment.events().stream()
+                .map(event -> words(
+                        "Order",
+                        binance ? event.order().binanceId() : event.order().id(),
+                        event.text()))
+                .collect(Collectors.joining("\n"));
+    }
 
-private static String account(Moment moment) {
+    private static String account(Moment moment) {
         return moment.exposures().stream()
                 .map(exposure -> "position " + AccountHistory.text(exposure.position()) + " " + exposure.symbol() + ", "
                         + exposure.openOrders() + " open")

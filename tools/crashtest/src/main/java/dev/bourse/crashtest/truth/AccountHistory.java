@@ -20,8 +20,8 @@ public record AccountHistory(Set<String> symbols, List<Moment> moments, List<Tru
      */
     public record Moment(long micros, List<TrueEvent> events, List<Exposure> exposures) {}
 
-/** What has happened to an order, such as {@code filled: 10 at 99.5}. */
-public record TrueEvent(TrueOrder order, String text) {}
+    /** What has happened to an order, such as {@code filled: 10 at 99.5}. */
+    public record TrueEvent(TrueOrder order, String text) {}
 
     /**
      * An order as the core knows it.
@@ -33,15 +33,18 @@ public record TrueEvent(TrueOrder order, String text) {}
      */
     public record TrueOrder(
             long micros,
-            String id, String binanceId,
+            String id,
+            String binanceId,
             String clientOrderId,
             String symbol,
             String side,
             String terms,
             boolean open,
             boolean traded) {
-public List<String> ids() { return List.of(id, binanceId); }
-}
+        public List<String> ids() {
+            return List.of(id, binanceId);
+        }
+    }
 
     /** The moment that was in force at a time, and all later ones. */
     public List<Moment> since(long micros) {

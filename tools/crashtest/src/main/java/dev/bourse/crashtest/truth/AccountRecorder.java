@@ -3,8 +3,8 @@ package dev.bourse.crashtest.truth;
 import static dev.bourse.crashtest.truth.AccountHistory.text;
 
 import dev.bourse.crashtest.truth.AccountHistory.Moment;
-import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;import dev.bourse.crashtest.truth.AccountHistory.TrueEvent;
-import java.util.function.LongUnaryOperator;
+import dev.bourse.crashtest.truth.AccountHistory.TrueEvent;
+import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.Side;
@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 
@@ -39,7 +40,7 @@ public final class AccountRecorder {
 
     private final int account;
     private final LongSupplier wallMicros;
-private final LongUnaryOperator binanceIds;
+    private final LongUnaryOperator binanceIds;
     private final ReadModel model = new ReadModel(SHORT_MEMORY, this::onEvent);
     private final Map<String, Stake> stakes = new TreeMap<>();
     private final Map<Long, TrueOrder> orders = new LinkedHashMap<>();
@@ -79,7 +80,8 @@ private final LongUnaryOperator binanceIds;
 
     public AccountRecorder(int account, LongSupplier wallMicros, LongUnaryOperator binanceIds) {
         this.account = account;
-        this.wallMicros = wallMicros;this.binanceIds = binanceIds;
+        this.wallMicros = wallMicros;
+        this.binanceIds = binanceIds;
     }
 
     /** Takes each output, from the first one on. */
@@ -131,15 +133,16 @@ private final LongUnaryOperator binanceIds;
         TrueOrder before = orders.get(order.id());
         long accepted = before == null ? wallMicros.getAsLong() : before.micros();
         TrueOrder after = new TrueOrder(
-                        accepted,
-                        Long.toString(order.id()), Long.toString(binanceIds.applyAsLong(order.id())),
-                        order.clientOrderId(),
-                        order.instrument().symbol(),
-                        word(order.side()),
-                        terms(order),
-                        open,
-                        order.filled() > 0);
-orders.put(order.id(), after);
+                accepted,
+                Long.toString(order.id()),
+                Long.toString(binanceIds.applyAsLong(order.id())),
+                order.clientOrderId(),
+                order.instrument().symbol(),
+                word(order.side()),
+                terms(order),
+                open,
+                order.filled() > 0);
+        orders.put(order.id(), after);
         events.add(new TrueEvent(after, describe(event)));
     }
 

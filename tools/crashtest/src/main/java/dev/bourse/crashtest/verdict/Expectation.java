@@ -33,9 +33,8 @@ public final class Expectation {
     public static Expectation parse(String text) {
         Matcher match = FORM.matcher(text.strip());
         if (!match.matches()) {
-            throw new IllegalArgumentException(
-                    "'" + text
-                            + "' is no expectation, allowed is " + "'[final] position|open-orders|loss [SYMBOL] <|<=|==|>=|> NUMBER'");
+            throw new IllegalArgumentException("'" + text + "' is no expectation, allowed is "
+                    + "'[final] position|open-orders|loss [SYMBOL] <|<=|==|>=|> NUMBER'");
         }
         Expectation expectation = new Expectation(match);
         boolean limitsAGain =

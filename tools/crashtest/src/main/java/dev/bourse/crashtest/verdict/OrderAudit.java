@@ -1,7 +1,5 @@
 package dev.bourse.crashtest.verdict;
 
-import java.util.HashMap;
-import java.util.regex.Pattern;
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.sandbox.fault.ClientRequest;
 import dev.bourse.sandbox.fault.ClientRequest.Action;
@@ -15,6 +13,7 @@ import dev.bourse.sandbox.fault.TranscriptEntry.Reported;
 import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
 import dev.bourse.sandbox.fault.VenueAnswer;
 import dev.bourse.sandbox.fault.VenueAnswer.Outcome;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,9 +32,9 @@ import java.util.stream.Stream;
  */
 final class OrderAudit {
     /** The names of the calls for balances and trades, which say nothing about an order that rests. */
-private static final Pattern OF_HOLDINGS = Pattern.compile("account|position|execution|myTrades");
+    private static final Pattern OF_HOLDINGS = Pattern.compile("account|position|execution|myTrades");
 
-private final Evidence evidence;
+    private final Evidence evidence;
     private final Map<Long, RoundTrip> trips = new LinkedHashMap<>();
     /** The request that has created each order, oldest first. */
     private final Map<TrueOrder, RoundTrip> placements = new LinkedHashMap<>();
@@ -100,9 +100,8 @@ private final Evidence evidence;
         evidence.entries(Fired.class)
                 .forEach(entry -> trip(entry.call())
                         .ifPresent(trip -> trip.faults.add(entry.fault().kind())));
-        Map<String, TrueOrder> orders =
-                new HashMap<>();
-evidence.history().orders().forEach(order -> order.ids().forEach(id -> orders.put(id, order)));
+        Map<String, TrueOrder> orders = new HashMap<>();
+        evidence.history().orders().forEach(order -> order.ids().forEach(id -> orders.put(id, order)));
         for (RoundTrip trip : trips.values()) {
             if (trip.is(Action.ORDER) || trip.is(Action.REPLACE)) {
                 trip.answer
@@ -206,10 +205,10 @@ evidence.history().orders().forEach(order -> order.ids().forEach(id -> orders.pu
                 omission + ", so your order to " + order.terms() + " is still open");
     }
 
-    
     private boolean neverLooked(TrueOrder order, RoundTrip doubt) {
         return looks(order, doubt.micros)
-                .noneMatch(look -> look.names(order) || !OF_HOLDINGS.matcher(look.request.name()).find());
+                .noneMatch(look -> look.names(order)
+                        || !OF_HOLDINGS.matcher(look.request.name()).find());
     }
 
     private long firstLook(TrueOrder order, long afterMicros) {

@@ -47,7 +47,8 @@ public final class ScriptedRun {
     public ScriptedRun buys(String price, String... faults) {
         String id = Integer.toString(orders.size() + 1);
         call(new ClientRequest(Action.ORDER, "order.place", "ACME", "buy", "10", price, "c" + id, "", ""), id, faults);
-        orders.add(new TrueOrder(now, "core" + id, id, "c" + id, "ACME", "buy", "buy 10 ACME", !price.isEmpty(), price.isEmpty()));
+        orders.add(new TrueOrder(
+                now, "core" + id, id, "c" + id, "ACME", "buy", "buy 10 ACME", !price.isEmpty(), price.isEmpty()));
         return this;
     }
 
@@ -84,9 +85,7 @@ public final class ScriptedRun {
 
     ScriptedRun holds(String position) {
         moments.add(new Moment(
-                tick(),
-                List.of(),
-                List.of(new Exposure("ACME", "USD", new BigDecimal(position), 2, BigDecimal.TEN))));
+                tick(), List.of(), List.of(new Exposure("ACME", "USD", new BigDecimal(position), 2, BigDecimal.TEN))));
         return this;
     }
 
