@@ -25,7 +25,7 @@ export function ignoreNotFound(error) {
   if (!(error instanceof errors.OrderNotFound)) throw error;
 }
 
-export const lastPrice = async () => (await retry(() => exchange.fetchTicker(SYMBOL))).last;
+export const lastPrice = async () => (await retry(() => exchange.fetchTrades(SYMBOL, undefined, 1)))[0].price;
 export const refresh = (order) => retry(() => exchange.fetchOrder(order.id, SYMBOL));
 
 /** Places an order exactly once: it has an id of ours, by which we look for it before each further attempt. */

@@ -1,5 +1,5 @@
 // Buys 10: bids twice below the market, and then takes what is missing.
-import { cancel, lastPrice, pause, place } from './careful.js';
+import { cancel, lastPrice, pause, place, refresh } from './careful.js';
 
 const price = await lastPrice();
 let missing = 10;
@@ -7,7 +7,8 @@ for (const share of [0.995, 0.997]) {
   if (missing < 0.01) break;
   const order = await place('buy', missing, price * share);
   await pause();
+  const { filled } = await refresh(order);
   await cancel(order);
-  missing -= order.filled; // The mistake: this is what had traded before the cancel.
+  missing -= filled; // The mistake: more can trade while the cancel is on its way.
 }
 if (missing >= 0.01) await place('buy', missing);

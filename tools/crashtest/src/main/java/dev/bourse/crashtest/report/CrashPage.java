@@ -36,7 +36,7 @@ final class CrashPage {
             li.passed, li.met { background: #13996b26; color: inherit } li.failed { background: var(--bad) }
             li a { color: white }
             table { width: 100%; border-collapse: collapse; table-layout: fixed; font-size: .9rem }
-            td, th { text-align: left; vertical-align: top; padding: .2rem .6rem; white-space: pre-wrap }
+            td, th { text-align: left; vertical-align: baseline; padding: .2rem .6rem; white-space: pre-wrap }
             th { border-bottom: 1px solid var(--rule); position: sticky; top: 0; background: Canvas }
             .time { width: 3.6rem; text-align: right; font-variant-numeric: tabular-nums }
             td:nth-child(3) { border-left: 1px solid var(--rule) } td[colspan] { text-align: center }
