@@ -24,7 +24,7 @@ public record BinanceOptions(
         int weightLimit,
         int orderLimit,
         SocketServer.Limits sockets) {
-    /** For tests, which are faster than any trader: a free port, whole books, and a hundred times the limits. */
+    /** For tests, which are faster than any trader: a free port, whole books, and far higher limits. */
     public static final BinanceOptions LOOPBACK = from(Settings.of(Map.of(
             "binance.enabled",
             "true",
@@ -35,7 +35,9 @@ public record BinanceOptions(
             "binance.weight-limit",
             "600000",
             "binance.order-limit",
-            "10000")));
+            "10000",
+            "binance.max-unread",
+            "20000000")));
 
     /** Reads the options. A value that is not allowed becomes a fault of the settings. */
     public static BinanceOptions from(Settings settings) {

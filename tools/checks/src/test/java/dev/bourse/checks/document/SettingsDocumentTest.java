@@ -113,14 +113,13 @@ class SettingsDocumentTest {
                 new ClassificationGroup(),
                 new WebGroup(),
                 new ExchangeGroup(),
-                new GatewayGroup(),
+                BinanceGroup.including(new GatewayGroup()),
                 new MarketDataGroup((settings, options) -> {
                     throw new IllegalStateException("this test starts no groups");
                 }),
                 new HistoryGroup(),
                 new ReportingGroup(),
-                new FixGroup(),
-                BinanceGroup.after(new GatewayGroup()));
+                new FixGroup());
         groups.forEach(group -> processes.put(group.name(), new Group[] {group}));
         TradingGroup trading = new TradingGroup(ended -> {});
         processes.put(STANDALONE, new Group[] {new ServersGroup(), new DataGroup(trading::feed), trading});

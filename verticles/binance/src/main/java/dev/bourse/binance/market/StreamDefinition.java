@@ -27,7 +27,7 @@ record StreamDefinition(long periodMillis, StreamSource source) {
     private static final long SLOW = 1_000;
 
     /** A burst is spread over several polls, so that it does not make a client look slow. */
-    private static final int MAX_EVENTS = 250;
+    private static final int MAX_EVENTS = 2_000;
 
     private static final Pattern DEPTH = Pattern.compile("depth(5|10|20)?(@100ms|@1000ms)?");
     private static final Pattern KLINE = Pattern.compile("kline_(\\w+)(?:@(\\+08:00))?");
