@@ -7,7 +7,7 @@ export const pause = () => sleep(100);
 export const isOpen = (order) => order.status === 'open';
 
 /** Timeouts, rate limits, maintenance, a wrong clock and halts pass. Any other error is the bot's own. */
-const passes = (error) => error instanceof errors.OperationFailed || /"code":-1008|Market is closed/.test(error.message);
+const passes = (error) => error instanceof errors.OperationFailed || /Market is closed/.test(error.message);
 
 /** Repeats a call until it works. This is safe only if it does no harm when it is executed twice. */
 export async function retry(call) {

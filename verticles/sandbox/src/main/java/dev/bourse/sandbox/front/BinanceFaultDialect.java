@@ -188,15 +188,12 @@ final class BinanceFaultDialect implements JsonDialect {
                         -1007,
                         "Timeout waiting for response from backend server."
                                 + " Send status unknown; execution status unknown.");
-            case TRY_AGAIN -> error(503, -1001, "Internal error; unable to process your request. Please try again.");
+            // Not -1008, which ccxt takes for a passing error only at Binance's own addresses.
+            case TRY_AGAIN, UNAVAILABLE ->
+                error(503, -1001, "Internal error; unable to process your request. Please try again.");
             case RATE_LIMIT -> error(429, -1003, "Too many requests queued.");
             case TIMESTAMP_AHEAD ->
                 error(400, -1021, "Timestamp for this request was 1000ms ahead of the server's time.");
-            case UNAVAILABLE ->
-                error(
-                        503,
-                        -1008,
-                        "Server is currently overloaded with other requests. Please try again in a few minutes.");
         };
     }
 

@@ -314,7 +314,7 @@ class FaultMatrixIT {
         script("{'fault':'maintenance','duration':'1h'}");
 
         assertThat(await(program.buy(id, "99.00")))
-                .contains(word("-1008", "exchange-unavailable", "exchange-unavailable"));
+                .contains(word("-1001", "exchange-unavailable", "exchange-unavailable"));
 
         reconnect();
         assertThat(program.received(word("serverShutdown", "with 1001", "58=maintenance")))
