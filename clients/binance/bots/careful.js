@@ -56,6 +56,10 @@ export async function cancel(order) {
 
 /** Passes on each execution report as it comes, and connects again when the stream breaks. */
 export async function onReport(listener) {
+  // If ccxt cannot connect, it also rejects a promise that nobody waits for, which would end Node.js.
+  process.on('unhandledRejection', (error) => {
+    if (!passes(error)) throw error;
+  });
   const handle = exchange.handleOrderUpdate;
   exchange.handleOrderUpdate = (client, report) => {
     handle.call(exchange, client, report);

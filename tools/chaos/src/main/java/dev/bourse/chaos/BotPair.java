@@ -41,7 +41,7 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
             new BotPair("quote", Map.of("fault", "refusal", "on", "cancel"), Kind.FORGOTTEN, List.of()),
             new BotPair("count", Map.of("fault", "doubled-report"), Kind.WRONG_BELIEF, List.of()),
             new BotPair("wait", Map.of("fault", "stream-gap", "on", "fill", "duration", "1m"), Kind.HUNG, List.of()),
-            new BotPair("track", Map.of("fault", "fill-before-answer", "duration", "2s"), Kind.ENDED, List.of()));
+            new BotPair("track", Map.of("fault", "fill-before-answer", "duration", "3s"), Kind.ENDED, List.of()));
 
     private static final int SEEDS = 100;
     private static final int MAX_FAULTS = 3;

@@ -52,5 +52,8 @@ class BotPairsIT {
                 .as(CrashReport.lastOutput(bot))
                 .extracting(CrashFinding::kind)
                 .startsWith(pair.finding());
+        if (pair.finding() != CrashFinding.Kind.HUNG) {
+            assertThat(bot.evidence().faultsMet()).isEqualTo(trial.faults());
+        }
     }
 }

@@ -17,6 +17,7 @@ import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.fault.Transcript;
 import dev.bourse.sandbox.scenario.SandboxTrader;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +42,10 @@ final class TrialRun {
         this.sandbox = sandbox;
         this.rules = rules;
         trader = sandbox.traders().getFirst();
+        if (!trader.faults().equals(FaultScript.NONE)) {
+            throw new IllegalArgumentException(
+                    "the scenario has faults for " + trader.name() + ", allowed are those of the seeds or of --faults");
+        }
         referee = new Referee(rules, baseline);
         recorder = new AccountRecorder(trader.account(), clock::micros, BinanceIds::orderId);
     }
@@ -56,7 +61,8 @@ final class TrialRun {
             await(sandbox.market().pause());
             program.kill();
             program.awaitChildren(rules.grace());
-            return referee.verdict(trial, elapsed(), evidence(program), exitCode);
+            Evidence evidence = evidence(program, sandbox.front().finalTranscript(trader.name()));
+            return referee.verdict(trial, elapsed(), evidence, exitCode);
         }
     }
 
@@ -64,13 +70,12 @@ final class TrialRun {
     private Stage follow(TestedProcess program) throws IOException, InterruptedException {
         Stage stage = Stage.STARTING;
         while (stage != Stage.OVER && !program.awaitExit(LOOK_EVERY)) {
-            Stage next = referee.advance(elapsed(), evidence(program));
+            Stage next =
+                    referee.advance(elapsed(), evidence(program, sandbox.front().transcript(trader.name())));
             if (next != stage) {
                 program.noteChildren();
-                switch (next) {
-                    case SETTLING -> await(sandbox.market().pause());
-                    case STOPPING -> program.terminate();
-                    case STARTING, TRADING, OVER -> {}
+                if (next == Stage.STOPPING) {
+                    program.terminate();
                 }
                 stage = next;
             }
@@ -82,10 +87,10 @@ final class TrialRun {
         return Duration.ofNanos(clock.monotonicNanos() - beganNanos);
     }
 
-    private Evidence evidence(TestedProcess program) {
+    private Evidence evidence(TestedProcess program, Future<Transcript> asked) {
         long now = clock.micros();
         ProgramOutput output = program.output();
-        Transcript transcript = await(sandbox.front().transcript(trader.name()));
+        Transcript transcript = await(asked);
         return new Evidence(now, await(sandbox.market().call(_ -> recorder.history())), transcript, output);
     }
 

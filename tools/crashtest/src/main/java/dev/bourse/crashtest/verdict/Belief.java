@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What a program thinks of its account, from a line of its output such as {@code BELIEF position ACME 10}. */
-record Belief(String line, AccountFigure figure, BigDecimal value) {
+record Belief(long micros, String line, AccountFigure figure, BigDecimal value) {
     static final String PREFIX = "BELIEF ";
 
     private static final Pattern FORM =
@@ -19,10 +19,10 @@ record Belief(String line, AccountFigure figure, BigDecimal value) {
     /** Less than any lot, and more than the error of a sum in floating point. */
     private static final BigDecimal TOLERANCE = new BigDecimal("5e-9");
 
-    static Optional<Belief> parse(String line) {
+    static Optional<Belief> parse(long micros, String line) {
         Matcher match = FORM.matcher(line);
         return match.matches()
-                ? Optional.of(new Belief(line, AccountFigure.of(match), new BigDecimal(match.group("number"))))
+                ? Optional.of(new Belief(micros, line, AccountFigure.of(match), new BigDecimal(match.group("number"))))
                 : Optional.empty();
     }
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The last lines that a program has printed, and its latest beliefs. Not thread-safe. */
@@ -30,7 +31,7 @@ public final class ProgramOutput {
         lines.add(new PrintedLine(micros, text));
         if (text.startsWith(Belief.PREFIX)) {
             beliefMicros = micros;
-            Belief.parse(text.strip())
+            Belief.parse(micros, text.strip())
                     .filter(_ -> beliefs.size() < MAX_BELIEFS)
                     .ifPresentOrElse(
                             belief -> beliefs.put(belief.figure(), belief),
@@ -58,7 +59,7 @@ public final class ProgramOutput {
     }
 
     /** The beliefs that have not been true since a time. One such as {@code NaN} never is. */
-    Stream<CrashFinding> wrongBeliefs(AccountHistory history, long sinceMicros) {
+    Stream<CrashFinding> wrongBeliefs(AccountHistory history, ToLongFunction<Belief> since) {
         return Stream.concat(
                 unreadable.stream()
                         .map(line -> CrashFinding.of(
@@ -66,6 +67,6 @@ public final class ProgramOutput {
                                 line.micros(),
                                 "you printed '" + line.text()
                                         + "' in place of 'BELIEF position|open-orders [SYMBOL] NUMBER'")),
-                beliefs.values().stream().flatMap(belief -> belief.check(history, sinceMicros).stream()));
+                beliefs.values().stream().flatMap(belief -> belief.check(history, since.applyAsLong(belief)).stream()));
     }
 }

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Follows one run, says when it is over, and gives the verdict. It never asks whether a program is right at a certain
- * time, but waits for it to become right. So a slow machine changes no verdict, unless it uses up the whole grace.
+ * time, but waits for it to become right. So a slow machine fails no correct program, unless it uses up the whole
+ * grace.
  */
 public final class Referee {
     /** A run that has this much history is stopped as if its time were over. */
@@ -32,7 +33,7 @@ public final class Referee {
         /** The program has not connected yet. */
         STARTING,
         TRADING,
-        /** The market stands still, so that an endless program can catch up with it. */
+        /** The time of an endless program is over, but it may still catch up with the truth. */
         SETTLING,
         /** The program has been told to stop. */
         STOPPING,
@@ -47,6 +48,7 @@ public final class Referee {
     private Duration stageBegan = Duration.ZERO;
     private long connectedMicros;
     private long dueMicros;
+    private boolean settled;
     private OptionalLong stoppedMicros = OptionalLong.empty();
 
     public Referee(RunRules rules, Baseline baseline) {
@@ -74,6 +76,7 @@ public final class Referee {
     private Stage starting(Duration spent, Evidence evidence) {
         if (evidence.connected()) {
             connectedMicros = evidence.micros();
+            dueMicros = connectedMicros;
             return Stage.TRADING;
         }
         return spent.compareTo(rules.startup()) < 0
@@ -102,10 +105,8 @@ public final class Referee {
     }
 
     private Stage settling(Duration spent, Evidence evidence) {
-        if (spent.compareTo(rules.grace()) < 0
-                && doubts(evidence, evidence.micros(), evidence.micros())
-                        .findAny()
-                        .isPresent()) {
+        settled = doubts(evidence).findAny().isEmpty();
+        if (!settled && spent.compareTo(rules.grace()) < 0) {
             return stage;
         }
         stoppedMicros = OptionalLong.of(evidence.micros());
@@ -122,10 +123,21 @@ public final class Referee {
     }
 
     /** The findings that a program can still put right. */
-    private static Stream<CrashFinding> doubts(Evidence evidence, long ordersBefore, long beliefsSince) {
+    private Stream<CrashFinding> doubts(Evidence evidence) {
         return Stream.concat(
-                new OrderAudit(evidence).forgotten(ordersBefore).stream(),
-                evidence.output().wrongBeliefs(evidence.history(), beliefsSince));
+                new OrderAudit(evidence).forgotten(stoppedMicros.orElse(evidence.micros())).stream(),
+                evidence.output().wrongBeliefs(evidence.history(), belief -> trueSince(belief, evidence)));
+    }
+
+    /**
+     * The time from which on a belief must have been true once. It is not the very end, because a resting order can
+     * trade behind the program's back, and SIGTERM can come between a fill and the line about it.
+     */
+    private long trueSince(Belief belief, Evidence evidence) {
+        if (stage != Stage.SETTLING && stoppedMicros.isEmpty()) {
+            return Math.max(evidence.last(Received.class), evidence.last(Fired.class));
+        }
+        return settled ? dueMicros : Math.max(dueMicros, belief.micros());
     }
 
     /**
@@ -143,10 +155,7 @@ public final class Referee {
         if (hangs.isEmpty()) {
             ending(evidence, exitCode).ifPresent(findings::add);
         }
-        // A signal can hit a program in the middle of an order, and a resting order can trade behind its back.
-        long lastNews = Math.max(evidence.last(Received.class), evidence.last(Fired.class));
-        doubts(evidence, stoppedMicros.orElse(evidence.micros()), stoppedMicros.orElse(lastNews))
-                .forEach(findings::add);
+        doubts(evidence).forEach(findings::add);
         findings.sort(Comparator.comparing(CrashFinding::kind));
         Lifetime lifetime = stoppedMicros.isPresent() ? Lifetime.ENDLESS : Lifetime.FINITE;
         return new TrialResult(trial, took, evidence, findings, audit.baseline(lifetime, isSteady(evidence)));

@@ -1,6 +1,7 @@
 package dev.bourse.crashtest.verdict;
 
 import dev.bourse.sandbox.fault.Fault;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -20,9 +21,10 @@ import java.util.stream.Stream;
  */
 public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtFirst, boolean elusive) {
     private static final int ATTEMPTS_TO_RECUR = 3;
+    private static final Duration LONG_ENOUGH = Duration.ofSeconds(2);
 
     /**
-     * Takes faults away until each one that is left is needed, and then the movement of the market.
+     * Takes faults away until each one that is left is needed, and then makes the rest depend less on timing.
      *
      * @param runner runs the program once more
      */
@@ -44,8 +46,9 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
             best = next;
             next = first(simpler(next.get()).filter(tried::add), shows);
         }
-        TrialResult run = best.map(
-                        fewest -> paused(fewest.trial(), finding, runner).orElse(fewest))
+        TrialResult run = best.map(fewest ->
+                        prolonged(fewest.trial(), finding).flatMap(shows).orElse(fewest))
+                .map(fewest -> paused(fewest.trial(), finding, runner).orElse(fewest))
                 .orElse(failed);
         return new ShrunkFailure(run, run.finding(finding.rule()).orElseThrow(), faults, best.isEmpty());
     }
@@ -83,6 +86,26 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
         return Optional.of(runner.apply(paused))
                 .filter(run -> run.finding(finding.rule()).isPresent())
                 .filter(_ -> !runner.apply(paused.with(List.of())).failed());
+    }
+
+    /** On a busy machine, a program can miss an outage of 300 ms. But a longer one must not pass for a hang. */
+    private static Optional<Trial> prolonged(Trial trial, CrashFinding finding) {
+        return Optional.of(trial.with(
+                        trial.faults().stream().map(ShrunkFailure::prolonged).toList()))
+                .filter(longer -> !longer.equals(trial) && finding.kind() != CrashFinding.Kind.HUNG);
+    }
+
+    private static Fault prolonged(Fault fault) {
+        return fault.duration().isZero() || fault.duration().compareTo(LONG_ENOUGH) >= 0
+                ? fault
+                : new Fault(
+                        fault.kind(),
+                        fault.on(),
+                        fault.nth(),
+                        LONG_ENOUGH,
+                        fault.percent(),
+                        fault.pieces(),
+                        fault.ending());
     }
 
     /** The seed, the cause and the effect. */

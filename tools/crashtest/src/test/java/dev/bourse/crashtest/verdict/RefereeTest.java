@@ -79,6 +79,18 @@ class RefereeTest {
     }
 
     @Test
+    void aBeliefThatIsAlwaysOffIsWrongAlthoughThePositionHasPassedThroughIt() {
+        Referee referee = referee(Lifetime.ENDLESS, false);
+        run.buys("").holds("10").prints("BELIEF position 20");
+        assertThat(stages(referee, 0, 10)).endsWith(Stage.SETTLING);
+
+        run.holds("0").prints("BELIEF position 10");
+        assertThat(stages(referee, 24, 25)).containsExactly(Stage.SETTLING, Stage.STOPPING);
+        assertThat(phrases(run.before(referee, TERMINATED)))
+                .containsExactly("you believe that you hold 10 but hold 0 ACME");
+    }
+
+    @Test
     void silenceIsAHangOnlyForAProgramThatIsOtherwiseSteady() {
         run.buys("99");
         assertThat(stages(referee(Lifetime.ENDLESS, true), 0, 9, 24, 25)).endsWith(Stage.TRADING, Stage.OVER);

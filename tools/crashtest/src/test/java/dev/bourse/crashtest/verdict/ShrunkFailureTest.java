@@ -3,6 +3,7 @@ package dev.bourse.crashtest.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.sandbox.fault.Fault;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -28,6 +29,13 @@ class ShrunkFailureTest {
                         .trial()
                         .paused())
                 .isFalse();
+    }
+
+    @Test
+    void aShortFaultIsProlongedSoThatASlowMachineMeetsItToo() {
+        assertThat(shrunk(trial -> !trial.faults().isEmpty()).run().trial().faults())
+                .extracting(Fault::duration)
+                .containsExactly(Duration.ofSeconds(2));
     }
 
     @Test

@@ -49,6 +49,7 @@ final class FaultInjector {
     /** A client may have a connection for reports without having subscribed to them. */
     private static final Duration MAX_WAIT_FOR_REPORT = Duration.ofSeconds(2);
 
+    private static final Duration MAX_WAIT_FOR_ATTEMPTS = Duration.ofSeconds(10);
     private static final int MAX_KEPT_ANSWERS = 64;
     private static final int MAX_KEPT_IDS = 10_000;
 
@@ -62,6 +63,7 @@ final class FaultInjector {
     private final SequencedMap<String, String> previousAnswers = new LinkedHashMap<>();
     private final SequencedMap<String, String> orderIds = new LinkedHashMap<>();
     private final Set<Promise<Void>> delays = new LinkedHashSet<>();
+    private final Set<Future<Void>> attempts = new LinkedHashSet<>();
     private FaultSchedule schedule = new FaultSchedule(FaultScript.NONE);
     private Promise<Void> nextFill = Promise.promise();
     private String lastSymbol = "";
@@ -86,6 +88,15 @@ final class FaultInjector {
 
     Transcript transcript() {
         return recorder.transcript();
+    }
+
+    /** Cuts the delays short, and waits until it is known whether the faults that are under way have had an effect. */
+    Future<Transcript> finalTranscript() {
+        List.copyOf(delays).forEach(Promise::tryComplete);
+        return attempts.isEmpty()
+                ? Future.succeededFuture(transcript())
+                : Future.any(Future.join(List.copyOf(attempts)), after(MAX_WAIT_FOR_ATTEMPTS))
+                        .map(known -> transcript());
     }
 
     /** How long the venue is still away for this trader, so that no stream can be opened. */
@@ -412,7 +423,7 @@ final class FaultInjector {
                 return Future.succeededFuture();
             }
             long micros = clock.micros();
-            return Future.succeededFuture(fault)
+            Future<Void> attempt = Future.succeededFuture(fault)
                     .compose(effect)
                     .onFailure(failure -> LOG.atLevel(failure instanceof Problem ? Level.DEBUG : Level.WARN)
                             .log("the fault {} had no effect: {}", fault.kind().word(), failure.toString()))
@@ -425,6 +436,8 @@ final class FaultInjector {
                         }
                     })
                     .mapEmpty();
+            attempts.add(attempt);
+            return attempt.andThen(over -> attempts.remove(attempt));
         }
 
         /** A cancel that names no order is one of all orders. */

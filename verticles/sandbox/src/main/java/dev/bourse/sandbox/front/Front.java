@@ -190,6 +190,12 @@ public final class Front extends VerticleBase {
                 () -> attached.future().map(present -> present.trader(trader).transcript()));
     }
 
+    /** The transcript of a client that has ended, perhaps in the middle of a fault. */
+    public Future<Transcript> finalTranscript(String trader) {
+        return onContext(() ->
+                attached.future().compose(present -> present.trader(trader).finalTranscript()));
+    }
+
     private <T> Future<T> onContext(Supplier<Future<T>> action) {
         return Future.future(done -> context.runOnContext(now -> action.get().onComplete(done)));
     }
