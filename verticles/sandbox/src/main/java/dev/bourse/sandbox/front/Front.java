@@ -246,7 +246,7 @@ public final class Front extends VerticleBase {
                 .setMaxWebSocketFrameSize(RestRelay.MAX_BODY_BYTES)
                 .setMaxWebSocketMessageSize(RestRelay.MAX_BODY_BYTES);
         return new HttpListener(vertx, "sandbox", server, options.http())
-                .addressSetting("--port")
+                .addressSetting("port")
                 .guard(guard)
                 .start(router)
                 .onSuccess(started -> ports.put(trader, started.actualPort()));
@@ -357,7 +357,7 @@ public final class Front extends VerticleBase {
                 .listen(port, options.host())
                 .map(NetServer::actualPort)
                 .recover(failure ->
-                        Future.failedFuture(StartFailure.cannotListen("--port", options.host(), port, failure)));
+                        Future.failedFuture(StartFailure.cannotListen("port", options.host(), port, failure)));
     }
 
     private void join(Door door, NetSocket client, NetSocket behind, Attachment present) {
