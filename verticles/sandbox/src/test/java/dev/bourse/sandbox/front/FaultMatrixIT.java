@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * nothing depends on the speed of the machine.
  */
 @ParameterizedClass
-@EnumSource(names = {"BINANCE_REST", "BINANCE_SOCKET", "BOURSE_REST", "BOURSE_SOCKET"})
+@EnumSource(names = {"BINANCE_REST", "BINANCE_SOCKET", "BOURSE_REST", "BOURSE_SOCKET", "FIX"})
 class FaultMatrixIT {
     private static final String FILL = "\"x\":\"TRADE\"|\"event\":\"executed\"|\\|150=F\\|";
     private static final String BOOK = "depthUpdate|\"type\":\"change\"|\\|35=X\\|";
