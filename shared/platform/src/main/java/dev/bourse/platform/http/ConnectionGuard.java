@@ -124,6 +124,14 @@ public final class ConnectionGuard {
                             /* consolidateWhenNoReadInProgress= */ true));
         }
 
+        /** Closes as a broken network does. After {@link #abort}, a WebSocket still sends a close frame. */
+        public void drop() {
+            ChannelHandlerContext first = channel.pipeline().firstContext();
+            if (first != null) {
+                var _ = first.close();
+            }
+        }
+
         /** Closes at once. Vert.x would wait for a client that does not read. */
         public void abort() {
             var _ = channel.close();

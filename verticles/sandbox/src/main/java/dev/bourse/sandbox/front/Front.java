@@ -35,6 +35,8 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,6 +48,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -57,6 +60,7 @@ import java.util.function.Supplier;
  */
 public final class Front extends VerticleBase {
     private static final int MAX_CONNECTIONS = ConnectionGuard.Limits.SHARE;
+    private static final int HANDSHAKE_SECONDS = 1;
     private static final int MAX_DOOR_MESSAGE_BYTES = 16 << 20;
 
     /** Shorter than the time after which any door closes an idle connection. */
@@ -93,6 +97,7 @@ public final class Front extends VerticleBase {
         final Map<String, FaultInjector> byName = new LinkedHashMap<>();
         final Map<String, FaultInjector> byKey = new HashMap<>();
         final SequencedMap<String, RelayedFixSession> fixSessions = new LinkedHashMap<>();
+        final Set<Future<Void>> handshakes = new HashSet<>();
         final Set<NetSocket> binaryClients = new HashSet<>();
 
         Attachment(Backends backends) {
@@ -121,7 +126,21 @@ public final class Front extends VerticleBase {
             return trader;
         }
 
-        void close() {
+        Future<Void> during(Future<Void> handshake) {
+            handshakes.add(handshake);
+            return handshake.onComplete(over -> handshakes.remove(handshake));
+        }
+
+        /** Waits for the WebSockets that are being opened, so that they are closed with the others. */
+        Future<Void> close() {
+            return Future.join(List.copyOf(handshakes))
+                    .timeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                    .otherwiseEmpty()
+                    .andThen(over -> closeConnections())
+                    .mapEmpty();
+        }
+
+        private void closeConnections() {
             for (FaultInjector trader : byName.values()) {
                 trader.abortStreams();
                 trader.inject(FaultScript.NONE);
@@ -170,10 +189,7 @@ public final class Front extends VerticleBase {
 
     /** Closes the traders' lasting connections. New requests wait for the next generation. */
     public Future<Void> detach() {
-        return onContext(() -> {
-            release();
-            return Future.succeededFuture();
-        });
+        return onContext(this::release);
     }
 
     /** Gives a trader a new script, whose counts begin now. What still lasts of the former one ends. */
@@ -200,11 +216,13 @@ public final class Front extends VerticleBase {
         return Future.future(done -> context.runOnContext(now -> action.get().onComplete(done)));
     }
 
-    private void release() {
-        if (attached.future().isComplete()) {
-            attached.future().onSuccess(Attachment::close);
-            attached = Promise.promise();
+    private Future<Void> release() {
+        Future<Attachment> former = attached.future();
+        if (!former.isComplete()) {
+            return Future.succeededFuture();
         }
+        attached = Promise.promise();
+        return former.compose(Attachment::close);
     }
 
     @Override
@@ -232,12 +250,13 @@ public final class Front extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        release();
-        return Future.succeededFuture();
+        return release();
     }
 
     private Future<?> listenForHttp(String trader, int port, Connectors connectors) {
-        Router router = Router.router(vertx);
+        // A path with a wrong escape reaches no route.
+        Router router = Router.router(vertx)
+                .errorHandler(400, request -> Responses.fail(request, Problem.of(ErrorCode.MALFORMED_REQUEST)));
         control.accept(router);
         router.route().handler(request -> route(request, trader, connectors));
         // The doors have lower limits, and refuse in their own words.
@@ -258,6 +277,10 @@ public final class Front extends VerticleBase {
         JsonDialect dialect = door == Door.BINANCE ? binance : bourse;
         attached.future()
                 .compose(present -> present.port(door).compose(port -> {
+                    if (routing.response().closed()) {
+                        // The client has not waited for this generation.
+                        return Future.succeededFuture();
+                    }
                     FaultInjector trader =
                             present.byKey.getOrDefault(dialect.key(request.headers()), present.trader(traderOfPort));
                     if (passesUntouched(request, door)) {
@@ -275,7 +298,7 @@ public final class Front extends VerticleBase {
                                 dialect.restError(VenueError.UNAVAILABLE),
                                 trader.outage());
                     } else {
-                        return upgrade(
+                        return present.during(upgrade(
                                 routing,
                                 connectors.sockets(),
                                 port,
@@ -286,7 +309,7 @@ public final class Front extends VerticleBase {
                                                 socket,
                                                 trader,
                                                 present.byKey)
-                                        .start());
+                                        .start()));
                     }
                     return Future.succeededFuture();
                 }))
@@ -307,6 +330,12 @@ public final class Front extends VerticleBase {
     private static Future<Void> upgrade(
             RoutingContext routing, WebSocketClient sockets, int port, BiConsumer<ServerWebSocket, WebSocket> relay) {
         Requests.checkHandshake(routing.request());
+        try {
+            var _ = new URI(routing.request().uri());
+        } catch (URISyntaxException malformed) {
+            // Vert.x's client would neither connect nor fail.
+            throw Problem.of(ErrorCode.MALFORMED_REQUEST, "The address cannot be read: " + malformed.getReason());
+        }
         WebSocketConnectOptions target = new WebSocketConnectOptions()
                 .setHost(Backends.HOST)
                 .setPort(port)
@@ -314,6 +343,9 @@ public final class Front extends VerticleBase {
                 .setAllowOriginHeader(false)
                 .setHeaders(RestRelay.forwardedHeaders(routing));
         return sockets.connect(target).compose(door -> {
+            if (routing.response().closed()) {
+                return door.close();
+            }
             door.pause();
             return routing.request()
                     .toWebSocket()

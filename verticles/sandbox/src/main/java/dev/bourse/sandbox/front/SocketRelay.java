@@ -140,7 +140,7 @@ final class SocketRelay extends ClientStream {
 
     @Override
     void closeSockets() {
-        connection.abort();
+        connection.drop();
         door.resume().close();
     }
 

@@ -234,7 +234,7 @@ class FaultMatrixIT {
     void aLostReportComesBackOnlyInFix(String fault) {
         fillWith("{'fault':'" + fault + "','on':'fill'}");
         if (fault.equals("stream-close")) {
-            program.awaitReceived(1, BROKEN);
+            assertThat(program.awaitReceived(1, BROKEN).getFirst()).endsWith(word("1006", "1006", BROKEN));
             program.connect();
         }
 
