@@ -21,6 +21,7 @@
     <module>shared/database</module>
     <module>shared/tables</module>
     <module>clients/java</module>
+    <module>clients/junit</module>
     <module>tools/chaos/venues</module>
     <module>verticles/data</module>
     <module>verticles/state</module>
@@ -163,6 +164,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-data</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-state</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-classification</artifactId><version>${project.version}</version></dependency>

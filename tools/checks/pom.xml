@@ -163,6 +163,10 @@
       <artifactId>kubernetes-client-api</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-junit</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>

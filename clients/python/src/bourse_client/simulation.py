@@ -245,7 +245,7 @@ class Simulation(Run):
             server.listen()
             server.settimeout(0.1)
             self._process = subprocess.Popen(
-                _command(files, {**options, "serve": address}), stdout=subprocess.DEVNULL)
+                _command("backtest", {**options, "serve": address}, files), stdout=subprocess.DEVNULL)
             while True:
                 try:
                     self._connection = server.accept()[0]
@@ -293,7 +293,7 @@ def backtest(strategy: Strategy | str | Path, *files: str | Path, **options: Any
         raise ValueError(f"strategy: {strategy!r} is not allowed, allowed is a file or an object, such as Dip()")
     with tempfile.TemporaryDirectory(prefix="bourse") as folder:
         options = {**_with_results(options, folder), "strategy": strategy}
-        done = subprocess.run(_command(files, options), stdout=subprocess.DEVNULL)
+        done = subprocess.run(_command("backtest", options, files), stdout=subprocess.DEVNULL)
         if done.returncode not in (0, _ROWS_DROPPED):
             raise SimulationError(f"bourse has ended with the code {done.returncode}, see its message above")
         return Results(options["out"])
@@ -307,11 +307,11 @@ def _with_results(options: Json, folder: str) -> Json:
     return options if "out" in options else {"out": Path(folder, "result"), "format": "csv", **options}
 
 
-def _command(files: Iterable[str | Path], options: Json) -> list[str]:
+def _command(subcommand: str, options: Json, files: Iterable[str | Path] = ()) -> list[str]:
     program = os.environ.get("BOURSE") or shutil.which("./bourse") or shutil.which("bourse")
     if not program:
         raise SimulationError("there is no ./bourse, and none on the PATH: set BOURSE to the path of that program")
-    command = [program, "backtest"]
+    command = [program, subcommand]
     for name, value in _given(**options).items():
         option = "--" + name.rstrip("_").replace("_", "-")
         if isinstance(value, Mapping):

@@ -15,6 +15,7 @@ import dev.bourse.bench.pipeline.CacheBench;
 import dev.bourse.bench.pipeline.PipelineBench;
 import dev.bourse.bench.pipeline.ScaleBench;
 import dev.bourse.bench.reporting.ReportingBench;
+import dev.bourse.bench.sandbox.SandboxBench;
 import dev.bourse.bench.sequencer.SequencerBench;
 import dev.bourse.bench.simulate.SimulateBench;
 import dev.bourse.platform.launch.Application;
@@ -52,6 +53,7 @@ import picocli.CommandLine.Unmatched;
             HistoryBench.Start.class,
             AnalyseBench.class,
             SimulateBench.class,
+            SandboxBench.class,
             ScaleBench.class,
             Benchmarks.Jmh.class
         })

@@ -78,9 +78,8 @@ public final class ReleaseApplication {
 
     private void packClients() throws IOException {
         Path clients = release.resolve("clients");
-        String java = "bourse-client-" + version;
-        collect(root.resolve("clients/java/target/" + java + ".jar"), clients);
-        Files.copy(root.resolve("clients/java/target/bourse-client.pom"), clients.resolve(java + ".pom"));
+        collectLibrary("clients/java", "bourse-client", clients);
+        collectLibrary("clients/junit", "bourse-junit", clients);
         Path typescript = root.resolve("clients/typescript");
         run(typescript, "npm", "ci", "--prefer-offline", "--no-audit", "--no-fund");
         run(typescript, "npm", "pack", "--pack-destination", clients.toString());
@@ -92,6 +91,12 @@ public final class ReleaseApplication {
         } catch (MissingProgramException missing) {
             tell("THE RELEASE LACKS THE PYTHON CLIENT: " + missing.getMessage());
         }
+    }
+
+    private void collectLibrary(String module, String artifact, Path folder) throws IOException {
+        Path built = root.resolve(module).resolve("target");
+        collect(built.resolve(artifact + "-" + version + ".jar"), folder);
+        Files.copy(built.resolve(artifact + ".pom"), folder.resolve(artifact + "-" + version + ".pom"));
     }
 
     private void writeImage(BillOfMaterials bill) throws IOException, InterruptedException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.platform.process.Program;
@@ -23,6 +24,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -51,6 +53,7 @@ class ReleaseIT {
             "REDIS_PASSWORD",
             "OPERATOR_PASSWORD",
             "GRAFANA_PASSWORD");
+    private static final String GUIDE = "guides/test-suites.md";
     private static final int NOBODY = 65_534;
     private static final int USER_OF_IMAGE = 65_532;
 
@@ -100,7 +103,7 @@ class ReleaseIT {
     }
 
     @Test
-    void theImageTakesAnOrderWithTheSettingsOfTheComposeFile() throws Exception {
+    void theImageRunsASandboxAndTakesAnOrderWithTheSettingsOfTheComposeFile() throws Exception {
         Path file = RELEASE.resolve(name + "-image.tar");
         assumeTrue(Files.exists(file), "the release has no image, which needs Debian's packages");
         Path saved = unpack(file, "saved");
@@ -117,6 +120,7 @@ class ReleaseIT {
 
         Map<String, String> environment = new HashMap<>();
         words(image, "Env").forEach(line -> environment.put(line.split("=", 2)[0], line.split("=", 2)[1]));
+        runsASandbox(words(image, "Entrypoint"), environment);
         service.getJsonObject("environment").forEach(each -> environment.put(each.getKey(), "" + each.getValue()));
         environment.putAll(settings());
         // The test stays on loopback, where demo accounts are allowed.
@@ -192,6 +196,63 @@ class ReleaseIT {
         assertThat(checked.code()).as(checked.text()).isZero();
         assertThat(checked.text())
                 .contains(name + ".tar.gz: OK", "jars/bourse-gateway-", "jars/bourse-exchange-node-", ".tgz: OK");
+    }
+
+    @Test
+    void pytestFindsTheFixtureInTheWheelAndRunsTheTestsOfTheGuideWithTheArchive() throws IOException {
+        Path project = Files.createDirectory(folder.resolve("a bot"));
+        Files.writeString(
+                project.resolve("test_bot.py"),
+                DocumentExamples.of(GUIDE, "python").getFirst() + """
+
+            def test_the_other_members(bourse_sandbox):
+                from bourse_client import Problem, Sandbox, SimulationError
+                start = bourse_sandbox.time
+                bourse_sandbox.step("5m")
+                assert (bourse_sandbox.time - start).seconds == 300
+                bourse_sandbox.set_balance("USDT", 100)
+                with pytest.raises(Problem, match="insufficient"):
+                    bourse_sandbox.trader().client().buy("BTCUSDT", "0.1", price="60000")
+                with pytest.raises(Problem, match="never-saved"):
+                    bourse_sandbox.call("restore", name="never-saved")
+                with pytest.raises(SimulationError, match="missing.yaml"):
+                    Sandbox(scenario="missing.yaml")
+            """);
+        String python = provide(Programs.PANDAS).toString();
+        String wheel = names(RELEASE.resolve("clients")).stream()
+                .filter(file -> file.endsWith(".whl"))
+                .findFirst()
+                .orElseThrow();
+        Map<String, String> environment = Map.of(
+                "PATH", archive.resolve("bin") + ":/usr/bin:/bin",
+                "JAVA_HOME", System.getProperty("java.home"),
+                "PYTHONPATH", RELEASE.resolve("clients").resolve(wheel).toString());
+
+        Program.Result result = Program.run(process(List.of(python, "-m", "pytest", "--strict-markers"), environment)
+                .directory(project.toFile()));
+
+        assertThat(result.code()).as(result.text()).isZero();
+        assertThat(result.text()).contains("3 passed");
+    }
+
+    /** With nothing that it could write to. */
+    private void runsASandbox(List<String> entrypoint, Map<String, String> environment)
+            throws IOException, InterruptedException {
+        List<String> command = inTheImage();
+        command.addAll(List.of("--remount-ro", "/tmp", "--remount-ro", "/data"));
+        command.addAll(entrypoint);
+        command.addAll(List.of("sandbox", "--port=" + port, "--json", "--until-eof"));
+        Process sandbox =
+                ChildProcess.withoutLog(process(command, environment).redirectError(ProcessBuilder.Redirect.INHERIT));
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            assertThat(sandbox.inputReader(StandardCharsets.UTF_8).readLine()).contains("alice");
+            assertThat(call(client, "marketdata/orderBook/L2?symbol=BTCUSDT", "", null))
+                    .contains("price");
+            assertThat(call(client, "analysis/instruments", "", null)).contains("instruments");
+        } finally {
+            sandbox.getOutputStream().close();
+            sandbox.waitFor();
+        }
     }
 
     private void takesAnOrder(ProcessBuilder command) throws IOException, InterruptedException {

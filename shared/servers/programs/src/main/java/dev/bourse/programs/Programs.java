@@ -46,9 +46,9 @@ public final class Programs {
 
     /** A Python that runs the examples of the documents and builds the client's wheel. Debian has no pyarrow. */
     public static final ExternalProgram PANDAS = ExternalProgram.named(
-                    "pandas", "Python with pandas, pyarrow, gymnasium, pip and flit-core", "python3")
-            .answering("", "-c", "import pandas, pyarrow, gymnasium, pip, flit_core")
-            .fromConda("pandas", "pyarrow", "gymnasium", "pip", "flit-core");
+                    "pandas", "Python with pandas, pyarrow, gymnasium, pytest, pip and flit-core", "python3")
+            .answering("", "-c", "import pandas, pyarrow, gymnasium, pytest, pip, flit_core")
+            .fromConda("pandas", "pyarrow", "gymnasium", "pytest", "pip", "flit-core");
 
     /** A Python that runs a client made by OpenAPI Generator. Debian 12 has only the first version of pydantic. */
     public static final ExternalProgram PYDANTIC = ExternalProgram.named(

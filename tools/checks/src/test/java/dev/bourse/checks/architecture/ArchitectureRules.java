@@ -201,6 +201,9 @@ final class ArchitectureRules {
                 .and()
                 // The installer runs before the platform is built.
                 .doNotHaveFullyQualifiedName(root + ".programs.Subprocess")
+                .and()
+                // A library for other people's tests, which must not bring the platform along.
+                .doNotHaveFullyQualifiedName(root + ".junit.SandboxProcess")
                 .should(accessTargetWhere(ForbiddenCalls.START_A_PROCESS))
                 .because("all child processes start in one way");
     }

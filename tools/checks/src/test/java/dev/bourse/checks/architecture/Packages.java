@@ -38,6 +38,7 @@ final class Packages {
             // Writes snapshots to files on a thread of its own.
             "exchange.follow",
             "client",
+            "junit",
             "database",
             "tables",
             // Starts other servers as child processes.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.checks.Repository;
+import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.platform.process.Program;
 import dev.bourse.programs.Installer;
 import dev.bourse.programs.Programs;
@@ -28,5 +29,8 @@ class WorkflowsIT {
 
             assertThat(results).isNotEmpty().allMatch(result -> result.code() == 0);
         }
+        String ofTheGuide = DocumentExamples.of("guides/test-suites.md", "yaml").getFirst();
+        assertThat(Program.run(new ProcessBuilder(actionlint.orElseThrow().toString(), "-"), ofTheGuide))
+                .isEqualTo(new Program.Result(0, ""));
     }
 }

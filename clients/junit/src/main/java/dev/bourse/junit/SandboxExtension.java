@@ -1,0 +1,142 @@
+package dev.bourse.junit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * Starts a sandbox, and resets it before each test. Register it in a field with {@code RegisterExtension}. All tests
+ * with the same options share one process, and take turns in it if JUnit runs them in parallel.
+ *
+ * <p>The program is the first of these: the system property {@code bourse.program}, the variable {@code BOURSE},
+ * {@code ./bourse}, and {@code bourse} on the PATH. A call returns when all APIs show its effect. If the sandbox
+ * refuses it, it throws an {@link IllegalArgumentException} with the reason.
+ */
+public final class SandboxExtension implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback {
+    private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(SandboxExtension.class);
+
+    private final List<String> options;
+    private volatile @Nullable SandboxProcess process;
+
+    /**
+     * What a program needs to trade, on all APIs. A reset changes none of it.
+     *
+     * @param url the address at which the trader's faults also reach requests without a key
+     */
+    public record TraderAccess(URI url, long account, String key, String secret) {
+        @Override
+        public String toString() {
+            return "TraderAccess[" + url + ", " + key + "]";
+        }
+    }
+
+    /** @param options of {@code bourse sandbox}, such as {@code "--paused", "--seed=7"} */
+    public SandboxExtension(String... options) {
+        this.options = List.of(options);
+    }
+
+    /** The address of the page and of all APIs over HTTP and WebSocket. */
+    public URI url() {
+        return URI.create(running().announcement().path("url").asText());
+    }
+
+    /** The port for FIX. */
+    public int fixPort() {
+        return running().announcement().path("fixPort").asInt();
+    }
+
+    /** The port of the binary gateway. */
+    public int binaryPort() {
+        return running().announcement().path("binaryPort").asInt();
+    }
+
+    /** A trader of the scenario. Without one, there are {@code alice} and {@code bob}. */
+    public TraderAccess trader(String name) {
+        JsonNode traders = running().announcement().path("traders");
+        for (JsonNode trader : traders) {
+            if (trader.path("name").asText().equals(name)) {
+                return new TraderAccess(
+                        URI.create(trader.path("url").asText()),
+                        trader.path("account").asLong(),
+                        trader.path("key").asText(),
+                        trader.path("secret").asText());
+            }
+        }
+        throw new IllegalArgumentException(
+                "the trader is '" + name + "', allowed are " + traders.findValuesAsText("name"));
+    }
+
+    /** The time of the market. */
+    public Instant time() {
+        return Instant.EPOCH.plus(running().get("").path("time").asLong(), ChronoUnit.MICROS);
+    }
+
+    /** Lets whole milliseconds of the market's time pass. */
+    public void step(Duration duration) {
+        if (!duration.truncatedTo(ChronoUnit.MILLIS).equals(duration)) {
+            throw new IllegalArgumentException("the duration is " + duration + ", allowed are whole milliseconds");
+        }
+        call("step", Map.of("duration", duration.toMillis() + "ms"));
+    }
+
+    /** Gives a trader a script of faults, each such as {@code Map.of("fault", "lost-answer", "nth", 2)}. */
+    public void inject(String trader, List<? extends Map<String, ?>> script) {
+        call("faults", Map.of("trader", trader, "script", script));
+    }
+
+    /** Makes a call without fields, such as {@code pause} or {@code close}. */
+    public JsonNode call(String name) {
+        return call(name, Map.of());
+    }
+
+    /** Posts to {@code /v1/sandbox/NAME}, and returns the answer. Decimal numbers are text, such as {@code "0.5"}. */
+    public JsonNode call(String name, Map<String, ?> fields) {
+        return running().post("/" + name, fields);
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        process = context.getRoot()
+                .getStore(STORE)
+                .getOrComputeIfAbsent(options, SandboxProcess::new, SandboxProcess.class);
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws InterruptedException {
+        // JUnit does not call it for an extension in a field that is not static.
+        beforeAll(context);
+        SandboxProcess sandbox = running();
+        // A test and its superclass may both have an extension for this sandbox.
+        if (context.getStore(STORE).get(sandbox) == null) {
+            sandbox.turn.acquire();
+            context.getStore(STORE).put(sandbox, true);
+            call("reset");
+        }
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        SandboxProcess sandbox = process;
+        if (sandbox != null && context.getStore(STORE).remove(sandbox) != null) {
+            sandbox.turn.release();
+        }
+    }
+
+    private SandboxProcess running() {
+        SandboxProcess sandbox = process;
+        if (sandbox == null) {
+            throw new IllegalStateException(
+                    "the sandbox has not started: put it in a static field with @RegisterExtension");
+        }
+        return sandbox;
+    }
+}

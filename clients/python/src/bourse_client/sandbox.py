@@ -1,0 +1,123 @@
+"""An exchange for tests. It runs in the program `bourse`, which $BOURSE, ./bourse or the PATH must have.
+
+    with Sandbox(paused=True, seed=7) as sandbox:
+        sandbox.trader().client().buy("BTCUSDT", "0.01")
+        sandbox.step("5m")
+"""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import tempfile
+import urllib.error
+import urllib.request
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from typing import Any
+
+from .client import _EPOCH, Bourse, Json, Number, _given, _object, _plain, _problem
+from .simulation import SimulationError, _command
+
+_STOP_SECONDS = 10
+
+
+@dataclass(frozen=True)
+class Trader:
+    """What a program needs to trade, on all APIs. A reset changes none of it."""
+
+    name: str
+    url: str
+    account: int
+    key: str
+    secret: str = field(repr=False)
+
+    def client(self) -> Bourse:
+        """A client of Bourse's own API with this key."""
+        return Bourse(self.url, key=self.key, secret=self.secret)
+
+
+class Sandbox:
+    """Starts `bourse sandbox` on free ports, and waits until it is ready. It ends with this process at the latest.
+
+    The options are those of the command, such as `empty=True` or `scenario="market.yaml"`. If it cannot start,
+    SimulationError says why. A call returns when all APIs show its effect, or raises Problem.
+    """
+
+    def __init__(self, **options: Any) -> None:
+        command = _command("sandbox", {"port": 0, **options, "json": True, "until_eof": True})
+        with tempfile.TemporaryFile("w+") as errors:
+            self._process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors)
+            ready = next((json.loads(line) for line in self._process.stdout or () if line.startswith(b"{")), None)
+            if ready is None:
+                self.stop()
+                errors.seek(0)
+                raise SimulationError(f"the sandbox has not started: {errors.read().strip()}")
+        self.url: str = ready["url"]
+        self.fix_port: int = ready["fixPort"]
+        self.binary_port: int = ready["binaryPort"]
+        self._traders = [Trader(each["name"], each["url"], int(each["account"]), each["key"], each["secret"])
+                         for each in ready["traders"]]
+        self._headers = {"Authorization": f"Bearer {ready['token']}", "Content-Type": "application/json"}
+        self._http = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+    def trader(self, name: str | None = None) -> Trader:
+        """A trader of the scenario, by default the first. Without a scenario, there are "alice" and "bob"."""
+        for trader in self._traders:
+            if name in (None, trader.name):
+                return trader
+        raise ValueError(f"trader: {name!r} is not allowed, allowed are {[each.name for each in self._traders]}")
+
+    @property
+    def time(self) -> datetime:
+        """The time of the market, in UTC."""
+        return _EPOCH + timedelta(microseconds=self._request("", None)["time"])
+
+    def step(self, duration: str) -> None:
+        """Lets this much of the market's time pass, such as "500ms" or "2h"."""
+        self.call("step", duration=duration)
+
+    def set_balance(self, asset: str, amount: Number, trader: str | None = None) -> None:
+        """Sets how much of an asset a trader has."""
+        self.call("balance", trader=self.trader(trader).name, asset=asset, amount=str(amount))
+
+    def inject(self, *script: str | Json, seed: int | None = None, trader: str | None = None) -> None:
+        """Gives a trader the faults of a seed, or a script such as "lost-answer", {"fault": "refusal", "nth": 2}."""
+        faults = [{"fault": each} if isinstance(each, str) else each for each in script]
+        self.call("faults", trader=self.trader(trader).name, script=faults or None, seed=seed)
+
+    def reset(self) -> None:
+        """Returns to the start, without faults of earlier calls. Streams are closed."""
+        self.call("reset")
+
+    def call(self, call: str, /, **fields: Any) -> Json:
+        """Posts to /v1/sandbox/CALL and returns the answer, as in call("halt", symbol="BTCUSDT")."""
+        return self._request(f"/{call}", json.dumps(_given(**fields), default=_plain).encode())
+
+    def _request(self, path: str, body: bytes | None) -> Json:
+        try:
+            with self._http.open(urllib.request.Request(f"{self.url}/v1/sandbox{path}", body, self._headers)) as answer:
+                return _object(answer.read())
+        except urllib.error.HTTPError as refused:
+            with refused:
+                raise _problem(refused.code, _object(refused.read())) from None
+
+    @property
+    def running(self) -> bool:
+        """Whether the process is alive."""
+        return self._process.poll() is None
+
+    def stop(self) -> None:
+        """Ends the process."""
+        with self._process:
+            try:
+                if self.running:
+                    self._process.communicate(timeout=_STOP_SECONDS)
+            except subprocess.TimeoutExpired:
+                self._process.kill()
+
+    def __enter__(self) -> Sandbox:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.stop()

@@ -1,0 +1,92 @@
+package dev.bourse.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.bourse.junit.SandboxExtension;
+import dev.bourse.junit.SandboxExtension.TraderAccess;
+import dev.bourse.platform.process.DocumentExamples;
+import java.io.IOException;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The JUnit extension with the program of the release, which the pom names. */
+@EnabledIf(value = "isReleased", disabledReason = "there is no release: ./bourse release makes it")
+class SandboxExtensionIT {
+    @RegisterExtension
+    static final SandboxExtension SANDBOX = new SandboxExtension("--paused", "--seed=7");
+
+    @RegisterExtension
+    final SandboxExtension same = new SandboxExtension("--paused", "--seed=7");
+
+    static boolean isReleased() {
+        return Files.isRegularFile(Path.of(System.getProperty("bourse.program", "")));
+    }
+
+    @RepeatedTest(2)
+    void aTestSeesItsOwnChangesAndNoneOfTheTestBefore() throws Exception {
+        Instant start = SANDBOX.time();
+        TraderAccess alice = SANDBOX.trader("alice");
+        assertThat(account(alice)).doesNotContain("\"1234.5");
+
+        SANDBOX.call("balance", Map.of("trader", "alice", "asset", "USDT", "amount", "1234.5"));
+        SANDBOX.inject("alice", List.of(Map.of("fault", "lost-answer", "nth", 2)));
+        SANDBOX.step(Duration.ofMinutes(5));
+
+        assertThat(account(alice)).contains("\"1234.5");
+        assertThat(SANDBOX.time()).isEqualTo(start.plusSeconds(300));
+    }
+
+    @Test
+    void extensionsWithTheSameOptionsShareOneSandbox() {
+        assertThat(same.url()).isEqualTo(SANDBOX.url());
+    }
+
+    @Test
+    void aRefusalNamesWhatIsWrong() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> SANDBOX.call("halt", Map.of("symbol", "NONE")))
+                .withMessageContaining("NONE");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> SANDBOX.trader("eve"))
+                .withMessage("the trader is 'eve', allowed are [alice, bob]");
+    }
+
+    @Test
+    void theGuideShowsLinesOfThisClass() throws IOException {
+        List<String> shown = String.join("", DocumentExamples.of("guides/test-suites.md", "java"))
+                .lines()
+                .toList();
+
+        assertThat(Path.of("src/test/java/dev/bourse/release/SandboxExtensionIT.java"))
+                .content()
+                .containsSubsequence(shown);
+    }
+
+    private static String account(TraderAccess trader) throws IOException, GeneralSecurityException {
+        String query = "recvWindow=60000&timestamp=" + System.currentTimeMillis();
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(trader.secret().getBytes(StandardCharsets.UTF_8), mac.getAlgorithm()));
+        String signature = HexFormat.of().formatHex(mac.doFinal(query.getBytes(StandardCharsets.UTF_8)));
+        URLConnection connection = trader.url()
+                .resolve("/api/v3/account?" + query + "&signature=" + signature)
+                .toURL()
+                .openConnection();
+        connection.setRequestProperty("X-MBX-APIKEY", trader.key());
+        return new String(connection.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+}
