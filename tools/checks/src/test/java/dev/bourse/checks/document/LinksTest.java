@@ -21,7 +21,7 @@ class LinksTest {
     private static final Pattern RELATIVE_LINK =
             Pattern.compile("(?m)(?:]\\(|^\\[[^]]+]: )([^)#:\\s]*)#?([^):\\s]*)(?:\\)|$)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)");
-    private static final Pattern PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md\\b");
+    private static final Pattern PAGE = Pattern.compile("(?<![\\w-])docs/[\\w/-]+\\.md\\b");
 
     @Test
     void eachLinkLeadsToAFileAndToAHeadingInIt() throws IOException {

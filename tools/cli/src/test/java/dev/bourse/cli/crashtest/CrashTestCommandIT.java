@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.cli.Bourse;
 import dev.bourse.platform.launch.Application;
+import dev.bourse.platform.process.DocumentExamples;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -46,6 +49,28 @@ class CrashTestCommandIT {
                         "--expect 'position <= 10'");
         assertThat(folder.resolve("report.html")).content().contains(sentence, "position 10 ETHUSDT, 0 open");
         assertThat(folder.resolve("junit.xml")).content().contains(sentence);
+        assertThat(code).isEqualTo(1);
+    }
+
+    @Test
+    void theScriptOfTheReadmeTradesAndHasItsBugFound() throws IOException {
+        Files.createSymbolicLink(
+                folder.resolve("node_modules"), Application.root().resolve("clients/binance/node_modules"));
+        Path bot = Files.writeString(
+                folder.resolve("bot.mjs"),
+                DocumentExamples.of("../README.md", "js").getFirst());
+
+        int code = crashtest(
+                "--paused",
+                "--duration=2m",
+                "--faults=[{\"fault\":\"lost-answer\"}]",
+                "--expect=position <= 0.01",
+                "--",
+                "node",
+                bot.toString());
+
+        assertThat(output.toString()).contains("hold 0.02 BTCUSDT");
+        assertThat(folder.resolve("report.html")).content().contains("bought 0.01 at");
         assertThat(code).isEqualTo(1);
     }
 

@@ -261,6 +261,8 @@ public final class Front extends VerticleBase {
         router.route().handler(request -> route(request, trader, connectors));
         // The doors have lower limits, and refuse in their own words.
         HttpServerOptions server = HttpListener.bounded(new HostPort(options.host(), port))
+                // A long step is answered after minutes. The guard closes connections that are really idle.
+                .setIdleTimeout(0)
                 .setMaxInitialLineLength(RestRelay.MAX_BODY_BYTES)
                 .setMaxWebSocketFrameSize(RestRelay.MAX_BODY_BYTES)
                 .setMaxWebSocketMessageSize(RestRelay.MAX_BODY_BYTES);
