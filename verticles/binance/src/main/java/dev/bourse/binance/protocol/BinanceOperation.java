@@ -105,9 +105,12 @@ public enum BinanceOperation {
         return kind == Kind.CANCEL;
     }
 
-    /** Whether the same request would have a further effect if somebody sent it again. */
+    /**
+     * Whether the same request would have a further effect if somebody sent it again. A signature does not cover the
+     * path, so that of a test would also place the order.
+     */
     public boolean harmsIfReplayed() {
-        return kind == Kind.ORDER || this == CANCEL_ALL;
+        return kind == Kind.ORDER || this == TEST || this == CANCEL_ALL;
     }
 
     /** What a request adds to the count of orders. */

@@ -44,6 +44,7 @@ public final class BinanceRoutes {
     private final TraderAccess traders;
     private final EventStreams events;
     private final SocketClients<BinanceSocket> sockets;
+    private final StreamShares shares = new StreamShares();
 
     public BinanceRoutes(
             OperationReaders readers,
@@ -104,7 +105,13 @@ public final class BinanceRoutes {
                     context,
                     Party.of(address),
                     connection -> new StreamSocket(
-                            connection, () -> admission.admitPublic(address), broadcast, combined, names));
+                            connection,
+                            () -> admission.admitPublic(address),
+                            broadcast,
+                            shares,
+                            Party.of(address),
+                            combined,
+                            names));
         } else if (path.equals("/ws-api/v3")) {
             BinanceParameters parameters = handshake(context, address);
             boolean showsLimits = parameters.flag("returnRateLimits", true);

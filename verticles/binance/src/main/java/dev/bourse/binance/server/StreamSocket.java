@@ -3,6 +3,7 @@ package dev.bourse.binance.server;
 import dev.bourse.binance.market.MarketBroadcast;
 import dev.bourse.binance.protocol.BinanceError;
 import dev.bourse.platform.http.ExactJson;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.http.socket.WebSocketConnection;
 import io.vertx.core.buffer.Buffer;
@@ -20,9 +21,12 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
     private static final int MAX_STREAMS = 1_024;
     private static final short POLICY_VIOLATION = 1008;
     private static final short TRY_AGAIN_LATER = 1013;
+    private static final String SHARE_USED = "an address can have " + StreamShares.MAX_STREAMS + " streams";
 
     private final Runnable admitMessage;
     private final MarketBroadcast broadcast;
+    private final StreamShares shares;
+    private final Party party;
     private final Set<String> streams = new LinkedHashSet<>();
     private boolean combined;
 
@@ -35,14 +39,19 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
             WebSocketConnection connection,
             Runnable admitMessage,
             MarketBroadcast broadcast,
+            StreamShares shares,
+            Party party,
             boolean combined,
             List<String> names) {
         super(connection);
         this.admitMessage = admitMessage;
         this.broadcast = broadcast;
         this.combined = combined;
-        streams.addAll(names);
-        broadcast.subscribe(this, names);
+        this.shares = shares;
+        this.party = party;
+        if (!add(names)) {
+            connection.close(POLICY_VIOLATION, SHARE_USED);
+        }
     }
 
     @Override
@@ -58,7 +67,7 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
 
     @Override
     void release() {
-        broadcast.unsubscribe(this, streams);
+        remove(List.copyOf(streams));
     }
 
     @Override
@@ -92,10 +101,7 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
         List<String> names = parameters.stream().map(String::valueOf).toList();
         switch (name) {
             case "SUBSCRIBE" -> subscribe(names);
-            case "UNSUBSCRIBE" -> {
-                broadcast.unsubscribe(this, names);
-                names.forEach(streams::remove);
-            }
+            case "UNSUBSCRIBE" -> remove(names);
             case "LIST_SUBSCRIPTIONS" -> {
                 return List.copyOf(streams);
             }
@@ -126,8 +132,30 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
         } catch (BinanceError | Problem unknown) {
             throw invalid(BinanceError.from(unknown).body().getString("detail"));
         }
-        streams.addAll(names);
-        broadcast.subscribe(this, names);
+        if (!add(names)) {
+            throw invalid(SHARE_USED);
+        }
+    }
+
+    /** Begins all of these streams, or none if the party has no room for them. */
+    private boolean add(List<String> names) {
+        List<String> added = names.stream()
+                .distinct()
+                .filter(name -> !streams.contains(name))
+                .toList();
+        boolean fits = shares.take(party, added.size());
+        if (fits) {
+            streams.addAll(added);
+            broadcast.subscribe(this, added);
+        }
+        return fits;
+    }
+
+    private void remove(List<String> names) {
+        int before = streams.size();
+        names.forEach(streams::remove);
+        shares.giveBack(party, before - streams.size());
+        broadcast.unsubscribe(this, names);
     }
 
     private static Map<String, @Nullable Object> parse(String text) {

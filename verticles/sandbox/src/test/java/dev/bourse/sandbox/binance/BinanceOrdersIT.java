@@ -291,6 +291,44 @@ type=market&quantity=1 | -1116
     }
 
     @Test
+    void theSignatureOfATestPlacesNoOrder() {
+        String form = alice.sign(ETH + limit("SELL", 1, 100));
+        alice.send("POST", "/api/v3/order/test", form).json();
+
+        assertThat(alice.send("POST", "/api/v3/order", form).error()).startsWith("400 -1022");
+    }
+
+    @Test
+    void nobodyReadsOrCancelsTheOrderOfAnother() {
+        String order = ETH + "orderId=" + place(alice, limit("SELL", 1, 100)).getLong("orderId");
+
+        assertThat(bob.signed("GET", "order", order).error()).startsWith("400 -2013");
+        assertThat(bob.signed("DELETE", "order", order).error()).startsWith("400 -2011");
+    }
+
+    @Test
+    void allConnectionsOfAnAddressHaveOneShareOfTheStreams() {
+        BinanceCaller caller = atAnotherDoor(Map.of());
+        List<String> names = Stream.of("btcusdt", "ethusdt", "aero01", "bank01")
+                .flatMap(symbol -> Stream.of("1m", "3m", "5m", "15m", "30m", "1h", "2h", "4h")
+                        .map(interval -> symbol + "@kline_" + interval))
+                .flatMap(name -> Stream.of(name, name + "@+08:00"))
+                .toList();
+        List<Messages> full = Stream.generate(() -> caller.connect("/ws"))
+                .limit(2_048 / names.size())
+                .toList();
+        full.forEach(each ->
+                assertThat(each.call("SUBSCRIBE", names).getString("msg")).isNull());
+        Messages further = caller.connect("/ws");
+
+        assertThat(further.call("SUBSCRIBE", names).getString("msg")).contains("an address can have 2048 streams");
+        assertThat(caller.connect("/ws/ethusdt@trade").next().getInteger("closed"))
+                .isEqualTo(1008);
+        full.getFirst().call("UNSUBSCRIBE", names);
+        assertThat(further.call("SUBSCRIBE", names).getString("msg")).isNull();
+    }
+
+    @Test
     void limitsEndWithTheirWindowAndNeverStopACancel() {
         BinanceCaller caller = atAnotherDoor(Map.of("binance.order-limit", "2", "binance.weight-limit", "250"));
         place(caller, limit("SELL", 1, 100));

@@ -1,0 +1,28 @@
+package dev.bourse.binance.server;
+
+import dev.bourse.platform.http.limit.Party;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Counts the market streams of each party over all its connections. They need no key, and are written by the thread
+ * that takes everybody's orders. Not thread-safe.
+ */
+final class StreamShares {
+    static final int MAX_STREAMS = 2_048;
+
+    private final Map<Party, Integer> counts = new HashMap<>();
+
+    /** Counts further streams, unless the party would then have too many. */
+    boolean take(Party party, int streams) {
+        boolean fits = counts.getOrDefault(party, 0) + streams <= MAX_STREAMS;
+        if (fits && streams > 0) {
+            counts.merge(party, streams, Integer::sum);
+        }
+        return fits;
+    }
+
+    void giveBack(Party party, int streams) {
+        counts.computeIfPresent(party, (_, count) -> count == streams ? null : count - streams);
+    }
+}
