@@ -158,7 +158,10 @@ final class ApiSocket extends BinanceSocket {
         if (subscriptions.size() == MAX_SUBSCRIPTIONS) {
             throw BinanceError.of(-2042, "Maximum subscription ID reached for this connection.");
         }
-        subscriptions.put(nextSubscription, new UserDataStream(traders, events, request, connection, nextSubscription));
+        subscriptions.put(
+                nextSubscription,
+                new UserDataStream(
+                        traders, events, request, readers.admission()::isLive, connection, nextSubscription));
         return JsonObject.of("subscriptionId", nextSubscription++);
     }
 

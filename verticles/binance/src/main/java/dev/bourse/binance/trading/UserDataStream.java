@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Sends the events of an account as Binance's user data. A report has the order's totals, which the model only knows
@@ -28,6 +29,7 @@ import java.util.Objects;
 public final class UserDataStream implements EventStreams.EventSink {
     private final TraderAccess gateway;
     private final Principal principal;
+    private final Predicate<Principal> isLive;
     private final Account account;
     private final WebSocketConnection connection;
     private final long id;
@@ -41,10 +43,12 @@ public final class UserDataStream implements EventStreams.EventSink {
             TraderAccess gateway,
             EventStreams streams,
             BinanceRequest request,
+            Predicate<Principal> isLive,
             WebSocketConnection connection,
             long id) {
         this.connection = connection;
         this.id = id;
+        this.isLive = isLive;
         this.gateway = gateway;
         principal = request.principal();
         account = gateway.readable(request);
@@ -65,7 +69,8 @@ public final class UserDataStream implements EventStreams.EventSink {
 
     @Override
     public boolean hasRoom() {
-        return !connection.isClosed();
+        // A revoked key gets nothing more, although its stream only ends at the next check.
+        return !connection.isClosed() && isLive.test(principal);
     }
 
     @Override

@@ -376,6 +376,7 @@ type=market&quantity=1 | -1116
         assertThat(reader.signed("POST", "order", ETH + limit("SELL", 1, 100)).error())
                 .startsWith("401 -2015");
         alice.own("DELETE", "/v1/keys/" + key.getString("key"), token, "");
+        place(alice, limit("SELL", 1, 100));
         assertThat(stream.next().getJsonObject("event").getString("e")).isEqualTo("eventStreamTerminated");
     }
 
