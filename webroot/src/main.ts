@@ -40,7 +40,8 @@ void loadServices().then(start);
 async function start(): Promise<void> {
   const { sandbox } = configuration.value;
   if (sandbox !== undefined) {
-    (await import('./sandbox/sandbox.ts')).mountSandbox(sandbox);
+    const { mountSandbox } = await import('./sandbox/sandbox.ts');
+    await mountSandbox(sandbox);
   }
   followAddress();
   watchAlerts();

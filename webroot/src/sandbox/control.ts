@@ -96,6 +96,11 @@ export async function signInAs(trader: string): Promise<void> {
   await trading.session.signInByCookie();
 }
 
+/** A seed as a number. Any other text stays as it is, so that the sandbox says what is wrong with it. */
+export function seedOf(text = ''): number | string {
+  return text !== '' && Number.isSafeInteger(Number(text)) ? Number(text) : text;
+}
+
 /** The trader who is signed in, or else the first one. */
 export function watchedTrader({ traders }: SandboxState): string {
   return (traders.find(({ name }) => name === trading.session.user) ?? traders[0])?.name ?? '';

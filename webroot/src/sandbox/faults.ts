@@ -7,7 +7,7 @@ import { openDialog } from '../kit/dialog.ts';
 import type { MenuItem } from '../kit/menu.ts';
 import { toast } from '../kit/toast.ts';
 import { Value } from '../kit/value.ts';
-import { control, state, watchedTrader } from './control.ts';
+import { control, seedOf, state, watchedTrader } from './control.ts';
 
 interface Fault {
   readonly fault: string;
@@ -92,7 +92,7 @@ function bySeed(trader: string): Form {
     ...arming(trader),
     title: 'Arm the faults of a seed',
     inputs: [{ name: 'seed', label: 'Seed', value: '1', hint: 'The same seed always gives the same faults.' }],
-    submit: ({ seed }) => control('POST', '/faults', { trader, seed }),
+    submit: ({ seed }) => control('POST', '/faults', { trader, seed: seedOf(seed) }),
   };
 }
 

@@ -3,7 +3,7 @@ import { trading } from '../account/trading.ts';
 import { showSecrets, type Form, type Input } from '../console/form.ts';
 import { filled } from '../console/values.ts';
 import { mainGroup } from '../workspace/links.ts';
-import { drive, unlock, watchedTrader, type SandboxState, type SandboxTrader } from './control.ts';
+import { drive, seedOf, unlock, watchedTrader, type SandboxState, type SandboxTrader } from './control.ts';
 
 const DISCONNECTS = 'Programs lose their connections, and keep their address and keys.';
 const PERCENT: Input = { name: 'percent', label: 'Change of the price in percent', hint: 'Such as 2 or -5.5' };
@@ -106,7 +106,7 @@ export function restore(name: string): Form {
 }
 
 export function reset({ seed }: SandboxState): Form {
-  return calling('reset', {
+  return {
     title: 'Reset the sandbox',
     text: `The market begins again. ${DISCONNECTS}`,
     inputs: [
@@ -119,7 +119,8 @@ export function reset({ seed }: SandboxState): Form {
       },
     ],
     action: 'Reset',
-  });
+    submit: (values) => drive('reset', filled({ seed: seedOf(values['seed']) })),
+  };
 }
 
 export function showKey({ fixPort }: SandboxState, { name, url, key, secret }: SandboxTrader): Promise<void> {

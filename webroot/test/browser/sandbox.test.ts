@@ -42,6 +42,12 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
     await expect(page.getByTestId('trade-user')).toHaveText('alice');
     await expect(page.getByTestId('connection')).toHaveText('Live');
 
+    await button(page, 'Reset').press('Enter');
+    await page.getByLabel('Seed').fill('7');
+    await Promise.all([page.waitForEvent('load'), page.keyboard.press('Enter')]);
+    await expect(page.locator('.sandbox-bar')).toContainText('Seed 7');
+    await expect(button(page, 'Reset')).toBeFocused();
+
     assert.deepEqual(await violations(page, '.sandbox-bar'), []);
     await page.setViewportSize(NARROW);
     assert.deepEqual(await clipped(page, '.sandbox-bar'), []);

@@ -55,7 +55,7 @@ public final class WebGroup implements Group {
     @Override
     public Future<?> deploy(Node node, Settings settings) {
         WebOptions options = WebOptions.from(settings);
-        Vertx vertx = DedicatedVertx.start("web", 4);
+        Vertx vertx = DedicatedVertx.startWithoutFiles("web", 4);
         local = vertx;
         ConflatingBuffer updates = new ConflatingBuffer();
         MarketObserver observer = new MarketObserver(

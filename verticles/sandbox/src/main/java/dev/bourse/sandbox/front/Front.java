@@ -285,7 +285,10 @@ public final class Front extends VerticleBase {
                     }
                     FaultInjector trader =
                             present.byKey.getOrDefault(dialect.key(request.headers()), present.trader(traderOfPort));
-                    if (passesUntouched(request, door)) {
+                    if (!present.equals(attached.future().result())) {
+                        // A reset has come while the door started.
+                        route(routing, traderOfPort, connectors);
+                    } else if (passesUntouched(request, door)) {
                         connectors
                                 .proxy()
                                 .forward(

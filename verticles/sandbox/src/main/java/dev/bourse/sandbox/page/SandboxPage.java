@@ -46,7 +46,7 @@ public final class SandboxPage {
             Map.of("market.simulated", "true", "web.port", "0", "web.chart-interval", "250ms", "state.bars", "1s:600");
 
     private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
-    private final Vertx vertx = DedicatedVertx.start(NAME, WORKERS);
+    private final Vertx vertx = DedicatedVertx.startWithoutFiles(NAME, WORKERS);
     private final Node node = LocalNode.of(NAME, vertx, new Partitions(1), Universe.EMPTY, telemetry, Clock.SYSTEM);
     private final SandboxMarket market;
     private final EarlierCandles candles;
@@ -112,8 +112,17 @@ public final class SandboxPage {
     /** Closes the port and ends all threads, also after a start that has failed. */
     public Future<Void> stop() {
         return Future.join(groups.stream().<Future<?>>map(Group::stop).toList())
-                .transform(stopped -> vertx.close())
+                .transform(stopped -> silenceBus())
+                .transform(silent -> vertx.close())
                 .onComplete(closed -> telemetry.close());
+    }
+
+    /** The stages end all at once, and Vert.x would warn of each message that is on its way between them. */
+    private Future<Void> silenceBus() {
+        return Future.future(silent -> vertx.runOnContext(own -> {
+            vertx.eventBus().addOutboundInterceptor(dropped -> {});
+            vertx.runOnContext(delivered -> silent.complete());
+        }));
     }
 
     private record OwnUpstreams(EmbeddedGateway gateway, int marketDataPort, Simulation invented, SandboxRun run)
