@@ -8,13 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The preferences of users, for gateways that follow each other. Thread-safe. */
 final class MemoryPreferences {
-    private final Map<Author, SortedMap<String, String>> documents = new ConcurrentHashMap<>();
+    private final Map<Author, Map<String, String>> documents = new ConcurrentHashMap<>();
 
     /** A later user with the same name is somebody else. */
     private record Author(String name, long createdMillis) {
@@ -38,7 +37,7 @@ final class MemoryPreferences {
 
         @Override
         public Future<Boolean> save(String user, String name, String content, int maxBytes) {
-            SortedMap<String, String> changed = copyOf(user);
+            Map<String, String> changed = copyOf(user);
             changed.put(name, content);
             long bytes = changed.values().stream()
                     .mapToLong(text -> text.getBytes(StandardCharsets.UTF_8).length)
@@ -58,19 +57,19 @@ final class MemoryPreferences {
 
         @Override
         public Future<Void> delete(String user, String name) {
-            SortedMap<String, String> changed = copyOf(user);
+            Map<String, String> changed = copyOf(user);
             changed.remove(name);
             replace(user, changed);
             return succeededFuture();
         }
 
-        private SortedMap<String, String> copyOf(String user) {
-            SortedMap<String, String> copy = new TreeMap<>();
+        private Map<String, String> copyOf(String user) {
+            Map<String, String> copy = new TreeMap<>();
             Author.of(users, user).map(documents::get).ifPresent(copy::putAll);
             return copy;
         }
 
-        private boolean replace(String user, SortedMap<String, String> changed) {
+        private boolean replace(String user, Map<String, String> changed) {
             Optional<Author> author = Author.of(users, user);
             author.ifPresent(known -> documents.put(known, changed));
             return author.isPresent();
