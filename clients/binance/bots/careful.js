@@ -28,12 +28,16 @@ export function ignoreNotFound(error) {
 export const lastPrice = async () => (await retry(() => exchange.fetchTrades(SYMBOL, undefined, 1)))[0].price;
 export const refresh = (order) => retry(() => exchange.fetchOrder(order.id, SYMBOL));
 
+/** Pending while a stream of reports is broken. An order waits for it, or its reports would be lost. */
+let subscribed;
+
 /** Places an order exactly once: it has an id of ours, by which we look for it before each further attempt. */
 export function place(side, amount, price, clientOrderId = randomUUID()) {
   let attempts = 0;
   const find = () => exchange.fetchOrder(undefined, SYMBOL, { clientOrderId }).catch(ignoreNotFound);
   const send = () => exchange.createOrder(SYMBOL, price ? 'limit' : 'market', side, amount, price, { clientOrderId });
   return retry(async () => {
+    await subscribed;
     try {
       return (attempts++ > 0 && (await find())) || (await send());
     } catch (error) {
@@ -65,9 +69,10 @@ export async function onReport(listener) {
     handle.call(exchange, client, report);
     queueMicrotask(() => listener(exchange.parseWsOrder(report), Number(report.l)));
   };
-  await retry(() => exchange.authenticate());
+  const subscribe = () => retry(() => exchange.authenticate());
+  await subscribe();
   (async () => {
-    for (;;) await exchange.watchOrders(SYMBOL).catch(pause);
+    for (;;) await exchange.watchOrders(SYMBOL).catch(() => (subscribed = pause().then(subscribe)));
   })();
 }
 

@@ -25,9 +25,9 @@ final class TestedProcess implements AutoCloseable {
      * group is made by {@code setsid} on Linux, and by job control where that is missing.
      */
     private static final String GUARD = """
-            [ "$0" = setsid ] || set -m
+            [ "$0" = session ] || set -m
             { trap : TERM; (exec "$@" </dev/null 2>&1); echo "$?" >&2; } &
-            if [ "$0" = setsid ]; then group=$$; else group=$!; fi
+            if [ "$0" = session ]; then group=$$; else group=$!; fi
             trap '' HUP INT TERM
             exec >/dev/null 2>&1
             while read -r _; do kill -s TERM -- "-$group"; done
@@ -35,7 +35,7 @@ final class TestedProcess implements AutoCloseable {
             """;
 
     private static final String LAUNCH = """
-            if command -v setsid >/dev/null; then exec setsid sh -c "$0" setsid "$@"; fi
+            if command -v setsid >/dev/null; then exec setsid sh -c "$0" session "$@"; fi
             exec sh -c "$0" sh "$@"
             """;
 

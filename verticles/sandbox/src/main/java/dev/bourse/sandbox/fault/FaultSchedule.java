@@ -34,6 +34,11 @@ public final class FaultSchedule {
             return Optional.empty();
         }
 
+        /** Whether the event may still fire a fault of this kind. */
+        public boolean has(FaultKind kind) {
+            return faults.stream().anyMatch(fault -> fault.kind() == kind && waiting.contains(fault));
+        }
+
         /** Returns a fault that could have no effect. */
         public void putBack(Fault fault) {
             waiting.addFirst(fault);

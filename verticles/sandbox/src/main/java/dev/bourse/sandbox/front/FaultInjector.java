@@ -308,6 +308,10 @@ final class FaultInjector {
         }
 
         private void forward() {
+            if (due.has(FaultKind.FAILOVER)) {
+                // Or chance would decide whether the reports get out before the connections break.
+                streams.forEach(stream -> stream.holdUntil(concluded.future().mapEmpty()));
+            }
             Future<Void> filled = nextFill.future();
             call.forward()
                     .onFailure(broken -> {
