@@ -13,6 +13,7 @@ import dev.bourse.sandbox.fault.TranscriptEntry.Reported;
 import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
 import dev.bourse.sandbox.fault.VenueAnswer;
 import dev.bourse.sandbox.fault.VenueAnswer.Outcome;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -187,22 +188,22 @@ final class OrderAudit {
                     && placed.micros < beforeMicros
                     && reports(order).findAny().isEmpty()
                     && neverLooked(order, placed)) {
-                return Optional.of(forgot(order, "you never asked for it"));
+                return Optional.of(forgot(order, "you never learned that it was placed"));
             }
             if (failedCancels.stream()
                     .anyMatch(cancel ->
                             cancel.micros > order.micros() && cancel.covers(order) && neverLooked(order, cancel))) {
-                return Optional.of(forgot(order, "you did not cancel again"));
+                return Optional.of(forgot(order, "your last cancel of it did not get through"));
             }
         }
         return Optional.empty();
     }
 
-    private CrashFinding forgot(TrueOrder order, String omission) {
+    private CrashFinding forgot(TrueOrder order, String reason) {
         return CrashFinding.of(
                 CrashFinding.Kind.FORGOTTEN,
                 evidence.micros(),
-                omission + ", so your order to " + order.terms() + " is still open");
+                "your order to " + order.terms() + " is still open: " + reason);
     }
 
     private boolean neverLooked(TrueOrder order, RoundTrip doubt) {
@@ -231,6 +232,21 @@ final class OrderAudit {
         return evidence.entries(Reported.class)
                 .filter(entry -> entry.handling() == Handling.DELIVERED
                         && order.ids().contains(entry.report().orderId()));
+    }
+
+    /** The faults as parts of a sentence. A failover does its harm either to its own request or to the next one. */
+    List<String> causes() {
+        List<String> causes = new ArrayList<>();
+        for (Fired fired : evidence.transcript().fired()) {
+            causes.add(fired.fault().phrase());
+            if (fired.fault().kind() == FaultKind.FAILOVER) {
+                trip(fired.call() + 1)
+                        .filter(next ->
+                                next.answer.isEmpty() && next.faults.isEmpty() && next.received == Outcome.REFUSED)
+                        .ifPresent(_ -> causes.add("your next request was refused"));
+            }
+        }
+        return causes;
     }
 
     /** Whether the last order up to a time came after a fault, with the size of the one that the fault has hit. */

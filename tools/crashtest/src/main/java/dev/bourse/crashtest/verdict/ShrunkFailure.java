@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -111,13 +110,12 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
     /** The seed, the cause and the effect. */
     public String sentence() {
         String seed = "Seed " + run.trial().seed() + ": ";
-        List<Fault> faults = run.evidence().faultsMet();
-        if (faults.isEmpty()) {
+        if (run.evidence().faultsMet().isEmpty()) {
             return seed + "without any fault, " + finding.phrase() + ".";
         }
-        boolean again = finding.kind() == CrashFinding.Kind.EXPECTATION
-                && new OrderAudit(run.evidence()).placedAgain(finding.micros());
-        return seed + faults.stream().map(Fault::phrase).collect(Collectors.joining(", "))
+        OrderAudit audit = new OrderAudit(run.evidence());
+        boolean again = finding.kind() == CrashFinding.Kind.EXPECTATION && audit.placedAgain(finding.micros());
+        return seed + String.join(", ", audit.causes())
                 + (again
                         ? ", you placed the order again, and "
                                 + finding.phrase().replaceFirst("^you ", "")

@@ -37,6 +37,7 @@ public final class ScriptedRun {
     private final List<TrueOrder> orders = new ArrayList<>();
     private final ProgramOutput output = new ProgramOutput();
     private long now;
+    private long calls;
 
     static Fault fault(String kind, String on) {
         return FaultScript.read(List.of(Map.of("fault", kind, "on", on)))
@@ -53,7 +54,17 @@ public final class ScriptedRun {
     }
 
     ScriptedRun cancels(String id, String... faults) {
-        return call(new ClientRequest(Action.CANCEL, "order.cancel", "ACME", "", "", "", "", id, ""), id, faults);
+        return call(cancel(id), id, faults);
+    }
+
+    ScriptedRun cancelsDuringAnOutage(String id) {
+        transcript.add(new Requested(tick(), ++calls, ClientProtocol.BINANCE_SOCKET, cancel(id)));
+        transcript.add(new Received(now, calls, Outcome.REFUSED, ""));
+        return this;
+    }
+
+    private static ClientRequest cancel(String id) {
+        return new ClientRequest(Action.CANCEL, "order.cancel", "ACME", "", "", "", "", id, "");
     }
 
     ScriptedRun asks(String name, String... faults) {
@@ -61,7 +72,8 @@ public final class ScriptedRun {
     }
 
     private ScriptedRun call(ClientRequest request, String orderId, String... faults) {
-        long call = tick();
+        long call = ++calls;
+        tick();
         transcript.add(new Requested(now, call, ClientProtocol.BINANCE_SOCKET, request));
         List<String> kinds = List.of(faults);
         kinds.forEach(kind -> transcript.add(

@@ -63,6 +63,20 @@ class ShrunkFailureTest {
                 .isEqualTo("Seed 4711: your cancel crossed a fill, you placed the order again, and hold 20 ACME.");
     }
 
+    @Test
+    void theSentenceTellsTheCancelThatAFailoverExecutedFromTheOneThatItRefused() {
+        TrialResult run = new ScriptedRun()
+                .buys("")
+                .buys("99")
+                .cancels("1", "failover")
+                .cancelsDuringAnOutage("2")
+                .ends(0);
+        assertThat(new ShrunkFailure(run, run.findings().getFirst(), 1, false).sentence())
+                .isEqualTo("Seed 4711: the venue failed over after it had executed your cancel,"
+                        + " your next request was refused, and your order to buy 10 ACME is still open:"
+                        + " your last cancel of it did not get through.");
+    }
+
     private static ShrunkFailure shrunk(Predicate<Trial> fails) {
         return ShrunkFailure.of(run(SEED, true), trial -> run(trial, fails.test(trial)));
     }
