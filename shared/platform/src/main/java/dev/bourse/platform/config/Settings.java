@@ -1,5 +1,6 @@
 package dev.bourse.platform.config;
 
+import dev.bourse.market.calendar.Durations;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

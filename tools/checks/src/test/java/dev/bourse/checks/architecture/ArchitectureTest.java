@@ -65,7 +65,7 @@ class ArchitectureTest {
     void noDoorWritesAnOrderItself() {
         ArchRuleDefinition.noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + ".gateway..", ROOT + ".fix..", ROOT + ".standalone..")
+                .resideInAnyPackage(ROOT + ".gateway..", ROOT + ".fix..", ROOT + ".binance..", ROOT + ".standalone..")
                 .should()
                 .accessClassesThat()
                 .haveNameMatching(ROOT + ".exchange.protocol.PlaceOrder(WithOptions)?Encoder")

@@ -16,11 +16,9 @@ final class Packages {
             "cli..",
             "crashtest",
             "standalone..",
-            "sandbox.front",
-            // Reads durations as the settings have them.
-            "sandbox.fault",
             "sandbox",
             "sandbox.control",
+            "sandbox.front",
             "sandbox.market",
             "sandbox.page",
             "sandbox.scenario",

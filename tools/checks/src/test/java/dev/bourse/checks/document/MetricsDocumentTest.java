@@ -17,9 +17,12 @@ import org.junit.jupiter.api.Test;
 
 /** {@code docs/reference/metrics.md} lists every metric that the code registers. */
 class MetricsDocumentTest {
-    /** {@code bourse_client} is the Python package, and a group's name alone is its role in PostgreSQL. */
+    /**
+     * {@code bourse_client} is the Python package, {@code bourse_sandbox} its fixture, and a group's name alone is its
+     * role in PostgreSQL.
+     */
     private static final Pattern METRIC =
-            Pattern.compile("\\bbourse_(?!(?:client|gateway|fix|reporting|web)\\b)[a-z_]+[a-z]\\b(?!\\*)");
+            Pattern.compile("\\bbourse_(?!(?:client|sandbox|gateway|fix|reporting|web)\\b)[a-z_]+[a-z]\\b(?!\\*)");
 
     @Test
     void theTableMatchesTheCode() throws Exception {

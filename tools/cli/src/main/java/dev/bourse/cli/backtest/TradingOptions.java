@@ -1,7 +1,7 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.market.calendar.Durations;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.platform.config.Durations;
 import dev.bourse.simulation.backtest.BacktestTerms;
 import dev.bourse.simulation.backtest.FollowSignals;
 import dev.bourse.simulation.backtest.TradingStrategy;

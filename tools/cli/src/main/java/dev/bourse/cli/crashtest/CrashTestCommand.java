@@ -11,7 +11,7 @@ import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.SeedResult;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
-import dev.bourse.platform.config.Durations;
+import dev.bourse.market.calendar.Durations;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.FileFailures;
 import dev.bourse.platform.http.problem.Problem;

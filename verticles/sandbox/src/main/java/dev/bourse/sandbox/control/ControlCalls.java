@@ -1,7 +1,7 @@
 package dev.bourse.sandbox.control;
 
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.platform.config.Durations;
+import dev.bourse.market.calendar.Durations;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractRouter;
 import dev.bourse.platform.http.Operations;

@@ -1,6 +1,6 @@
 package dev.bourse.sandbox.fault;
 
-import dev.bourse.platform.config.Durations;
+import dev.bourse.market.calendar.Durations;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.time.Duration;

@@ -261,7 +261,7 @@ public final class Front extends VerticleBase {
         router.route().handler(request -> route(request, trader, connectors));
         // The doors have lower limits, and refuse in their own words.
         HttpServerOptions server = HttpListener.bounded(new HostPort(options.host(), port))
-                // A long step is answered after minutes. The guard closes connections that are really idle.
+                // A long step is answered after minutes. The guard bounds the number of connections.
                 .setIdleTimeout(0)
                 .setMaxInitialLineLength(RestRelay.MAX_BODY_BYTES)
                 .setMaxWebSocketFrameSize(RestRelay.MAX_BODY_BYTES)

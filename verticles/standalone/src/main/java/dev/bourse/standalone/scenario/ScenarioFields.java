@@ -1,6 +1,6 @@
 package dev.bourse.standalone.scenario;
 
-import dev.bourse.platform.config.Durations;
+import dev.bourse.market.calendar.Durations;
 import dev.bourse.platform.config.MarketFile;
 import dev.bourse.platform.config.MarketFile.Entry;
 import java.math.BigDecimal;

@@ -1,4 +1,4 @@
-package dev.bourse.platform.config;
+package dev.bourse.market.calendar;
 
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -26,7 +26,8 @@ public final class Durations {
         };
     }
 
-    static String format(Duration duration) {
+    /** The whole milliseconds, in the largest unit that divides them. */
+    public static String format(Duration duration) {
         long millis = duration.toMillis();
         if (millis == 0 || millis % 1_000 != 0) {
             return millis + "ms";

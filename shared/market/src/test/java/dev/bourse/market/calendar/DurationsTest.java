@@ -1,4 +1,4 @@
-package dev.bourse.platform.config;
+package dev.bourse.market.calendar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
