@@ -57,8 +57,9 @@ public final class ContractRouter {
     public static Router create(Vertx vertx, Contract contract, Service service) {
         Router router = Router.router(vertx);
         router.route(CALLS).handler(ContractRouter::rejectAmbiguousPath);
-        router.get("/openapi.json").handler(Responses.constant(contract.document()));
         addTo(router, contract, service);
+        // Last, because a contract that lists this path has roles and limits for it.
+        router.get("/openapi.json").handler(Responses.constant(contract.document()));
         return router;
     }
 
