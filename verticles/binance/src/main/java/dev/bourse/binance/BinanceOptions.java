@@ -42,7 +42,7 @@ public record BinanceOptions(
     /** Reads the options. A value that is not allowed becomes a fault of the settings. */
     public static BinanceOptions from(Settings settings) {
         boolean enabled = settings.flag("binance.enabled", false);
-        HostPort address = settings.listener("binance.host", "binance.port", 9080);
+        HostPort address = settings.listener("binance.host", "binance.port", 8096);
         if (enabled) {
             GatewayOptions.requireTls(settings, "binance.host", address.host());
         }

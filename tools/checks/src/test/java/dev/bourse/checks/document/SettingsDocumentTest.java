@@ -54,6 +54,15 @@ class SettingsDocumentTest {
                 .isEmpty();
     }
 
+    @Test
+    void noTwoListenersHaveTheSameDefaultPort() {
+        assertThat(rows().values().stream()
+                        .filter(row -> row.setting().key().matches(".*[.-]port"))
+                        .flatMap(row -> row.defaults().values().stream().distinct()))
+                .contains("8080", "9080")
+                .doesNotHaveDuplicates();
+    }
+
     /** A number, a time or a choice can name nothing. Free text can, so somebody must have looked at each. */
     @Test
     void noSharedSettingCanNameAFileAProgramAnAddressOrASecret() {
