@@ -1,12 +1,17 @@
 /* Numbers as people type them. */
 import { decimal, isMultiple, parse, type Decimal } from '../format/decimal.ts';
+import { notation } from '../format/language.ts';
+import { formatDecimal, plainNumber } from '../format/number.ts';
 
-const GROUPED = /^[1-9]\d{0,2}(,\d{3})+(\.\d*)?$/;
-
-/** Reads `1000`, `1,000` or `.5`. A comma that does not separate thousands could be a decimal one, and is refused. */
+/**
+ * Reads `1000`, `.5`, `99.50` or `99,50`. Thousands can be separated as the page separates them, so `1,000` is a
+ * thousand in English and one in German.
+ */
 export function readNumber(input: string): Decimal | undefined {
-  const typed = input.trim();
-  const plain = GROUPED.test(typed) ? typed.replaceAll(',', '') : typed;
+  const typed = input.trim().replace(/[\s'’]/g, (mark) => (/[.,]/.test(notation.group) ? mark : notation.group));
+  const ungrouped = plainNumber(typed);
+  const isGrouped = /^[1-9]\d*(\.\d*)?$/.test(ungrouped) && formatDecimal(ungrouped) === typed;
+  const plain = isGrouped ? ungrouped : typed.replace(',', '.');
   return parse(plain.replace(/^\.(?=\d)/, '0.').replace(/^(\d+)\.$/, '$1'));
 }
 
@@ -17,13 +22,13 @@ export function faultOf(input: string, step?: string): string | undefined {
     return 'Required';
   }
   if (number === undefined) {
-    return /^\s*\d+,\d+\s*$/.test(input) ? 'Use a point for decimals' : 'Enter a number';
+    return 'Enter a number';
   }
   if (number.units <= 0n) {
     return 'Must be above 0';
   }
   if (step !== undefined && !isMultiple(number, decimal(step))) {
-    return step === '1' ? 'Must be a whole number' : `Must be a multiple of ${step}`;
+    return step === '1' ? 'Must be a whole number' : `Must be a multiple of ${formatDecimal(step)}`;
   }
   return undefined;
 }

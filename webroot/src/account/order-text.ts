@@ -49,7 +49,7 @@ export function describeOrder(order: NewOrder, quote: string): string {
   const funds = part('funds', `for ${side === 'buy' ? 'at most' : 'at least'} # ${quote}`);
   const lasts =
     timeInForce === 'gtd'
-      ? `until ${formatMinute(Number(order['expireTime']) / 1_000)} UTC`
+      ? `until ${formatMinute(Number(order['expireTime']) / 1_000)}`
       : timeInForce && TIMES_IN_FORCE[timeInForce].toLowerCase();
   const parts = [
     `${sideOf(order)} ${size} ${limit}`,

@@ -1,6 +1,6 @@
 import { html, nothing } from 'lit';
 import { formatCompact, formatPlain, formatScaled } from '../format/number.ts';
-import { dateOf, formatClock, formatDate, formatMinute } from '../format/time.ts';
+import { formatClock, formatDate, formatMinute, formatTradingDate } from '../format/time.ts';
 import { FIRST_INDICATOR, type BarTuple, type Period } from '../frame/wire.ts';
 import { iconButton } from '../kit/controls.ts';
 import type { Content } from './chart-data.ts';
@@ -97,5 +97,5 @@ function timeText(start: number, period: Period): string {
   if (hasSeconds(period)) {
     return `${formatDate(start)} ${formatClock(start)}`;
   }
-  return isIntraday(period) ? formatMinute(start) : formatDate(dateOf(start));
+  return isIntraday(period) ? formatMinute(start) : formatTradingDate(start);
 }

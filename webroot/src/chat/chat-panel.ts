@@ -189,7 +189,7 @@ class ChatView {
     const part = (text: string, index: number): unknown =>
       index % 2 === 0 ? text : html`<button type="button" @click=${() => this.panel.select(text)}>${text}</button>`;
     return html`<p data-testid="chat-message">
-      <span class="number quiet" title="${formatMinute(time)} UTC">${formatRecent(time, Date.now())}</span>
+      <span class="number quiet" title=${formatMinute(time)}>${formatRecent(time, Date.now())}</span>
       <span>
         <b class=${message.user === this.list.user ? 'own' : ''}>${message.user}</b>
         ${message.kind === 'text' ? html`<bdi>${splitAtSymbols(message.text).map(part)}</bdi>` : html`<i class="quiet">${describeChange(message)}</i>`}

@@ -1,10 +1,9 @@
 /* Converts between the texts of forms and tables, and the values of the API. */
 
-import { formatClock, formatDate } from '../format/time.ts';
+import { formatClock, formatDate, readTime } from '../format/time.ts';
 import { humanise } from '../format/word.ts';
 
 const MICROS = 1_000;
-const DAY = 86_400_000;
 
 /** The texts of a form by the names of their fields. */
 export type Values = Readonly<Record<string, string>>;
@@ -23,15 +22,15 @@ export function editedLimits(before: Limits, values: Values): Limits {
   return Object.fromEntries(edited.map(([name, text]) => [name, text === '' ? null : text]));
 }
 
-/** The times from the start of one date to the end of another, in UTC. An empty date sets no bound. */
+/** The times from the start of one date to the end of another, in the user's zone. An empty date sets no bound. */
 export function periodOf(from = '', to = ''): Record<string, number> {
   return {
-    ...(from !== '' && { startTime: Date.parse(from) * MICROS }),
-    ...(to !== '' && { endTime: (Date.parse(to) + DAY) * MICROS }),
+    ...(from !== '' && { startTime: readTime(from) * MICROS }),
+    ...(to !== '' && { endTime: readTime(to, 1) * MICROS }),
   };
 }
 
-/** Formats a time of the API as `2026-11-21 14:05:09`. */
+/** Formats a time of the API with its date and `14:05:09`. */
 export function timeText(micros: number): string {
   return `${formatDate(micros / MICROS)} ${formatClock(micros / MICROS)}`;
 }

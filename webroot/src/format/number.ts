@@ -1,7 +1,8 @@
 /*
  * Numbers as text. Prices and sizes are scaled integers below 2^53. They become text without floating point arithmetic:
- * `1012300` with 4 decimals is `101.2300`.
+ * `1012300` with 4 decimals is `101.2300`. The separators are those of the user's language.
  */
+import { notation } from './language.ts';
 
 const MINUS = '\u2212';
 /** As wide as a digit in a font with tabular figures. */
@@ -37,7 +38,7 @@ export function formatScaled(value: number, decimals: number): string {
   const fraction = size % power;
   const whole = groupThousands(String((size - fraction) / power));
   const sign = value < 0 ? MINUS : '';
-  return decimals === 0 ? sign + whole : `${sign}${whole}.${String(fraction).padStart(decimals, '0')}`;
+  return decimals === 0 ? sign + whole : `${sign}${whole}${notation.point}${String(fraction).padStart(decimals, '0')}`;
 }
 
 /**
@@ -62,10 +63,15 @@ export function formatBrief(value: number, decimals: number): string {
   }
   const whole = value === 0 ? 1 : Math.floor(Math.log10(Math.abs(value))) + 1 - decimals;
   const shown = Math.min(decimals, Math.max(0, 8 - Math.max(1, whole), 3 - whole));
-  return withoutPadding(formatScaled(Math.round(value / scale(decimals - shown)), shown));
+  return formatTrimmed(Math.round(value / scale(decimals - shown)), shown);
 }
 
-/** Removes zeros at the end of a decimal text, down to two decimals. */
+/** As {@link formatScaled}, without zeros at the end beyond two decimals. */
+export function formatTrimmed(value: number, decimals: number): string {
+  return decimals > 2 && value % 10 === 0 ? formatTrimmed(value / 10, decimals - 1) : formatScaled(value, decimals);
+}
+
+/** Removes zeros at the end of a decimal text of the API, down to two decimals. */
 export function withoutPadding(text: string): string {
   return text.replace(/(\.\d{2,}?)0+$/, '$1');
 }
@@ -83,10 +89,7 @@ export function formatSigned(value: number, decimals: number): string {
 /** Formats a fraction (0.0123) as a signed percentage (`+1.23%`). A value that rounds to zero has no sign. */
 export function formatPercent(fraction: number): string {
   const text = Math.abs(fraction * 100).toFixed(2);
-  if (Number(text) === 0) {
-    return '0.00%';
-  }
-  return `${fraction > 0 ? '+' : MINUS}${text}%`;
+  return `${Number(text) === 0 ? '' : fraction > 0 ? '+' : MINUS}${fieldText(text)}%`;
 }
 
 /** Direction of a text with a sign. Zero has no direction. */
@@ -98,13 +101,13 @@ export function wayOf(text: string): 'up' | 'down' | 'flat' {
 export function formatCompact(value: number, decimals: number): string {
   const amount = value / scale(decimals);
   if (amount < 1000) {
-    return Number.isInteger(amount) ? String(amount) : amount.toPrecision(3);
+    return Number.isInteger(amount) ? String(amount) : fieldText(amount.toPrecision(3));
   }
   for (const [unit, name] of UNITS) {
     // Without this limit, 999.6K would become 1000K.
     const scaled = amount / unit;
     if (scaled < 999.5) {
-      return scaled.toPrecision(3) + name;
+      return fieldText(scaled.toPrecision(3)) + name;
     }
   }
   return `${groupThousands(String(Math.round(amount / 1e12)))}T`;
@@ -122,7 +125,17 @@ export function formatDecimal(text: string): string {
   const negative = text.startsWith('-');
   const [whole = '', fraction] = (negative ? text.slice(1) : text).split('.');
   const grouped = groupThousands(whole);
-  return (negative ? MINUS : '') + (fraction === undefined ? grouped : `${grouped}.${fraction}`);
+  return (negative ? MINUS : '') + (fraction === undefined ? grouped : grouped + notation.point + fraction);
+}
+
+/** A decimal text of the API as the user would type it, for the value of an input: `1234,5` in German. */
+export function fieldText(text: string): string {
+  return text.replace('.', notation.point);
+}
+
+/** Turns a formatted number back into a decimal text, to sort or to export it. */
+export function plainNumber(text: string): string {
+  return text.replace(MINUS, '-').replace(/^\+/, '').replaceAll(notation.group, '').replace(notation.point, '.');
 }
 
 /** Rounds a decimal text half to even. The result is exact for any number of digits. */
@@ -163,8 +176,8 @@ function groupThousands(digits: string): string {
     return digits;
   }
   let text = digits.slice(-3);
-  for (let end = digits.length - 3; end > 0; end -= 3) {
-    text = `${digits.slice(Math.max(0, end - 3), end)},${text}`;
+  for (let end = digits.length - 3; end > 0; end -= notation.groupSize) {
+    text = digits.slice(Math.max(0, end - notation.groupSize), end) + notation.group + text;
   }
   return text;
 }

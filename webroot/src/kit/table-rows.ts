@@ -1,4 +1,5 @@
 /* Sorts, filters and exports the rows of a table. */
+import { plainDate } from '../format/time.ts';
 
 export interface Column<Row> {
   readonly title: string;
@@ -6,7 +7,7 @@ export interface Column<Row> {
   text?(row: Row): string;
   /** Content of the cell, if it is not the text. */
   cell?(row: Row): unknown;
-  /** Aligns to the right, and sorts by value. */
+  /** Aligns to the right, and sorts by value. The text is a decimal one of the API, and not in the user's language. */
   readonly numeric?: boolean;
   /** Long texts break into lines. */
   readonly wrap?: boolean;
@@ -34,7 +35,7 @@ export function filterRows<Row>(rows: readonly Row[], columns: readonly Column<R
 /** Equal rows keep their order. In a numeric column, a text that is no number is the smallest value. */
 export function sortRows<Row>(rows: readonly Row[], { column, descending }: Sorting<Row>): readonly Row[] {
   const keyed = rows.map((row) => {
-    const text = column.text?.(row) ?? '';
+    const text = plainDate(column.text?.(row) ?? '');
     const value = column.numeric ? Number.parseFloat(plainNumber(text)) : 0;
     return { row, text, value: Number.isNaN(value) ? -Number.MAX_VALUE : value };
   });
@@ -48,7 +49,7 @@ export function toCsv<Row>(rows: readonly Row[], columns: readonly Column<Row>[]
   const head = exported.map(({ title }) => csvText(title));
   const body = rows.map((row) =>
     exported.map((column) => {
-      const text = column.text?.(row) ?? '';
+      const text = plainDate(column.text?.(row) ?? '');
       return column.numeric && /^-?[\d.]+%?$/.test(plainNumber(text)) ? plainNumber(text) : csvText(text);
     }),
   );

@@ -1,5 +1,6 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
+import { fieldText } from '../format/number.ts';
 import { icon } from './controls.ts';
 import { make } from './dom.ts';
 import { saveFile } from './download.ts';
@@ -157,7 +158,7 @@ export class DataTable<Row> {
       aria-current=${isSelected?.(row) || nothing}
       @click=${clicked}
     >
-      ${columns.map((column) => html`<td class=${classOf(column)}>${(column.cell ?? column.text)?.(row)}</td>`)}
+      ${columns.map((column) => html`<td class=${classOf(column)}>${contentOf(row, column)}</td>`)}
     </tr>`;
   }
 
@@ -178,4 +179,8 @@ export class DataTable<Row> {
 
 function classOf<Row>({ numeric, wrap }: Column<Row>): string | typeof nothing {
   return numeric ? 'number' : wrap ? 'wrap' : nothing;
+}
+
+function contentOf<Row>(row: Row, { cell, text, numeric }: Column<Row>): unknown {
+  return cell ? cell(row) : numeric ? fieldText(text?.(row) ?? '') : text?.(row);
 }

@@ -1,8 +1,8 @@
-import { formatCompact, formatScaled, parseDecimal, withoutPadding } from '../format/number.ts';
+import { formatCompact, formatScaled, formatTrimmed, parseDecimal, plainNumber } from '../format/number.ts';
 
 /** Converts a scaled integer to a decimal text of the API. */
 export function decimalText(units: number, decimals: number): string {
-  return (units < 0 ? '-' : '') + formatScaled(Math.abs(units), decimals).replaceAll(',', '');
+  return plainNumber(formatScaled(units, decimals));
 }
 
 /** Converts a decimal text of the API to a scaled integer. A number with too many digits is rounded. */
@@ -12,6 +12,6 @@ export function unitsOf(text: string, decimals: number): number {
 
 /** Formats a size for a narrow column: exactly if it has at most `room` characters, and else as `1.20M`. */
 export function sizeText(units: number, decimals: number, room = 10): string {
-  const exact = withoutPadding(formatScaled(units, decimals));
+  const exact = formatTrimmed(units, decimals);
   return exact.length <= room ? exact : formatCompact(units, decimals);
 }

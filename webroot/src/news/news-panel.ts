@@ -87,7 +87,7 @@ function row({ vendor, time, symbols, headline, summary, url, simulated }: NewsI
       ${symbols.map(button)}
       <span class="gap"></span>
       <span class="quiet">${simulated ? 'Simulated' : vendor}</span>
-      <span class="number quiet" title="${formatMinute(time)} UTC">${formatRecent(time, marketTime())}</span>
+      <span class="number quiet" title=${formatMinute(time)}>${formatRecent(time, marketTime())}</span>
     </div>
     <p>
       ${url === undefined ? headline : html`<a href=${url} target="_blank" rel="noopener noreferrer">${headline}</a>`}

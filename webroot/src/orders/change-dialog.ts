@@ -1,6 +1,7 @@
 import { html, nothing } from 'lit';
 import type { OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 import { faultOf, readNumber } from '../account/entered-number.ts';
+import { fieldTime, readTime } from '../format/time.ts';
 import { SIDES } from '../account/order-text.ts';
 import { instrumentOf, trading } from '../account/trading.ts';
 import { text, type Decimal } from '../format/decimal.ts';
@@ -13,7 +14,7 @@ const LABELS = {
   stopPrice: 'Stop price',
   quantity: 'Quantity, with the filled part',
   displayQuantity: 'Displayed size',
-  expireTime: 'Expires (UTC)',
+  expireTime: 'Expires',
   trailingDistance: 'Trail by',
   trailingBps: 'Trail by, in basis points',
   takeProfitPrice: 'Take profit',
@@ -43,9 +44,7 @@ export function openChange(order: OpenOrder): void {
     return name in others ? others[name] : instrument && tickAt(instrument, readNumber(input));
   };
   const shown = (name: Name): string =>
-    name === 'expireTime'
-      ? new Date(Number(order[name]) / 1_000).toISOString().slice(0, 16)
-      : String(order[name] ?? '');
+    name === 'expireTime' ? fieldTime(Number(order[name]) / 1_000) : String(order[name] ?? '');
   const check = (name: Name, input: string): string | undefined => {
     if (name !== 'expireTime') {
       return faultOf(input, stepOf(name, input));
@@ -54,7 +53,7 @@ export function openChange(order: OpenOrder): void {
   };
   const sent = (name: Name, input: string): string | number => {
     if (name === 'expireTime') {
-      return `${Date.parse(`${input}Z`)}000`;
+      return `${readTime(input)}000`;
     }
     const number = text(readNumber(input) as Decimal);
     return name === 'trailingBps' ? Number(number) : number;

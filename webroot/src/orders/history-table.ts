@@ -139,7 +139,7 @@ export class HistoryTable<Row extends HistoryRow> {
     };
     const hasOlder = this.loaded?.next !== undefined && this.wanted < MOST_SHOWN;
     return html`${this.options.tools?.()}
-      ${input('symbol', 'text', 'Symbol')}${input('from', 'date', 'First day (UTC)')}${input('to', 'date', 'Last day (UTC)')}
+      ${input('symbol', 'text', 'Symbol')}${input('from', 'date', 'First day')}${input('to', 'date', 'Last day')}
       ${hasOlder ? html`<button type="button" class="button" @click=${() => this.loadOlder()}>Load older</button>` : nothing}
       <button type="button" class="button ghost" @click=${() => this.save()}>${icon('download')}CSV</button>
       <span role="status" class=${this.error ? 'error' : 'quiet'}

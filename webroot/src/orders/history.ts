@@ -1,7 +1,7 @@
 /* Filters and pages of the reports of orders and trades. */
 import type { Query } from '../../../clients/typescript/src/bourse.ts';
+import { readTime } from '../format/time.ts';
 
-const DAY_MICROS = 86_400_000_000;
 const PAGE = 10_000;
 const GATEWAY_PAGE = 1_000;
 
@@ -17,7 +17,7 @@ export interface HistoryPage<Row> {
   readonly sequence: number;
 }
 
-/** Both dates are included, and in UTC. An empty text allows all. */
+/** Both dates are included, and in the user's zone. An empty text allows all. */
 export type HistoryFilter = Readonly<Record<'symbol' | 'from' | 'to', string>>;
 
 export const NO_FILTER: HistoryFilter = { symbol: '', from: '', to: '' };
@@ -27,11 +27,11 @@ export function queryOf({ symbol, from, to }: HistoryFilter): {
   startTime?: number;
   endTime?: number;
 } {
-  const micros = (date: string): number => Math.max(0, Date.parse(date) * 1_000);
+  const micros = (date: string, days = 0): number => Math.max(0, readTime(date, days) * 1_000);
   return {
     ...(symbol && { symbol }),
     ...(from && { startTime: micros(from) }),
-    ...(to && { endTime: micros(to) + DAY_MICROS }),
+    ...(to && { endTime: micros(to, 1) }),
   };
 }
 

@@ -5,7 +5,7 @@ import { get } from '../console/calls.ts';
 import { attempt, openForm, type Form } from '../console/form.ts';
 import { badge, facts } from '../console/parts.ts';
 import { filled, type Values } from '../console/values.ts';
-import { formatDate } from '../format/time.ts';
+import { fieldDate } from '../format/time.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { poll } from '../kit/schedule.ts';
 import { configuration } from '../shell/services.ts';
@@ -128,7 +128,7 @@ function documentsForm(legalName: string | undefined): Form {
 }
 
 async function sendDocuments({ legalName, type, country, expires }: Values, data: FormData): Promise<void> {
-  check(expires === '' || expires >= formatDate(Date.now()), 'expires', 'This document has expired.');
+  check(expires === '' || expires >= fieldDate(Date.now()), 'expires', 'This document has expired.');
   const described = { identity: filled({ type, country, expires }), address: { type: 'proof-of-address', country } };
   const uploads = [];
   for (const [name, description] of Object.entries(described)) {

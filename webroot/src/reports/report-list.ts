@@ -174,7 +174,7 @@ export function reportsFor(isTrader: boolean): ReadonlyMap<string, Report> {
   );
 }
 
-/** What the user has entered. Dates are days in UTC, and the last day is included. */
+/** What the user has entered. Dates are days in the user's zone, and the last day is included. */
 export interface Filter {
   readonly account: string;
   readonly symbol: string;

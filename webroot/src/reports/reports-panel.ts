@@ -6,7 +6,7 @@ import { get } from '../console/calls.ts';
 import { attempt } from '../console/form.ts';
 import { RemoteTable, type Page } from '../console/loading.ts';
 import { filterInput, showChosen } from '../console/parts.ts';
-import { formatDate } from '../format/time.ts';
+import { fieldDate } from '../format/time.ts';
 import { icon, segments } from '../kit/controls.ts';
 import { saveFile } from '../kit/download.ts';
 import { Value } from '../kit/value.ts';
@@ -40,7 +40,7 @@ export function mount(panel: Panel): void {
     const reports = account ? new Map(Object.entries(OF_FIRMS)) : reportsFor(trading.session.role === 'trader');
     const options = [...reports].map(([value, { title }]) => ({ value, label: title }));
     const chosen = new Value('trades');
-    const filter = new Value<Filter>({ account, symbol: '', from: '', to: '', date: formatDate(Date.now()) });
+    const filter = new Value<Filter>({ account, symbol: '', from: '', to: '', date: fieldDate(Date.now()) });
     const tabs = (): unknown =>
       segments({ label: 'Report', options, value: chosen.value, change: (name) => chosen.set(name) });
     showChosen(view, chosen, tabs, (name, part) => tableOf(part, name, reports.get(name) as Report, filter));

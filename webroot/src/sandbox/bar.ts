@@ -39,7 +39,7 @@ function controls(now: SandboxState): TemplateResult {
   const count = fired.value.length;
   const pace = stepsUnderWay.value > 0 ? 'Stepping' : now.paused ? 'Paused' : 'Running';
   return html`<span class="number sandbox-clock" role="timer" aria-label="Time of the market"
-      >${timeText(now.time)} UTC</span
+      >${timeText(now.time)}</span
     >
     <span class="sandbox-pace ${now.paused ? 'warn' : 'up'}" role="status">${pace}</span>
     <div role="group" aria-label="Clock">

@@ -2,7 +2,7 @@ import { html, nothing, render } from 'lit';
 import { systemClock } from '../../../clients/typescript/src/bourse.ts';
 import type { FeedStatus } from '../connection/feed.ts';
 import type { Cause } from '../connection/health.ts';
-import { formatClock } from '../format/time.ts';
+import { formatClock, formatZone } from '../format/time.ts';
 import { configuration, feed } from './services.ts';
 
 const PHASES = {
@@ -46,7 +46,9 @@ function line({ phase, cause, refusal }: FeedStatus, rate: string): unknown {
     <b class="warn" data-testid="notice">${configuration.value.notice}</b>
     <span class="gap"></span>
     <span class="status-rate number">${rate}</span>
-    <span class="number" data-testid="clock">${feed.time > 0 ? `${formatClock(feed.time)} UTC` : ''}</span>
+    <span class="number" data-testid="clock"
+      >${feed.time > 0 ? `${formatClock(feed.time)} ${formatZone(feed.time)}` : ''}</span
+    >
     <a class="button ghost" href="./docs/" data-testid="docs">API</a>`;
 }
 

@@ -100,7 +100,7 @@ function content(signal: SignalPart, { verdict, published, recomputed, states }:
 function tickOf({ sequence, time }: SignalPart, { last, size, last_side: side, bid, ask }: State): State {
   return {
     Number: formatScaled(sequence, 0),
-    Time: `${formatDate(time)} ${formatMillis(time)} UTC`,
+    Time: `${formatDate(time)} ${formatMillis(time)}`,
     'Newest trade': size && `${size} at ${last}`,
     Aggressor: side === 1 ? 'Buyer' : side === -1 ? 'Seller' : undefined,
     'Bid and ask': bid && ask && `${bid} / ${ask}`,

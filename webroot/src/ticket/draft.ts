@@ -1,6 +1,7 @@
 /* The input of the ticket, and the order that it stands for. */
 import type { Instrument, NewOrder, OrderType, Side, TimeInForce } from '../../../clients/typescript/src/bourse.ts';
 import { faultOf, readNumber } from '../account/entered-number.ts';
+import { readTime } from '../format/time.ts';
 import { feeRate, type TradedInstrument } from '../account/fees.ts';
 import { compare, decimal, minus, plus, quotient, text, times, ZERO, type Decimal } from '../format/decimal.ts';
 import { tickAt } from '../format/tick-sizes.ts';
@@ -54,7 +55,7 @@ export interface Draft {
   readonly times: Partial<Record<Kind, TimeInForce>>;
   readonly size: 'quantity' | 'amount';
   readonly trail: 'trailingDistance' | 'trailingBps';
-  /** Texts as typed. A time is `2026-11-22T16:00`, in UTC. */
+  /** Texts as typed. A time is `2026-11-22T16:00`, in the user's zone. */
   readonly values: Partial<Record<Field, string>>;
   readonly bracket: boolean;
   readonly postOnly: boolean;
@@ -265,7 +266,7 @@ export function sized(draft: Draft, instrument: TradedInstrument, available: str
 
 function sent(field: Field, draft: Draft): string | number {
   if (field === 'expireTime') {
-    return `${Date.parse(`${draft.values.expireTime}Z`)}000`;
+    return `${readTime(draft.values.expireTime ?? '')}000`;
   }
   const number = numberOf(field, draft) as Decimal;
   return field === 'trailingBps' ? Number(quotient(number, decimal('0.01')).units) : text(number);
@@ -276,6 +277,6 @@ function numberOf(field: Field, draft: Draft): Decimal | undefined {
 }
 
 function timeFault(input: string, now: number): string | undefined {
-  const time = Date.parse(`${input}Z`);
+  const time = readTime(input);
   return Number.isNaN(time) ? 'Required' : time <= now ? 'Must be in the future' : undefined;
 }

@@ -62,7 +62,7 @@ export function ticketFields(form: TicketForm): TemplateResult {
       ${select<Kind>('Type', 'kind', kinds, draft.kind, (kind) => change({ kind }))}
       ${select<TimeInForce>('Time in force', 'timeInForce', lasts, timeInForce(draft), (time) => change({ times: { ...draft.times, [draft.kind]: time } }))}
     </div>
-    ${input(form, 'expireTime', 'Expires (UTC)')}
+    ${input(form, 'expireTime', 'Expires')}
     <div class="ticket-row">
       ${input(form, 'quantity', 'Quantity')}${input(form, 'amount', 'Amount')}
       ${isBudget ? input(form, 'funds', draft.side === 'buy' ? 'Highest cost' : 'Lowest proceeds') : unit}

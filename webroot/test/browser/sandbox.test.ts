@@ -17,7 +17,7 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
     await expect(page).toHaveURL(/#BTCUSDT$/);
 
     await button(page, 'Step +10s').press('Enter');
-    await expect(clock).toHaveText('2025-01-06 15:00:10 UTC');
+    await expect(clock).toHaveText('01/06/2025 15:00:10');
     await expect(page.getByTestId('clock')).toHaveText('15:00:10 UTC');
     await submit(page, 'Saves', 'Save the market…', { Name: 'early' });
     await submit(page, 'Market', 'Publish news…', { Headline: 'A whale wakes up' });

@@ -49,7 +49,7 @@ describe('the schedule of the coming days', () => {
     ];
     assert.deepEqual(
       scheduleOf({ calendar: 'own', phase: 'continuous', days }).map(({ schedule }) => schedule),
-      ['2026-12-23 23:00 Pre open · 18:00 Closed', 'Closed'],
+      ['12/23/2026 23:00 Pre open · 18:00 Closed', 'Closed'],
     );
   });
 });

@@ -29,6 +29,6 @@ describe('a conversation', () => {
 
   it('shows the date of messages from other days', () => {
     const time = Date.UTC(2026, 10, 21, 14, 5);
-    assert.deepEqual([formatRecent(time, time), formatRecent(time, time + 86_400_000)], ['14:05', '21 Nov']);
+    assert.deepEqual([formatRecent(time, time), formatRecent(time, time + 86_400_000)], ['14:05', 'Nov 21']);
   });
 });

@@ -42,7 +42,7 @@ describe('the reports', () => {
   });
 
   it('show times, sides, amounts and missing values', () => {
-    assert.equal(textOf(1_767_643_200_001_000, 'time'), '2026-01-05 20:00');
+    assert.equal(textOf(1_767_643_200_001_000, 'time'), '01/05/2026 20:00');
     assert.equal(textOf('sell', 'side'), '▼ Sell');
     assert.equal(textOf('-1234.50', 'number'), '−1,234.50');
     assert.equal(textOf(undefined, 'number'), '');

@@ -145,8 +145,6 @@ describe('a typed quantity', () => {
     abc: 'Enter a number',
     '1e3': 'Enter a number',
     '1,00,0': 'Enter a number',
-    '1,5': 'Use a point for decimals',
-    '0,500': 'Use a point for decimals',
     '.5': 'Must be a whole number',
     '-25': 'Must be above 0',
     '0': 'Must be above 0',

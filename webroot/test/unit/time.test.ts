@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { dateOf, formatDate } from '../../src/format/time.ts';
+import { formatTradingDate } from '../../src/format/time.ts';
 
 describe("a day's bar", () => {
   it('has the date of its market in any time zone', () => {
@@ -13,7 +13,7 @@ describe("a day's bar", () => {
       'Chicago, where the day begins the evening before': '2026-12-17T23:00:00Z',
     };
     for (const [place, start] of Object.entries(midnights)) {
-      assert.equal(formatDate(dateOf(Date.parse(start))), '2026-12-18', place);
+      assert.equal(formatTradingDate(Date.parse(start)), '12/18/2026', place);
     }
   });
 });

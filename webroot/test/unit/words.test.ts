@@ -4,11 +4,11 @@ import { formatClock, formatMillis, formatMinute } from '../../src/format/time.t
 import { directionOf, humanise, sign } from '../../src/format/word.ts';
 
 describe('a time', () => {
-  it('is shown in UTC', () => {
+  it('has 24 hours', () => {
     const time = Date.UTC(2013, 9, 7, 13, 30, 5, 42);
     assert.deepEqual(
       [formatClock(time), formatMillis(time), formatMinute(time)],
-      ['13:30:05', '13:30:05.042', '2013-10-07 13:30'],
+      ['13:30:05', '13:30:05.042', '10/07/2013 13:30'],
     );
   });
 

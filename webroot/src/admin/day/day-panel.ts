@@ -39,7 +39,7 @@ export function mount(panel: Panel): void {
       columns: [
         { title: 'Date', text: ({ date }) => date },
         { title: 'Day', text: ({ date }) => WEEKDAY.format(Date.parse(date)) },
-        { title: 'Schedule in UTC', text: ({ schedule }) => schedule, wrap: true },
+        { title: 'Schedule', text: ({ schedule }) => schedule, wrap: true },
         { title: 'End of the day', text: ({ end }) => (end === undefined ? '' : timeText(end)) },
       ],
       key: ({ date }) => date,

@@ -1,5 +1,6 @@
 import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
 import { timeText, wordText } from '../../console/values.ts';
+import { formatDay } from '../../format/time.ts';
 
 type Day = Schema<'CalendarDay'>;
 
@@ -14,7 +15,10 @@ export function scheduleOf(calendar: Calendar): readonly ScheduledDay[] {
   let lasting = calendar.phase;
   return calendar.days.map((day) => {
     const changes = day.phases.map(
-      ({ phase, time }) => `${timeText(time).replace(`${day.date} `, '').replace(/:00$/, '')} ${wordText(phase)}`,
+      ({ phase, time }) =>
+        `${timeText(time)
+          .replace(`${formatDay(day.date)} `, '')
+          .replace(/:00$/, '')} ${wordText(phase)}`,
     );
     lasting = day.phases.at(-1)?.phase ?? lasting;
     return { ...day, schedule: changes.join(' · ') || wordText(lasting) };

@@ -6,12 +6,16 @@ import { PATIENCE, type User } from './system.ts';
 
 export const WIDE = { width: 1440, height: 900 } as const;
 export const NARROW = { width: 390, height: 844 } as const;
+export const LAPTOP = { width: 1366, height: 657 } as const;
+export const LARGE = { width: 2560, height: 1440 } as const;
 
 /** A document of the same origin that runs no script. */
 const BLANK = 'font-license.txt';
 
 /** Assertions that wait until they hold. */
 export const expect = playwrightExpect.configure({ timeout: PATIENCE });
+
+type Device = Pick<BrowserContextOptions, 'locale' | 'timezoneId' | 'hasTouch'>;
 
 export interface PageOptions extends Pick<BrowserContextOptions, 'viewport' | 'colorScheme' | 'reducedMotion'> {
   /** The address after the first slash, such as `#AERO01/1m`. */
@@ -22,6 +26,8 @@ export interface PageOptions extends Pick<BrowserContextOptions, 'viewport' | 'c
   readonly storage?: Readonly<Record<string, string>>;
   /** The test changes the profile for good, as with `page.clock`. No later test gets it. */
   readonly spoils?: boolean;
+  /** Language, zone and touch screen, in place of American English, UTC and a mouse. */
+  readonly device?: Device;
   /** Runs before the page is loaded. */
   readonly prepare?: (opened: Opened) => unknown;
 }
@@ -40,8 +46,9 @@ const faults: string[] = [];
 /** Opens the page in a profile without cookies and storage. It is closed at the end of the test. */
 export async function open(options: PageOptions = {}): Promise<Opened> {
   // Without a graphics card, animations take most of the time of a test.
-  const { path = '', user, spoils = false, colorScheme = 'dark', reducedMotion = 'reduce' } = options;
-  const { page, network } = idle.pop() ?? (await newProfile());
+  const { path = '', user, device, colorScheme = 'dark', reducedMotion = 'reduce' } = options;
+  const { spoils = device !== undefined } = options;
+  const { page, network } = (device === undefined && idle.pop()) || (await newProfile(device));
   opened.push({ page, network, spoils });
   const storage = { ...options.storage, ...(user && { 'bourse.user': JSON.stringify(user.name) }) };
   await Promise.all([
@@ -61,9 +68,9 @@ export async function open(options: PageOptions = {}): Promise<Opened> {
   return { page, network };
 }
 
-async function newProfile(): Promise<Opened> {
+async function newProfile(device: Device = {}): Promise<Opened> {
   browser ??= launchChromium();
-  const context = await (await browser).newContext({ viewport: WIDE, locale: 'en-US', timezoneId: 'UTC' });
+  const context = await (await browser).newContext({ viewport: WIDE, locale: 'en-US', timezoneId: 'UTC', ...device });
   context.setDefaultTimeout(PATIENCE);
   collectFaults(context);
   const [page, network] = await Promise.all([context.newPage(), Network.start()]);

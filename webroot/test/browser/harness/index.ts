@@ -1,7 +1,7 @@
 /* Everything that a test needs to use the page in Chromium, with a running Bourse behind it. */
 
-export { expect, NARROW, open, picture, WIDE, type Opened, type PageOptions } from './browser.ts';
-export { clipped, violations } from './inspection.ts';
+export { expect, LAPTOP, LARGE, NARROW, open, picture, WIDE, type Opened, type PageOptions } from './browser.ts';
+export { clipped, expectSound, violations } from './inspection.ts';
 export type { Network } from './network.ts';
 export { signIn } from './sign-in.ts';
 export { newStock, type Stock } from './stock.ts';

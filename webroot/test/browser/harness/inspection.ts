@@ -1,8 +1,28 @@
 import { readFileSync } from 'node:fs';
 import type Axe from 'axe-core';
 import type { Page } from 'playwright-core';
+import { expect, LAPTOP, LARGE, NARROW, WIDE } from './browser.ts';
 
 const AXE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8');
+
+/**
+ * Asserts that a part of the page is accessible and cuts no text, on a phone, a laptop and a large screen. A saved layout
+ * mounts its panels again on a phone, so open those of the test by `?panels=`.
+ */
+export async function expectSound(page: Page, selector = 'body'): Promise<void> {
+  const before = page.viewportSize() ?? WIDE;
+  for (const size of [NARROW, LAPTOP, LARGE]) {
+    await page.setViewportSize(size);
+    // A panel adapts to a new size in the next frames, so a fault counts only if it stays.
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+    const faults = async (): Promise<string[]> => [
+      ...(await clipped(page, selector)),
+      ...(await violations(page, selector)),
+    ];
+    await expect.poll(faults, { message: `${selector} at ${size.width} pixels` }).toEqual([]);
+  }
+  await page.setViewportSize(before);
+}
 
 /** Returns the violations of the accessibility rules. A part of the page is checked much faster than all of it. */
 export async function violations(page: Page, selector = 'html'): Promise<readonly string[]> {
