@@ -144,6 +144,15 @@ export class CandleChart {
     this.candles.priceScale().setAutoScale(true);
   }
 
+  /** Shows a span in the middle, with bars before and after it. */
+  showSpan(from: number, to: number): void {
+    const [first, last] = [Math.max(0, barAt(this.bars, from)), Math.max(0, barAt(this.bars, to))];
+    const margin = Math.max(20, (last - first) / 3);
+    const end = Math.min(last + margin, this.bars.length - 1 + FREE_BARS);
+    this.axis.setVisibleLogicalRange({ from: Math.min(first - margin, end - 2 * margin), to: end });
+    this.candles.priceScale().setAutoScale(true);
+  }
+
   /** Scrolls by a share of the width. */
   scroll(share: number): void {
     this.axis.scrollToPosition(this.axis.scrollPosition() + (share * this.size.width) / this.barWidth, false);

@@ -31,6 +31,7 @@ export class ChartData {
 
   private series = new BarSeries();
   private mayLoad = false;
+  private isExhausted = false;
   private isLate = false;
 
   constructor(
@@ -41,6 +42,16 @@ export class ChartData {
   /** A few bars are held back until the older ones are known or late, so that the chart does not jump. */
   get bars(): readonly BarTuple[] {
     return this.isLoaded || this.isLate || this.series.length >= SCREEN ? this.series.all() : [];
+  }
+
+  /** No older bars can be loaded. */
+  get isComplete(): boolean {
+    return this.isExhausted || this.series.length >= MOST_BARS;
+  }
+
+  /** Whether this many bars lie before the bar of a time. */
+  reaches(time: number, bars: number): boolean {
+    return (this.series.at(bars)?.[0] ?? Infinity) <= time;
   }
 
   apply(part: ChartPart): void {
@@ -72,7 +83,8 @@ export class ChartData {
     if (series === this.series) {
       const added = this.prepend(candles ?? []);
       this.mayLoad = candles === undefined || (added > 0 && candles.length === PAGE);
-      if (added > 0 || !this.isLoaded) {
+      this.isExhausted = !this.mayLoad;
+      if (added > 0 || !this.isLoaded || this.isExhausted) {
         this.isLoaded = true;
         this.changed({ kind: 'all' });
       }
@@ -92,6 +104,7 @@ export class ChartData {
     this.error = part.error;
     this.simulatedUntil = -Infinity;
     this.mayLoad = part.error === undefined;
+    this.isExhausted = false;
     void this.loadOlder();
     this.changed({ kind: 'all' });
   }

@@ -5,29 +5,32 @@ import { presentPrice } from '../actions/terms.ts';
 import { trading } from '../account/trading.ts';
 import { editAlert } from '../alerts/alert-dialog.ts';
 import type { BarChange } from '../frame/bars.ts';
-import type { SignalPart } from '../frame/wire.ts';
+import type { Period, SignalPart } from '../frame/wire.ts';
 import { iconButton } from '../kit/controls.ts';
 import { closeOn, inTurn, onNextFrame, reserveTurn } from '../kit/schedule.ts';
 import { palette } from '../kit/theme.ts';
 import { during, type Value } from '../kit/value.ts';
+import { marketTime } from '../market-time.ts';
 import { markets } from '../market/markets.ts';
 import { statusOf } from '../market/market-panel.ts';
 import { decimalText } from '../market/scaled.ts';
 import { formatAddress, parseAddress } from '../shell/address.ts';
 import { showFeedStatus } from '../shell/services.ts';
 import { watchSignals } from '../signals/watch.ts';
-import type { Panel } from '../workspace/panel.ts';
+import type { Panel, Span } from '../workspace/panel.ts';
 import { CandleChart } from './candles.ts';
 import type { Content } from './chart-data.ts';
 import { PERIODS, toggled, type Choices, type Choose } from './choices.ts';
 import { watchContent } from './content.ts';
 import { Handles } from './handles.ts';
 import { legend } from './legend.ts';
-import { marksOf, marksOfFills } from './markers.ts';
+import { marksOf, marksOfFills, marksOfSpan } from './markers.ts';
 import { addDrawing, removeDrawings, watchFigures } from './own-figures.ts';
+import { fittingPeriod } from './span.ts';
 import { comparisonTool, menuButton, periodTools, studyTool } from './toolbar.ts';
 
 const ZOOM = 1.25;
+const BARS_BEFORE = 60;
 
 let addressed: Panel | undefined;
 
@@ -52,6 +55,9 @@ class ChartPanel {
   private markedBars = 0;
   private signals: readonly SignalPart[] = [];
 
+  /** The past that another panel has asked for, and the period from before. */
+  private visit: { readonly span: Span; readonly period: Period; isShown: boolean } | undefined;
+
   private readonly refresh = onNextFrame(() => this.render());
   /** Indexes of the bars that have changed since the last drawing. */
   private readonly changedBars = new Set<number>();
@@ -75,12 +81,16 @@ class ChartPanel {
     this.handles = new Handles(this.chart);
     this.chart.pointed.watch(this.refresh);
     this.chart.isScrolled.watch(this.refresh);
+    panel.revealed.on((span) => panel.visible.value && this.startVisit(span), panel.closed);
     this.addKeys();
     this.followAddress();
     this.render();
   }
 
   follow(symbol: string, until: AbortSignal): void {
+    if (symbol !== this.symbol) {
+      this.endVisit();
+    }
     this.symbol = symbol;
     during(this.choices, (choices, chosen) => this.load(choices, chosen), until);
     during(this.showsSignals, (isOn, switched) => this.followSignals(isOn, switched), until);
@@ -108,6 +118,42 @@ class ChartPanel {
     this.content = content;
     this.changedBars.clear();
     this.refresh();
+  }
+
+  private startVisit(span: Span): void {
+    const { period } = this.visit ?? this.choices.value;
+    this.visit = { span, period, isShown: false };
+    this.choose({ period: fittingPeriod(span, marketTime()) });
+  }
+
+  /** Loads older bars until the span has some before it, and then shows it. */
+  private continueVisit({ data, period }: Content): void {
+    const { visit } = this;
+    if (visit === undefined || visit.isShown) {
+      return;
+    }
+    if (period === '1s' && (data.error !== undefined || (data.isComplete && !data.reaches(visit.span.from, 0)))) {
+      queueMicrotask(() => this.choose({ period: '1m' }));
+    } else if (data.isLoaded && (data.isComplete || data.reaches(visit.span.from, BARS_BEFORE))) {
+      visit.isShown = true;
+      this.chart.showSpan(visit.span.from, visit.span.to);
+    } else {
+      void data.loadOlder();
+    }
+  }
+
+  private endVisit(): void {
+    const { period = this.choices.value.period } = this.visit ?? {};
+    this.visit = undefined;
+    if (period !== this.choices.value.period) {
+      this.choose({ period });
+    }
+  }
+
+  private backToNow(): void {
+    this.endVisit();
+    this.chart.reveal();
+    this.mark();
   }
 
   private followSignals(isOn: boolean, until: AbortSignal): void {
@@ -141,6 +187,9 @@ class ChartPanel {
       this.drawn = title;
       this.chart.reveal();
     }
+    if (change.kind === 'all') {
+      this.continueVisit(content);
+    }
     if (change.kind === 'all' || data.bars.length !== this.markedBars) {
       this.chart.element.ariaLabel = `${title}, ${data.bars.length} bars`;
       this.mark();
@@ -154,7 +203,7 @@ class ChartPanel {
     const fills = trading.account
       .fillsOf(this.symbol)
       .map((fill) => ({ ...fill, price: presentPrice(applied.value, fill.symbol, fill.time / 1_000, fill.price) }));
-    const marks = [...marksOf(signals, bars), ...marksOfFills(fills, bars)];
+    const marks = [...marksOf(signals, bars), ...marksOfFills(fills, bars), ...marksOfSpan(this.visit?.span, bars)];
     this.markedBars = bars.length;
     this.chart.mark(marks);
     this.chart.element.ariaDescription = `Marks of signals and fills: ${marks.length}`;
@@ -204,7 +253,7 @@ class ChartPanel {
     panel.hotkey({ key: '-', label: 'Zoom out', run: () => chart.zoom(1 / ZOOM) });
     panel.hotkey({ key: 'ArrowLeft', label: 'Older bars', run: () => chart.scroll(-0.25) });
     panel.hotkey({ key: 'ArrowRight', label: 'Newer bars', run: () => chart.scroll(0.25) });
-    panel.hotkey({ key: 'End', label: 'Newest bars', run: () => chart.reveal() });
+    panel.hotkey({ key: 'End', label: 'Newest bars', run: () => this.backToNow() });
     Object.assign(chart.element, { tabIndex: 0, role: 'img', ariaLabel: 'Candles' });
     chart.element.dataset['autofocus'] = '';
   }
@@ -232,7 +281,7 @@ class ChartPanel {
     const bars = content?.data.bars ?? [];
     this.showStatus();
     const reveal = (): void => {
-      chart.reveal();
+      this.backToNow();
       chart.element.focus();
     };
     const back = html`<button type="button" class="pill" @click=${reveal}>Back to now</button>`;
@@ -244,7 +293,7 @@ class ChartPanel {
           ${this.signalSwitches()}
         </div>
         <div class="chart-stage" ?data-waiting=${bars.length === 0}>
-          ${chart.element} ${this.handles.element} ${chart.isScrolled.value ? back : nothing}
+          ${chart.element} ${this.handles.element} ${chart.isScrolled.value || this.visit ? back : nothing}
           <div class="chart-legend">
             ${content && legend(content, bars[chart.pointed.value ?? -1] ?? bars.at(-1), choices, choose, chart.decimals)}
           </div>

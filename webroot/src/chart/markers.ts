@@ -2,6 +2,7 @@ import type { Execution } from '../../../clients/typescript/src/bourse.ts';
 import { formatDecimal } from '../format/number.ts';
 import { directionOf, humanise, type Direction } from '../format/word.ts';
 import type { BarTuple, SignalPart } from '../frame/wire.ts';
+import type { Span } from '../workspace/panel.ts';
 import { barAt } from './axes.ts';
 
 /** A mark on the chart for all signals of one direction in one bar, or for a fill. */
@@ -44,6 +45,14 @@ export function marksOfFills(fills: readonly Execution[], bars: readonly BarTupl
     const start = bars[barAt(bars, time / 1_000)]?.[0];
     const text = fills.length > MOST_TEXTS ? '' : formatDecimal(quantity);
     return start === undefined ? [] : { start, direction: side === 'buy' ? 'up' : 'down', text, price: Number(price) };
+  });
+}
+
+export function marksOfSpan(span: Span | undefined, bars: readonly BarTuple[]): readonly Mark[] {
+  return (span?.marks ?? []).flatMap(({ time, side, text, quantity = '' }) => {
+    const start = bars[barAt(bars, time)]?.[0];
+    const direction = side === undefined ? 'flat' : side === 'buy' ? 'up' : 'down';
+    return start === undefined ? [] : { start, direction, text: text ?? formatDecimal(quantity) };
   });
 }
 

@@ -1,14 +1,15 @@
 import { newClientId } from '../client-id.ts';
 import { Emitter, Value } from '../kit/value.ts';
 import { LINKS, type LinkColour } from './layout.ts';
-import type { PickedPrice } from './panel.ts';
+import type { PickedPrice, Span } from './panel.ts';
 
-type Message = { readonly symbol: string } | { readonly price: PickedPrice };
+type Message = { readonly symbol: string } | { readonly price: PickedPrice } | { readonly span: Span };
 
 /** The instrument and the picked prices that panels of one colour share, also with their own windows. */
 export class LinkGroup {
   readonly symbol = new Value<string | undefined>(undefined);
   readonly picked = new Emitter<PickedPrice>();
+  readonly revealed = new Emitter<Span>();
 
   constructor(private readonly windows?: BroadcastChannel) {
     windows?.addEventListener('message', ({ data }) => this.receive(data as Message));
@@ -22,6 +23,8 @@ export class LinkGroup {
   private receive(message: Message): void {
     if ('symbol' in message) {
       this.symbol.set(message.symbol);
+    } else if ('span' in message) {
+      this.revealed.emit(message.span);
     } else {
       this.picked.emit(message.price);
     }

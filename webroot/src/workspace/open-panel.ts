@@ -4,7 +4,7 @@ import { make, setText } from '../kit/dom.ts';
 import { during, Emitter, Value } from '../kit/value.ts';
 import type { LinkColour, SavedPanel } from './layout.ts';
 import { groupOf, mainGroup } from './links.ts';
-import type { Hotkey, Panel, PanelStatus, PanelType, PickedPrice } from './panel.ts';
+import type { Hotkey, Panel, PanelStatus, PanelType, PickedPrice, Span } from './panel.ts';
 
 const TEXTS: Record<PanelStatus, string> = {
   ready: '',
@@ -38,6 +38,7 @@ export class OpenPanel implements Panel {
   readonly visible = new Value(false);
   readonly symbol = new Value<string | undefined>(undefined);
   readonly picked = new Emitter<PickedPrice>();
+  readonly revealed = new Emitter<Span>();
   readonly link: Value<LinkColour>;
   readonly hotkeys: Hotkey[] = [];
 
@@ -87,6 +88,12 @@ export class OpenPanel implements Panel {
   pick(price: PickedPrice): void {
     this.host.picked(this);
     this.group.send({ price });
+  }
+
+  reveal(span: Span): void {
+    this.group.send({ symbol: span.symbol });
+    this.open('chart');
+    this.group.send({ span });
   }
 
   setting<T>(name: string, initial: T): Value<T> {
@@ -149,6 +156,7 @@ export class OpenPanel implements Panel {
       this.host.changed();
     }, until);
     group.picked.on((price) => void this.mounting?.then(() => this.picked.emit(price)), until);
+    group.revealed.on((span) => void this.mounting?.then(() => this.revealed.emit(span)), until);
   }
 
   private mounted(): Promise<void> {

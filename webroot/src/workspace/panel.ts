@@ -24,6 +24,24 @@ export interface PickedPrice {
   readonly quantity?: string;
 }
 
+/** An event on the chart, such as a fill or a signal. It has a decimal price and quantity, if any. */
+export interface SpanMark {
+  readonly time: number;
+  readonly price?: string | undefined;
+  readonly side?: 'buy' | 'sell' | undefined;
+  readonly quantity?: string | undefined;
+  /** A few words, in place of quantity and price. */
+  readonly text?: string | undefined;
+}
+
+/** A part of an instrument's past. Times are in milliseconds. The chart converts prices by later splits. */
+export interface Span {
+  readonly symbol: string;
+  readonly from: number;
+  readonly to: number;
+  readonly marks: readonly SpanMark[];
+}
+
 export type PanelStatus =
   | 'ready'
   // These three are a note in the middle of the panel.
@@ -61,6 +79,8 @@ export interface Panel {
   readonly symbol: Readable<string | undefined>;
   /** Prices that were picked in panels of the same colour. */
   readonly picked: Pick<Emitter<PickedPrice>, 'on'>;
+  /** Spans that panels of the same colour want to see on the chart. */
+  readonly revealed: Pick<Emitter<Span>, 'on'>;
 
   /** Starts work each time the panel becomes visible. The signal aborts when it is hidden or closed. */
   whileVisible(work: (until: AbortSignal) => void): void;
@@ -69,6 +89,8 @@ export interface Panel {
   /** Selects an instrument in all panels of the same colour. */
   select(symbol: string): void;
   pick(price: PickedPrice): void;
+  /** Shows a span on the chart of the same colour, and opens one if there is none. */
+  reveal(span: Span): void;
   /** Returns a JSON value that is saved with the layout. */
   setting<T>(name: string, initial: T): Value<T>;
   /** Shows a state with a standard or given text, and sets `data-status`. `reconnected` ends by itself. */
