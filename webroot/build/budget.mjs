@@ -1,5 +1,8 @@
 import { gzipSync } from 'node:zlib';
 
+/** The first screen has no letter that loads this file: see kit/base.css. A browser test counts what is really loaded. */
+const WHOLE_FONT = 'inter-latin';
+
 /**
  * @typedef {object} BuiltFile the part of a chunk or an asset of Vite that the budget reads
  * @property {string} [code]
@@ -32,7 +35,8 @@ export function checkBudget(bundle, most, modules) {
     let total = 0;
     for (const name of names) {
         const { code, source, imports = [], viteMetadata: used } = bundle[name];
-        [...imports, ...(used?.importedCss ?? []), ...(used?.importedAssets ?? [])].forEach((next) => names.add(next));
+        const assets = [...(used?.importedAssets ?? [])].filter((asset) => !asset.includes(WHOLE_FONT));
+        [...imports, ...(used?.importedCss ?? []), ...assets].forEach((next) => names.add(next));
         const bytes = gzipSync(code ?? source ?? '').byteLength;
         total += bytes;
         lines.push(`${String(bytes).padStart(9)}  ${name}`);
