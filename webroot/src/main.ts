@@ -2,6 +2,7 @@ import './kit/kit.css';
 import './shell/shell.css';
 import './workspace/workspace.css';
 import { mountAccountBar } from './account/account-bar.ts';
+import { keepAsksFirst } from './account/asks-first.ts';
 import { preference } from './account/preferences.ts';
 import { registrationWanted, secondFactorWanted } from './account/sign-in-dialog.ts';
 import { watchAlerts } from './alerts/service.ts';
@@ -48,6 +49,7 @@ async function start(): Promise<void> {
   mountSummary(byId('summary'));
   secondFactorWanted.on(async () => (await import('./keys/second-factor.ts')).openSecondFactor());
   mountAccountBar(byId('account'));
+  keepAsksFirst();
   registrationWanted.on(async () => (await import('./registration/registration.ts')).openRegistration());
 
   const workspace = new Workspace(byId('workspace'), offeredPanels(), groupActions);

@@ -12,14 +12,20 @@ export async function askTrader({
   warnings = [],
   action,
   tone,
+  stopAsking,
 }: OrderQuestion): Promise<boolean> {
   const isRisky = warnings.length > 0 || tone === 'danger';
+  let isLast = false;
+  const lastTime = html`<label class="account-last-question"
+    ><input type="checkbox" @change=${() => (isLast = !isLast)} />Do not ask again</label
+  >`;
   const answer = await openDialog<boolean>(
     title,
     (close) =>
       html`<p class="account-question">${text}</p>
         ${review(facts, warnings)}
         <div class="actions" @keydown=${guardKeys}>
+          ${stopAsking === undefined ? nothing : lastTime}
           <button type="button" class="button" ?autofocus=${isRisky} @click=${() => close(false)}>Back</button>
           <button
             type="button"
@@ -32,6 +38,9 @@ export async function askTrader({
           </button>
         </div>`,
   );
+  if (answer === true && isLast) {
+    stopAsking?.();
+  }
   return answer === true;
 }
 

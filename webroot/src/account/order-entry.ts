@@ -8,6 +8,7 @@ import {
   type Side,
 } from '../../../clients/typescript/src/bourse.ts';
 import { abs, compare, decimal, plus, text, type Decimal } from '../format/decimal.ts';
+import { Value } from '../kit/value.ts';
 import type { AccountStore } from './account-store.ts';
 import { factsOf, warningsOf, type DryRun, type Fact } from './order-review.ts';
 import { describeAnswer, describeOrder, SIDES } from './order-text.ts';
@@ -21,6 +22,8 @@ export interface OrderQuestion {
   /** Text and colour of the button that confirms. */
   readonly action: string;
   readonly tone: Side | 'danger';
+  /** Turns such questions off. A question that is asked in any case lacks it. */
+  readonly stopAsking?: (() => void) | undefined;
 }
 
 /** What order entry needs from the page. */
@@ -34,7 +37,7 @@ export interface Surroundings {
 type EnteredOrder = NewOrder & { readonly cancelOnDisconnect?: boolean };
 
 export interface EntryOptions {
-  /** False for one-click trading. An order with a warning needs a confirmation nevertheless. */
+  /** False sends without a question, whatever `asksFirst` says. A warning needs a confirmation nevertheless. */
   readonly confirm?: boolean;
   /** Shows an error in place of the notification. */
   failed?(message: string, field: string | undefined): void;
@@ -45,6 +48,9 @@ export interface EntryOptions {
  * the exchange has accepted the command, and never fails.
  */
 export class OrderEntry {
+  /** Whether orders and their changes need a confirmation. It is a preference of the user, and all panels obey it. */
+  readonly asksFirst = new Value(true);
+
   /** An order with an unknown outcome. If the user enters it again, it gets the same id, and is placed once. */
   private unsettled: { readonly key: string; readonly clientOrderId: string } | undefined;
 
@@ -78,7 +84,7 @@ export class OrderEntry {
         action: 'Change',
         tone: side,
       };
-      if ((options.confirm !== false || warnings.length > 0) && !(await this.ask(question))) {
+      if (!(await this.askIfNeeded(question, options))) {
         return false;
       }
       await this.bourse.call('PUT', `/v1/orders/${id}`, change);
@@ -150,7 +156,8 @@ export class OrderEntry {
       const warnings = warningsOf(order, this.page.marketPrice(symbol), run);
       const text = `${describeOrder(order, '')} Your open orders in ${symbol} are cancelled first, stops included.`;
       const { side } = order;
-      if (!(await this.ask({ title: 'Confirm the order', text, warnings, action: SIDES[side], tone: side }))) {
+      const question = { title: 'Confirm the order', text, warnings, action: SIDES[side], tone: side };
+      if (!(await this.askIfNeeded(question, options))) {
         return false;
       }
       await this.bourse.cancelAll(symbol);
@@ -158,7 +165,11 @@ export class OrderEntry {
       try {
         // Fills before the cancellation can change the quantity, and even the side.
         const now = await currentOrder();
-        isPlaced = await this.enter(now, { confirm: this.keyOf(now) !== this.keyOf(order) }, warnings);
+        isPlaced = await this.enter(
+          now,
+          this.keyOf(now) === this.keyOf(order) ? { confirm: false } : options,
+          warnings,
+        );
         return isPlaced;
       } finally {
         if (!isPlaced) {
@@ -179,26 +190,43 @@ export class OrderEntry {
     return (await this.isConfirmed(order, options, accepted)) && this.send(order, randomId());
   }
 
-  private async isConfirmed(
-    order: NewOrder,
-    { confirm = true }: EntryOptions,
-    accepted: readonly string[],
-  ): Promise<boolean> {
+  private async isConfirmed(order: NewOrder, options: EntryOptions, accepted: readonly string[]): Promise<boolean> {
     const instrument = await this.instrument(order.symbol);
     // A limit protects an order, so one click need not wait for a dry run.
-    const run = confirm || order.price === undefined ? await this.dryRun(order) : undefined;
+    const isProtected = order.price !== undefined && (order.stopLossPrice ?? order.takeProfitPrice) === undefined;
+    const run = this.asks(options) || !isProtected ? await this.dryRun(order) : undefined;
     const warnings = warningsOf(order, this.page.marketPrice(order.symbol), run);
-    return (
-      (!confirm && warnings.every((warning) => accepted.includes(warning))) ||
-      this.ask({
-        title: 'Confirm the order',
-        text: describeOrder(order, instrument.quote),
-        facts: run === undefined ? [] : factsOf(order, instrument, run),
-        warnings,
-        action: SIDES[order.side],
-        tone: order.side,
-      })
-    );
+    const question = {
+      title: 'Confirm the order',
+      text: describeOrder(order, instrument.quote),
+      facts: run === undefined ? [] : factsOf(order, instrument, run),
+      warnings,
+      action: SIDES[order.side],
+      tone: order.side,
+    };
+    return this.askIfNeeded(question, options, accepted);
+  }
+
+  private asks({ confirm = true }: EntryOptions): boolean {
+    return confirm && this.asksFirst.value;
+  }
+
+  /** Asks if the user wants it, or if there is a warning that is not among the accepted ones. */
+  private async askIfNeeded(
+    question: OrderQuestion,
+    options: EntryOptions,
+    accepted: readonly string[] = [],
+  ): Promise<boolean> {
+    const { epoch } = this.bourse.session;
+    const stopAsking = (): void => {
+      if (epoch === this.bourse.session.epoch) {
+        this.asksFirst.set(false);
+        this.page.notify('Orders are now sent at once. “Ask first” in the ticket undoes that.', 'warning');
+      }
+    };
+    return question.warnings?.some((warning) => !accepted.includes(warning))
+      ? this.ask(question)
+      : !this.asks(options) || this.ask({ ...question, stopAsking });
   }
 
   /** What the order would do now. Fails with the rejection of the exchange. */

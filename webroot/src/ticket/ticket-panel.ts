@@ -69,6 +69,7 @@ class Ticket {
       ({ type, symbol }) => type === 'split' && symbol === this.symbol && this.change({ values: {} }),
       panel.closed,
     );
+    orders.asksFirst.watch(this.draw, panel.closed);
     panel.picked.on((picked) => this.take(picked), panel.closed);
     panel.whileShowing((symbol, until) => {
       closeOn(until, markets.watch(symbol, onNextFrame(this.draw)));
@@ -222,6 +223,13 @@ class Ticket {
       </div>
       <div class="ticket-send stack padded">
         ${reduceOnlyWarning(account.details)} ${this.outlook(instrument)} ${this.position()}
+        <label
+          ><input
+            type="checkbox"
+            .checked=${orders.asksFirst.value}
+            @change=${() => orders.asksFirst.set(!orders.asksFirst.value)}
+          />Ask before sending</label
+        >
         <button class="button ${draft.side}" data-testid="review" aria-disabled=${this.isSending}>
           Review: ${draft.side}${draft.sellShort && has('sellShort', draft) ? ' short' : ''} ${instrument.symbol}
         </button>

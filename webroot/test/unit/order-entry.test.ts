@@ -44,6 +44,19 @@ describe('order entry', () => {
     assert.deepEqual(log, ['POST /v1/order', 'The order to buy 1 ACME is open.', 'Confirm the order']);
   });
 
+  it('asks only about warnings once the question is turned off', async () => {
+    const { orders, log } = entry(() => false, { ...FILLS, status: 'new', remainingQuantity: '1' });
+    orders.asksFirst.set(false);
+    for (const price of ['100.00', '109.00']) {
+      await orders.place({ symbol: 'ACME', side: 'buy', quantity: '1', price }, { confirm: true });
+    }
+    await orders.close('ACME');
+    assert.deepEqual(
+      log.filter((line) => !/preview|is open/.test(line)),
+      ['POST /v1/order', 'Confirm the order', 'DELETE /v1/orders', 'POST /v1/order'],
+    );
+  });
+
   it('sends nothing if the user changes while it asks', async () => {
     const { orders, log } = entry(({ session }) => {
       session.forget();
@@ -92,7 +105,7 @@ describe('order entry', () => {
   });
 
   it('asks about a bad price before it cancels the stops, and not again', async () => {
-    const { orders, log } = entry(() => true, { ...FILLS, status: 'new', averagePrice: '90.00' });
+    const { orders, log } = entry(() => true, { ...FILLS, status: 'new', filledQuantity: '10', averagePrice: '90.00' });
     await orders.close('ACME');
     assert.deepEqual(log.slice(1, 5), [
       'Confirm the order',
