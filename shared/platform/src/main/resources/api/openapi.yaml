@@ -3050,6 +3050,25 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Candles'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/marketdata/volumeProfile:
+    x-group: marketdata
+    get:
+      operationId: volumeProfile
+      tags: [MarketData]
+      summary: Get the volume at each price
+      description: >-
+        No login needed. The response covers the present trading day, with up to 2,048 prices. It follows splits, and trades that are cancelled or
+        corrected. To keep it current, add the trades of the stream whose id is above lastTradeId.
+      security: []
+      parameters:
+        - $ref: '#/components/parameters/Symbol'
+      responses:
+        '200':
+          description: The volume profile of the day
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/VolumeProfile'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/marketdata/trades:
     x-group: marketdata
     get:
@@ -6488,6 +6507,21 @@ components:
       examples: [{symbol: ACME, sequence: 25, time: 1705312801500000, bids: [{price: '99.90', quantity: '6', orders: 1}], asks: [{price: '100.10', quantity: '5',
               orders: 1}], books: [{sequence: 21, time: 1705312800000000, bids: [{price: '99.90', quantity: '10', orders: 1}], asks: [{price: '100.10',
                   quantity: '5', orders: 1}]}], complete: true}]
+    VolumeProfile:
+      type: object
+      required: [symbol, lastTradeId, complete, levels]
+      properties:
+        symbol: {type: string}
+        lastTradeId: {type: string, description: 'Id of the newest trade that was counted, or 0'}
+        complete: {type: boolean, description: 'False if the day has more prices than fit, or if market data has missed its beginning'}
+        levels: {type: array, items: {$ref: '#/components/schemas/VolumeLevel'}, description: Lowest price first}
+      examples: [{symbol: ACME, lastTradeId: '2', complete: true, levels: [{price: '99.90', volume: '4'}, {price: '100.10', volume: '5'}]}]
+    VolumeLevel:
+      type: object
+      required: [price, volume]
+      properties:
+        price: {$ref: '#/components/schemas/DecimalText'}
+        volume: {$ref: '#/components/schemas/DecimalText', description: Quantity that was traded at this price}
     BookOrder:
       type: object
       required: [id, price, quantity]

@@ -175,6 +175,16 @@ class MarketDataIT {
     }
 
     @Test
+    @DisplayName("the volume profile has the day's volume at each price, and names its newest trade")
+    void volumeProfile() throws Exception {
+        assertThat(valid("volumeProfile", get("/v1/marketdata/volumeProfile?symbol=ACME/USD")))
+                .isEqualTo(new JsonObject("""
+                    {"symbol":"ACME/USD","lastTradeId":"2","complete":true,
+                     "levels":[{"price":"99.90","volume":"4"},{"price":"100.10","volume":"5"}]}
+                    """));
+    }
+
+    @Test
     @DisplayName("past books show the end of each second in which the book changed")
     void past() throws Exception {
         String at = "&startTime=" + CoreOutputs.START + "&endTime=" + (CoreOutputs.START + 10_000_000);

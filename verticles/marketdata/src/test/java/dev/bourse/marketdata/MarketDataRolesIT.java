@@ -62,6 +62,7 @@ class MarketDataRolesIT {
         orderBookL3  /v1/marketdata/orderBook/L3?symbol=ACME/USD&depth=5   200 200 200 200 200
         orderBookL3  /v1/marketdata/orderBook/L3?symbol=ACME/USD&depth=6   403 200 200 200 403
         candles      /v1/marketdata/candles?symbol=ACME/USD&resolution=60  200 200 200 200 200
+        volumeProfile /v1/marketdata/volumeProfile?symbol=ACME/USD         200 200 200 200 200
         trades       /v1/marketdata/trades?symbol=ACME/USD                 200 200 200 200 200
         trades       /v1/marketdata/trades?symbol=NONE                     404 404 404 404 404
         """;

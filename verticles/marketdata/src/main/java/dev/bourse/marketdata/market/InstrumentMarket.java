@@ -26,6 +26,7 @@ import dev.bourse.marketdata.trade.DayStatistics;
 import dev.bourse.marketdata.trade.Prices;
 import dev.bourse.marketdata.trade.Trade.Aggressor;
 import dev.bourse.marketdata.trade.TradeRing;
+import dev.bourse.marketdata.trade.VolumeProfile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -50,6 +51,7 @@ public final class InstrumentMarket {
     private final Candles candles;
     private final TradeRing trades;
     private final DayStatistics day = new DayStatistics();
+    private final VolumeProfile profile = new VolumeProfile();
     private final BookHistory history;
     private final int pastLevels;
     private final AuctionIndication auction = new AuctionIndication();
@@ -115,6 +117,10 @@ public final class InstrumentMarket {
 
     public DayStatistics day() {
         return day;
+    }
+
+    public VolumeProfile profile() {
+        return profile;
     }
 
     public BookHistory history() {
@@ -197,6 +203,9 @@ public final class InstrumentMarket {
         history.transfer(snapshot);
         if (snapshot.since(3)) {
             snapshot.values("corporate actions", actions, CorporateAction.class, this::remember);
+            profile.transfer(snapshot);
+        } else if (snapshot.isLoading() && day.copy().trades() > 0) {
+            profile.markIncomplete();
         }
     }
 
@@ -207,6 +216,9 @@ public final class InstrumentMarket {
         setReferencePrice(of.marketPrice());
         lastPrice = of.lastPrice() == 0 ? AuctionIndication.NO_PRICE : of.lastPrice();
         day.begin(of.lastPrice());
+        if (of.lastPrice() != 0) {
+            profile.markIncomplete();
+        }
     }
 
     private Optional<Indication> indication() {
@@ -239,6 +251,7 @@ public final class InstrumentMarket {
         trades.add(number, matchId, time, price, quantity, aggressor);
         candles.trade(time, price, quantity);
         day.trade(price, quantity);
+        profile.trade(matchId, price, quantity);
     }
 
     /** @param completeSince the time since which the candles and statistics have all trades */
@@ -247,6 +260,7 @@ public final class InstrumentMarket {
             candles.amend(amended, trades);
             if (event.sameDay() == Flag.YES) {
                 day.amend(amended, this::pricesOf);
+                profile.amend(amended);
             }
         }
         lastPrice = event.lastPrice() == 0 ? lastPrice : event.lastPrice();
@@ -282,6 +296,7 @@ public final class InstrumentMarket {
         candles.refine(factor);
         trades.refine(factor);
         day.refine(factor);
+        profile.refine(factor);
     }
 
     /** Notes a split or a change of symbol. The definition must have the present symbol. */
@@ -308,6 +323,7 @@ public final class InstrumentMarket {
         day.adjust(adjustment, event.lastPrice());
         if (adjustment.isSplit()) {
             candles.split(adjustment);
+            profile.split(adjustment);
         }
     }
 

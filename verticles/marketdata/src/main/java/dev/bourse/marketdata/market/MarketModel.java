@@ -283,6 +283,7 @@ public final class MarketModel implements ExchangeModel, OutputListener {
         for (InstrumentMarket each : instruments()) {
             each.touch(number, time);
             each.day().endDay();
+            each.profile().endDay();
         }
         listener.dayEnded(number, time);
     }

@@ -39,7 +39,8 @@ public final class MarketDataApi {
                 .put("orderBookL2", answering(query -> book(query, query.depth())))
                 .put("orderBookL3", answering(this::orders))
                 .put("candles", answering(this::candles))
-                .put("trades", answering(this::trades));
+                .put("trades", answering(this::trades))
+                .put("volumeProfile", answering(this::volumeProfile));
     }
 
     /** The number of further requests that a request for a book counts as, because of its size. */
@@ -90,6 +91,10 @@ public final class MarketDataApi {
 
     private Future<JsonObject> candles(Query query) {
         return history.candles(lookup.instrument(query.symbol()).definition(), query);
+    }
+
+    private Future<JsonObject> volumeProfile(Query query) {
+        return history.volumeProfile(lookup.instrument(query.symbol()).definition());
     }
 
     private Future<JsonObject> trades(Query query) {

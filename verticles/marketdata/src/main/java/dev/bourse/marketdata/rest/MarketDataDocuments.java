@@ -7,6 +7,7 @@ import dev.bourse.marketdata.market.InstrumentSnapshot;
 import dev.bourse.marketdata.stream.MarketJson;
 import dev.bourse.marketdata.trade.DayStatistics.Day;
 import dev.bourse.marketdata.trade.Trade;
+import dev.bourse.marketdata.trade.VolumeProfile;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -115,6 +116,18 @@ final class MarketDataDocuments {
                 .put("volume", of.quantity(candle.volume()))
                 .put("turnover", of.amount(candle.turnover()))
                 .put("trades", candle.trades());
+    }
+
+    static JsonObject volumeProfile(InstrumentDefinition of, VolumeProfile.Copy profile) {
+        JsonArray levels = new JsonArray();
+        for (VolumeProfile.Level level : profile.levels()) {
+            levels.add(JsonObject.of("price", of.price(level.price()), "volume", of.quantity(level.volume())));
+        }
+        return new JsonObject()
+                .put("symbol", of.symbol())
+                .put("lastTradeId", String.valueOf(profile.lastMatchId()))
+                .put("complete", profile.complete())
+                .put("levels", levels);
     }
 
     static JsonObject trade(InstrumentDefinition of, Trade trade) {

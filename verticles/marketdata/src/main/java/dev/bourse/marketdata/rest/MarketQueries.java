@@ -178,6 +178,11 @@ public final class MarketQueries {
                 });
     }
 
+    Future<JsonObject> volumeProfile(InstrumentDefinition of) {
+        return queryMarket(market -> market(market, of).profile().copy())
+                .map(profile -> MarketDataDocuments.volumeProfile(of, profile));
+    }
+
     Future<JsonObject> candles(InstrumentDefinition of, Query query) {
         Period period = Period.ofSeconds(query.number("resolution", 60)).orElseThrow();
         int limit = query.number("limit", 500);

@@ -93,6 +93,10 @@ class MarketModelPropertyTest {
             }
             Day day = instrument.day().copy();
             assertThat(day.turnover()).isEqualTo(count.turnover(id));
+            assertThat(instrument.profile().copy().levels().stream()
+                            .map(level -> BigInteger.valueOf(level.price() * level.volume()))
+                            .reduce(BigInteger.ZERO, BigInteger::add))
+                    .isEqualTo(count.turnover(id));
             assertThat(instrument.trades().count()).isEqualTo(count.all(id).size());
         }
     }

@@ -46,6 +46,7 @@ class MarketSnapshotTest {
                     .isEqualTo(BookText.ofCore(
                             randomMarket.core.view(), mine.definition().id()));
             assertThat(mine.day().copy()).isEqualTo(other.day().copy());
+            assertThat(mine.profile().copy()).isEqualTo(other.profile().copy());
             assertThat(mine.trades().between(0, Long.MAX_VALUE, 100))
                     .isEqualTo(other.trades().between(0, Long.MAX_VALUE, 100));
             for (Period period : Period.values()) {
