@@ -59,7 +59,7 @@ function headline({ symbol, session }: InstrumentState): unknown {
   return html`<h2 data-testid="details-symbol">${symbol}</h2>
     <span class="gap"></span>
     <strong class="number" data-testid="details-last">${last && exact(last)}</strong
-    >${percent(distance(last, session?.open))}
+    >${percent(distance(last, session?.previousClose ?? session?.open))}
     ${company && html`<p class="quiet">${company.name} · ${company.sector}</p>`}`;
 }
 
@@ -68,6 +68,7 @@ function sections(state: InstrumentState): unknown {
   const exactly = (name: string, text: string | undefined): Fact => [name, text && exact(text)];
   return [
     section('Session', [
+      exactly('Previous close', session.previousClose),
       exactly('Open', session.open),
       exactly('High', session.high),
       exactly('Low', session.low),

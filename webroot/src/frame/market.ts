@@ -21,6 +21,8 @@ class Columns {
   readonly time = new Float64Array(MOST_ROWS);
   readonly last = new Float64Array(MOST_ROWS);
   readonly open = new Float64Array(MOST_ROWS);
+  /** The change of the day counts from this price. On an instrument's first day it is the open. */
+  readonly previousClose = new Float64Array(MOST_ROWS);
   readonly high = new Float64Array(MOST_ROWS);
   readonly low = new Float64Array(MOST_ROWS);
   readonly volume = new Float64Array(MOST_ROWS);
@@ -34,6 +36,7 @@ class Columns {
     this.time[target] = from.time[source] as number;
     this.last[target] = from.last[source] as number;
     this.open[target] = from.open[source] as number;
+    this.previousClose[target] = from.previousClose[source] as number;
     this.high[target] = from.high[source] as number;
     this.low[target] = from.low[source] as number;
     this.volume[target] = from.volume[source] as number;
@@ -141,6 +144,7 @@ export class MarketWindow {
     columns.time[place] = row[1];
     columns.last[place] = row[2] ?? Number.NaN;
     columns.open[place] = row[3] ?? Number.NaN;
+    columns.previousClose[place] = row[10] ?? row[3] ?? Number.NaN;
     columns.high[place] = row[4] ?? Number.NaN;
     columns.low[place] = row[5] ?? Number.NaN;
     columns.volume[place] = row[6] ?? Number.NaN;

@@ -56,6 +56,7 @@ export type RowTuple = readonly [
   vwap: number | null,
   trades: number | null,
   signal: string | null,
+  previousClose?: number,
 ];
 
 /** Prices and volumes are scaled integers. VWAP and indicators are plain numbers, null if unknown. */
@@ -114,7 +115,7 @@ export interface WindowPart {
   readonly instruments: readonly InstrumentTuple[];
 }
 
-/** The whole market. Changes are in basis points since the open, and the level is in 1/100. */
+/** The whole market. Changes are in basis points since the previous close, and the level is in 1/100. */
 export interface Summary {
   readonly tradesPerSecond: number;
   readonly instruments: number;

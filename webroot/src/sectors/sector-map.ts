@@ -4,7 +4,7 @@ export interface Stock {
   readonly symbol: string;
   readonly sector: string;
   readonly weight: number;
-  /** Since the open, as a fraction. */
+  /** Since the previous close, as a fraction. */
   readonly change: number;
 }
 

@@ -22,7 +22,7 @@ const COLOUR_EVERY = 1_000;
 const PARTS = 4;
 const ARRANGE_EVERY = 30_000;
 const AREAS = ['Turnover', 'Equal'] as const;
-const HINT = 'Colour shows the change since the open.';
+const HINT = 'Colour shows the change since the previous close.';
 
 /** Measuring a text takes longer than drawing it. */
 const textWidths = new Map<string, number>();
@@ -146,7 +146,7 @@ function stocksOf(market: MarketWindow): readonly Stock[] {
   return columns.symbol.slice(0, count).flatMap((symbol, place) => {
     const at = (column: ArrayLike<number>): number => column[place] as number;
     const last = lastPrice(market, place);
-    const change = (last - at(columns.open)) / Math.abs(at(columns.open));
+    const change = (last - at(columns.previousClose)) / Math.abs(at(columns.previousClose));
     const weight = Math.abs(last * at(columns.volume)) / scale(at(columns.priceDecimals) + at(columns.sizeDecimals));
     const sector = companies.value.get(symbol)?.sector ?? 'Other';
     return at(columns.version) > 0 && Number.isFinite(change) ? [{ symbol, sector, weight, change }] : [];

@@ -88,7 +88,7 @@ export class MarketRow implements RowView {
     this.stamp = stamp;
     const decimals = at(columns.priceDecimals);
     const price = most > BRIEF_DECIMALS ? formatBrief(last, decimals) : formatAligned(last, decimals, most);
-    const fraction = (last - at(columns.open)) / Math.abs(at(columns.open));
+    const fraction = (last - at(columns.previousClose)) / Math.abs(at(columns.previousClose));
     const change = Number.isFinite(fraction) ? formatPercent(fraction) : NOTHING;
     const volume = at(columns.volume);
     const signal = columns.signal[place];

@@ -587,10 +587,10 @@ components:
         rows:
           type: array
           items:
-            description: 'Id, time, last, open, high, low, volume, vwap, trades and the class of the newest signal. Unknown values are null'
+            description: 'Id, time, last, open, high, low, volume, vwap, trades, the class of the newest signal and the previous close if there is one. Other unknown values are null'
             type: array
             minItems: 10
-            maxItems: 10
+            maxItems: 11
             items: {type: [integer, string, 'null']}
         charts:
           type: array
@@ -638,7 +638,7 @@ components:
               priceDecimals: {type: integer}
         signalsSkipped: {type: integer, format: int64}
         summary:
-          description: The whole market, once a second. Changes are basis points since the open
+          description: The whole market, once a second. Changes are basis points since the previous close
           type: object
           required: [tradesPerSecond, instruments, advancing, declining]
           properties:

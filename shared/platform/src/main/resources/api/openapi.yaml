@@ -6553,11 +6553,12 @@ components:
           type: object
           properties:
             start: {$ref: '#/components/schemas/Timestamp', description: 'Start of the session'}
+            previousClose: {$ref: '#/components/schemas/DecimalText', description: 'Last price of the session before, adjusted for splits and dividends. Missing in the first session'}
             open: {$ref: '#/components/schemas/DecimalText'}
             high: {$ref: '#/components/schemas/DecimalText'}
             low: {$ref: '#/components/schemas/DecimalText'}
             last: {$ref: '#/components/schemas/DecimalText'}
-            change: {$ref: '#/components/schemas/DecimalText', description: last minus open}
+            change: {$ref: '#/components/schemas/DecimalText', description: 'last minus previousClose, or in the first session minus open'}
             volume: {$ref: '#/components/schemas/DecimalText', description: Traded quantity}
             vwap: {$ref: '#/components/schemas/DecimalText', description: 'Average price, weighted by volume'}
             trades: {type: integer, format: int64, description: Number of trades}
@@ -6592,7 +6593,7 @@ components:
               period: {type: string, description: 'Such as 5m, session or 12 ticks'}
               price: {$ref: '#/components/schemas/DecimalText'}
         index:
-          description: Returns since the start of the session. 0.01 is 1 %
+          description: Returns since the previous close. 0.01 is 1 %
           type: object
           properties:
             return: {type: number, description: Average return of all instruments}

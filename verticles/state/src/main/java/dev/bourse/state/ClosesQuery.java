@@ -22,7 +22,7 @@ final class ClosesQuery {
         ClosingPrices.Page page = partition.closes().after(query.body().getLong("used"), watermark);
         JsonArray rows = new JsonArray();
         for (Close close : page.closes()) {
-            rows.add(JsonArray.of(close.symbol(), close.end(), close.last(), close.sessionOpen(), close.decimals()));
+            rows.add(JsonArray.of(close.symbol(), close.end(), close.last(), close.base(), close.decimals()));
         }
         query.reply(JsonObject.of("since", page.since(), "until", page.until(), "closes", rows));
     }

@@ -210,6 +210,7 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
                                         .put(StateField.TIME.name(), 5_000)
                                         .put(StateField.LAST.name(), 10_150)
                                         .put(StateField.SESSION_OPEN.name(), 10_200)
+                                        .put(StateField.PREVIOUS_CLOSE.name(), 10_000)
                                         .put(StateField.SESSION_VWAP.name(), 101_234_567)
                                         .put(StateField.AVERAGE_1M.name(), 101_000_000))
                         .put("sessionStart", 4_000)

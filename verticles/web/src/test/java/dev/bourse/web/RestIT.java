@@ -119,7 +119,8 @@ class RestIT {
         JsonObject state = valid("analysisState", get("/v1/analysis/states/S00005"));
         assertThat(state).isEqualTo(new JsonObject("""
             {"symbol":"S00005","time":5000000,
-            "session":{"start":4000000,"open":"102.00","last":"101.50","change":"-0.50","vwap":"101.234567"},
+            "session":{"start":4000000,"previousClose":"100.00","open":"102.00","last":"101.50","change":"1.50",
+            "vwap":"101.234567"},
             "averages":[{"kind":"simple","period":"1m","price":"101.000000"}],
             "ticks":[{"time":5000000,"price":"101.50","quantity":"20","aggressor":"buy"},
             {"time":4500000,"price":"102.00","quantity":"10"}],

@@ -55,6 +55,12 @@ public final class StateBatches {
         return this;
     }
 
+    /** Gives the state that was added last a previous close. */
+    public StateBatches previousClose(long price) {
+        records.getLast()[StateField.PREVIOUS_CLOSE.ordinal()] = price;
+        return this;
+    }
+
     /** The states as a batch of partition 0 and epoch 1. */
     public StateBatch batch() {
         return batch(new BatchHeader(0, 1, 1, 0, 1_000_000, 2_000_000));

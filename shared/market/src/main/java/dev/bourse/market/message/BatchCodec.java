@@ -24,10 +24,11 @@ public final class BatchCodec {
 
     /** Converts a batch to bytes. */
     public static byte[] encode(Batch batch) {
+        int version = DataVersion.ofCluster();
         return switch (batch) {
-            case TickBatch ticks -> encodeTicks(ticks);
-            case StateBatch states -> encodeStates(states);
-            case SignalBatch signals -> encodeSignals(signals);
+            case TickBatch ticks -> encodeTicks(ticks, version);
+            case StateBatch states -> encodeStates(states, version);
+            case SignalBatch signals -> encodeSignals(signals, version);
         };
     }
 
@@ -42,7 +43,7 @@ public final class BatchCodec {
             throw new IllegalArgumentException(in.remaining() + " bytes are too few for a batch");
         }
         byte kind = in.get();
-        DataVersion.require("the batch", in.get());
+        int version = DataVersion.require("the batch", in.get());
         BatchHeader header =
                 new BatchHeader(in.getInt(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
         int size = in.getInt();
@@ -52,7 +53,7 @@ public final class BatchCodec {
         try {
             return switch (kind) {
                 case TICKS -> decodeTicks(in, header, size);
-                case STATES -> decodeStates(in, header, size);
+                case STATES -> decodeStates(in, header, size, version);
                 case SIGNALS -> decodeSignals(in, header, size);
                 default ->
                     throw new IllegalArgumentException("batch kind " + kind + " is not known, known are 1, 2, 3");
@@ -62,12 +63,12 @@ public final class BatchCodec {
         }
     }
 
-    private static ByteBuffer start(byte kind, Batch batch, int bodyBytes) {
+    private static ByteBuffer start(byte kind, int version, Batch batch, int bodyBytes) {
         BatchHeader header = batch.header();
         return ByteBuffer.allocate(HEADER_BYTES + bodyBytes)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .put(kind)
-                .put((byte) DataVersion.ofCluster())
+                .put((byte) version)
                 .putInt(header.partition())
                 .putLong(header.epoch())
                 .putLong(header.sequence())
@@ -77,9 +78,9 @@ public final class BatchCodec {
                 .putInt(batch.size());
     }
 
-    private static byte[] encodeTicks(TickBatch batch) {
+    private static byte[] encodeTicks(TickBatch batch, int version) {
         int size = batch.size();
-        ByteBuffer out = start(TICKS, batch, size * 40);
+        ByteBuffer out = start(TICKS, version, batch, size * 40);
         for (int i = 0; i < size; i++) {
             out.putInt(batch.instrument(i))
                     .putLong(batch.sequence(i))
@@ -109,10 +110,10 @@ public final class BatchCodec {
         return new TickBatch(header, instruments, sequences, times, prices, sizes, flags);
     }
 
-    private static byte[] encodeStates(StateBatch batch) {
+    private static byte[] encodeStates(StateBatch batch, int version) {
         int size = batch.size();
         List<Integer> lookbacks = batch.layout().lookbacks();
-        long[] records = batch.records();
+        long[] records = version < 3 ? batch.layout().toVersion2(batch.records()) : batch.records();
         List<byte[]> indicators = batch.layout().indicators().stream()
                 .map(indicator -> indicator.toString().getBytes(StandardCharsets.US_ASCII))
                 .toList();
@@ -120,8 +121,8 @@ public final class BatchCodec {
                 + lookbacks.size() * 4
                 + 2
                 + indicators.stream().mapToInt(text -> 1 + text.length).sum();
-        byte[] bars = DataVersion.ofCluster() < 3 ? new byte[0] : batch.bars().encode();
-        ByteBuffer out = start(STATES, batch, layoutBytes + size * 4 + records.length * 8 + bars.length);
+        byte[] bars = version < 3 ? new byte[0] : batch.bars().encode();
+        ByteBuffer out = start(STATES, version, batch, layoutBytes + size * 4 + records.length * 8 + bars.length);
         out.put((byte) lookbacks.size());
         lookbacks.forEach(out::putInt);
         out.putShort((short) indicators.size());
@@ -134,7 +135,7 @@ public final class BatchCodec {
         return out.put(out.capacity() - bars.length, bars).array();
     }
 
-    private static StateBatch decodeStates(ByteBuffer in, BatchHeader header, int size) {
+    private static StateBatch decodeStates(ByteBuffer in, BatchHeader header, int size, int version) {
         int count = in.get();
         List<Integer> lookbacks = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -151,17 +152,19 @@ public final class BatchCodec {
         for (int i = 0; i < size; i++) {
             instruments[i] = in.getInt();
         }
-        if (in.remaining() < (long) size * layout.stride() * Long.BYTES) {
+        int stride = version < 3 ? layout.strideOfVersion2() : layout.stride();
+        if (in.remaining() < (long) size * stride * Long.BYTES) {
             throw new IllegalArgumentException(
-                    in.remaining() + " bytes are not " + size + " state records of " + layout.stride() + " longs");
+                    in.remaining() + " bytes are not " + size + " state records of " + stride + " longs");
         }
-        long[] records = new long[size * layout.stride()];
+        long[] records = new long[size * stride];
         in.asLongBuffer().get(records);
         in.position(in.position() + records.length * Long.BYTES);
-        return new StateBatch(header, layout, instruments, records, BarValues.decode(in, size));
+        long[] complete = version < 3 ? layout.fromVersion2(records) : records;
+        return new StateBatch(header, layout, instruments, complete, BarValues.decode(in, size));
     }
 
-    private static byte[] encodeSignals(SignalBatch batch) {
+    private static byte[] encodeSignals(SignalBatch batch, int version) {
         List<byte[]> parts = new ArrayList<>(batch.size());
         int bytes = 0;
         for (Signal signal : batch.signals()) {
@@ -169,7 +172,7 @@ public final class BatchCodec {
             parts.add(part);
             bytes += part.length;
         }
-        ByteBuffer out = start(SIGNALS, batch, bytes);
+        ByteBuffer out = start(SIGNALS, version, batch, bytes);
         parts.forEach(out::put);
         return out.array();
     }

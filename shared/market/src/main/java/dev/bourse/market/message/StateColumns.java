@@ -105,9 +105,11 @@ public final class StateColumns {
     /** The unit of a field. */
     public static Unit unit(StateField field) {
         return switch (field) {
-            case SEQUENCE, SESSION_TRADES, LAST_SIDE, DECIMALS -> Unit.NUMBER;
+            case SEQUENCE, SESSION_TRADES, LAST_SIDE, BREAKOUT_MINUTES, DECIMALS -> Unit.NUMBER;
             case TIME -> Unit.TIME;
-            case LAST, SESSION_OPEN, SESSION_HIGH, SESSION_LOW, BID, ASK, SPREAD, LAST_BID, LAST_ASK -> Unit.PRICE;
+            case LAST, SESSION_OPEN, SESSION_HIGH, SESSION_LOW, BID, ASK, SPREAD, LAST_BID, LAST_ASK, PREVIOUS_CLOSE ->
+                Unit.PRICE;
+            case RELATIVE_VOLUME -> Unit.PERCENT;
             case SIZE, BID_SIZE, ASK_SIZE -> Unit.SIZE;
             case SESSION_VOLUME -> Unit.VOLUME;
             case SESSION_VWAP,

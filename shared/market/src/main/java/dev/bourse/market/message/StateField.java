@@ -58,6 +58,14 @@ public enum StateField {
     LAST_ASK,
     /** The aggressor of that trade: 1 for the buyer, -1 for the seller. */
     LAST_SIDE,
+    /** Last price of the session before, adjusted for splits and dividends. The first session has none. */
+    PREVIOUS_CLOSE,
+    /**
+     * For so many whole minutes of the session, all prices were below {@link #LAST}. It is negative if they were above.
+     */
+    BREAKOUT_MINUTES,
+    /** The volume per minute since the previous minute began, in percent of that of the session's earlier minutes. */
+    RELATIVE_VOLUME,
     /** The decimals of the other columns, see {@link StateDecimals}. Not shown to people. */
     DECIMALS;
 
@@ -69,6 +77,11 @@ public enum StateField {
 
     /** The number of columns before those of the lookbacks. */
     public static final int COUNT = values().length;
+
+    /** The price from which the change of the day counts: the previous close, or in the first session the open. */
+    public static long changeBase(long previousClose, long open) {
+        return previousClose == ABSENT ? open : previousClose;
+    }
 
     /** Whether this is an average over the session or over a window of minutes. */
     public boolean isTimeAverage() {

@@ -20,7 +20,7 @@ public final class TickFlags {
     /** Kind: a split. The price is the number of new shares for {@code size} old ones. Neither has decimals. */
     public static final int SPLIT = 4;
 
-    /** Kind: the dividend in a row of a file. The price is the amount. A recording keeps it apart from its ticks. */
+    /** Kind: a dividend. The price is the amount. A recording keeps those of its file apart from its ticks. */
     public static final int DIVIDEND = 6;
 
     /**
@@ -77,7 +77,7 @@ public final class TickFlags {
 
     private TickFlags() {}
 
-    /** One of {@link #TRADE}, {@link #BID}, {@link #ASK}, {@link #CANCEL} and {@link #SPLIT}. */
+    /** One of {@link #TRADE}, {@link #BID}, {@link #ASK}, {@link #CANCEL}, {@link #SPLIT} and {@link #DIVIDEND}. */
     public static int kind(int flags) {
         return flags & KIND_MASK;
     }

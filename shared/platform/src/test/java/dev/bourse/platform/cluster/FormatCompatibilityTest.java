@@ -65,7 +65,7 @@ class FormatCompatibilityTest {
 
     static Stream<Arguments> batches() {
         StateLayout layout = new StateLayout(List.of(20));
-        long[] record = new long[layout.stride()];
+        long[] record = new long[layout.strideOfVersion2()];
         Arrays.setAll(record, column -> column == 4 ? StateField.ABSENT : 100L + column);
         Signal signal = new Signal(
                 5,
@@ -85,7 +85,7 @@ class FormatCompatibilityTest {
                                 new long[] {3, 4},
                                 new long[] {-1, 6},
                                 new long[] {7, 0})),
-                Arguments.of("states", new StateBatch(HEADER, layout, new int[] {5}, record)),
+                Arguments.of("states", new StateBatch(HEADER, layout, new int[] {5}, layout.fromVersion2(record))),
                 Arguments.of("signals", new SignalBatch(HEADER, List.of(signal))));
     }
 

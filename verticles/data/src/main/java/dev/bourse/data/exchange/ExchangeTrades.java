@@ -28,6 +28,7 @@ import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.market.instrument.ExchangeListing;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -192,11 +193,17 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
         }
     }
 
-    /** A split becomes a tick, with which the analysis converts all that it knows of the instrument. */
+    /**
+     * A split becomes a tick, with which the analysis converts all that it knows of the instrument. A dividend becomes
+     * one that lowers the previous close.
+     */
     @Override
     public void onInstrumentAdjusted(InstrumentAdjustedDecoder event) {
-        TradeScale scale = Adjustment.of(event).isSplit() ? scale(event.instrumentId()) : null;
-        if (scale != null && scale.verdict() == RecordVerdict.ACCEPTED) {
+        TradeScale scale = scale(event.instrumentId());
+        if (scale == null || scale.verdict() != RecordVerdict.ACCEPTED) {
+            return;
+        }
+        if (Adjustment.of(event).isSplit()) {
             verdict = RecordVerdict.ACCEPTED;
             ticks.add(new ExchangeTick(
                     number + 1,
@@ -205,6 +212,15 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
                     event.newShares(),
                     event.oldShares(),
                     TickFlags.SPLIT));
+        } else if (DataVersion.ofCluster() >= 3 && scale.check(event.priceCut(), 1) == RecordVerdict.ACCEPTED) {
+            verdict = RecordVerdict.ACCEPTED;
+            ticks.add(new ExchangeTick(
+                    number + 1,
+                    scale.instrument(),
+                    event.timestamp() / MICROS,
+                    event.priceCut() * scale.priceFactor(),
+                    0,
+                    TickFlags.DIVIDEND | TickFlags.extraDecimals(scale.extraDecimals(), 0)));
         }
     }
 

@@ -93,7 +93,9 @@ public final class BatchRows {
     private void addTicks(TickBatch ticks, Filter filter) {
         for (int i = 0; i < ticks.size(); i++) {
             Instrument instrument = known.get(ticks.instrument(i));
-            if (instrument != null && filter.isNew(instrument.symbol(), ticks.time(i))) {
+            // A dividend changes no recorded price.
+            boolean recorded = TickFlags.kind(ticks.flags(i)) != TickFlags.DIVIDEND;
+            if (instrument != null && recorded && filter.isNew(instrument.symbol(), ticks.time(i))) {
                 addTick(
                         instrument,
                         ticks.time(i) * MICROS,

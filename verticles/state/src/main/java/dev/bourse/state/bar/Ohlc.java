@@ -33,6 +33,10 @@ public sealed class Ohlc permits MutableBar {
         return low > high ? NO_PRICE : low;
     }
 
+    public final long close() {
+        return close;
+    }
+
     /** Whether open and close come from a trade that may set only high and low. */
     final boolean hasStandIn() {
         return close != NO_PRICE && closeTime == Long.MIN_VALUE;

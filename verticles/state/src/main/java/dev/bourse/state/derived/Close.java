@@ -9,20 +9,20 @@ import java.util.Optional;
  *
  * @param end first millisecond after the interval, since 1970
  * @param last in units of 10^-decimals
- * @param sessionOpen first price of the session, in the same units
+ * @param base the previous close, or in the first session the open, in the same units
  */
-public record Close(String symbol, long end, long last, long sessionOpen, int decimals) {
+public record Close(String symbol, long end, long last, long base, int decimals) {
     private static final int RETURN_DECIMALS = 9;
 
     BigDecimal price() {
         return BigDecimal.valueOf(last, decimals);
     }
 
-    /** The return since the open, rounded towards 0. There is none unless the open is positive. */
+    /** The return since the previous close, rounded towards 0. There is none unless that is positive. */
     Optional<BigDecimal> sessionReturn() {
-        BigDecimal open = BigDecimal.valueOf(sessionOpen, decimals);
-        return sessionOpen > 0
-                ? Optional.of(price().subtract(open).divide(open, RETURN_DECIMALS, RoundingMode.DOWN))
+        BigDecimal from = BigDecimal.valueOf(base, decimals);
+        return base > 0
+                ? Optional.of(price().subtract(from).divide(from, RETURN_DECIMALS, RoundingMode.DOWN))
                 : Optional.empty();
     }
 }

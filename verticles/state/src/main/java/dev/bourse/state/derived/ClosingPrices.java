@@ -77,7 +77,8 @@ public final class ClosingPrices {
             newest = open(series, Math.floorDiv(time, interval) * interval + interval);
         }
         newest.last = last;
-        newest.sessionOpen = records[at + StateField.SESSION_OPEN.ordinal()];
+        newest.base = StateField.changeBase(
+                records[at + StateField.PREVIOUS_CLOSE.ordinal()], records[at + StateField.SESSION_OPEN.ordinal()]);
         newest.decimals = state.scale().price();
     }
 
@@ -126,7 +127,7 @@ public final class ClosingPrices {
             Close close = saved.close();
             Entry entry = open(series(saved.instrument(), close.symbol()), close.end());
             entry.last = close.last();
-            entry.sessionOpen = close.sessionOpen();
+            entry.base = close.base();
             entry.decimals = close.decimals();
         });
     }
@@ -182,7 +183,7 @@ public final class ClosingPrices {
     private static final class Entry {
         private final long end;
         private long last;
-        private long sessionOpen;
+        private long base;
         private int decimals;
 
         Entry(long end) {
@@ -190,7 +191,7 @@ public final class ClosingPrices {
         }
 
         Close close(String symbol) {
-            return new Close(symbol, end, last, sessionOpen, decimals);
+            return new Close(symbol, end, last, base, decimals);
         }
     }
 

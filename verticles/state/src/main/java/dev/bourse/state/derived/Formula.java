@@ -59,7 +59,7 @@ sealed interface Formula {
         }
     }
 
-    /** 1000 * (1 + the average return of the members since the open), with four decimals. */
+    /** 1000 * (1 + the average return of the members since their previous close), with four decimals. */
     record EqualWeightIndex(List<SymbolPattern> members) implements Formula {
         @Override
         public Optional<BigDecimal> value(Prices prices) {
@@ -71,7 +71,7 @@ sealed interface Formula {
         }
     }
 
-    /** The percentage of the peers whose return since the open is below that of an instrument. A tie counts half. */
+    /** The percentage of the peers whose return of the day is below that of an instrument. A tie counts half. */
     record Rating(String symbol, List<SymbolPattern> peers) implements Formula {
         @Override
         public Optional<BigDecimal> value(Prices prices) {

@@ -1,10 +1,14 @@
 package dev.bourse.state.instrument;
 
 import dev.bourse.market.arithmetic.Ratio;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.BarCorrection;
 import dev.bourse.state.bar.InstrumentBars;
@@ -26,7 +30,10 @@ public final class InstrumentState {
     /** The year 10000. */
     private static final long END_OF_TIME = 253_402_300_800_000L;
 
+    private static final long INDEX_BASE = 1_000;
+
     private final int id;
+    private final boolean derived;
     private Instrument instrument;
     private final StateRules rules;
     private final MarketCalendar calendar;
@@ -57,6 +64,7 @@ public final class InstrumentState {
     /** The state of an instrument without ticks. The calendar is shared by all instruments of a thread. */
     public InstrumentState(Instrument instrument, StateRules rules, MarketCalendar calendar) {
         this.id = instrument.id();
+        this.derived = Instrument.isDerived(instrument.symbol());
         this.instrument = instrument;
         this.rules = rules;
         this.calendar = calendar;
@@ -179,7 +187,7 @@ public final class InstrumentState {
      * a derived topic always follow the watermark, so its bar waits a fixed time for the last one.
      */
     public void arrivedAt(long watermark) {
-        if (Instrument.isDerived(instrument.symbol())) {
+        if (derived) {
             delay = newestTime + 1 >= bars.nextClose() ? 0 : TOPIC_MILLIS;
         } else {
             delay = Math.max(newestTime, watermark) - newestTime;
@@ -224,6 +232,7 @@ public final class InstrumentState {
             case TickFlags.TRADE -> trade(time, units.price(), units.size(), TickFlags.withoutDecimals(flags));
             case TickFlags.BID, TickFlags.ASK -> quote(time, units.price(), units.size(), flags);
             case TickFlags.CANCEL -> cancel(new ScaledTrade(time, units.price(), units.size(), flags));
+            case TickFlags.DIVIDEND -> dividend(units.price());
             default -> TickOutcome.INVALID;
         };
         return units.wasRounded() && outcome.isApplied() ? TickOutcome.ROUNDED : outcome;
@@ -233,7 +242,7 @@ public final class InstrumentState {
         return switch (kind) {
             case TickFlags.TRADE -> time < newestTrade - rules.latenessMillis();
             case TickFlags.BID, TickFlags.ASK -> quotes().isOutdated(time);
-            case TickFlags.SPLIT -> time < newestTrade;
+            case TickFlags.SPLIT, TickFlags.DIVIDEND -> time < newestTrade;
             default -> false;
         };
     }
@@ -280,6 +289,14 @@ public final class InstrumentState {
             trades.add(time, mid, 0, TickFlags.NO_VOLUME);
         }
         return TickFlags.isBarPart(flags) ? TickOutcome.HELD : TickOutcome.APPLIED;
+    }
+
+    private TickOutcome dividend(long amount) {
+        if (amount <= 0) {
+            return TickOutcome.INVALID;
+        }
+        trades.session().previous().dividend(amount);
+        return TickOutcome.HELD;
     }
 
     private Quotes quotes() {
@@ -338,6 +355,16 @@ public final class InstrumentState {
             quotes.write(units.fine(), record, at);
         }
         bars.write(record, trades.write(units.fine(), record, at));
+        if (derived) {
+            record[at + StateField.PREVIOUS_CLOSE.ordinal()] = baseOfTopic();
+        }
+    }
+
+    /** A formula may begin anew with each session, so the close of a topic means nothing. The index begins at 1000. */
+    private long baseOfTopic() {
+        return instrument.symbol().equals(Instrument.INDEX) && DataVersion.ofCluster() >= 3
+                ? INDEX_BASE * Decimals.power(scale().price())
+                : StateField.ABSENT;
     }
 
     /** Saves the state, or loads it into a new object. */
@@ -358,6 +385,19 @@ public final class InstrumentState {
         bars.transfer(snapshot, units.scale());
         if (snapshot.flag("whether there are quotes", quotes != null)) {
             quotes().transfer(snapshot);
+        }
+        if (snapshot.isLoading() && !snapshot.since(3)) {
+            takePreviousCloseFromBars();
+        }
+    }
+
+    private void takePreviousCloseFromBars() {
+        for (Bar day : bars.newest(BarSize.DAY, 2).orElse(List.of())) {
+            long start = day.start() / 1_000;
+            day.prices()
+                    .filter(prices -> start < sessionStart())
+                    .map(prices -> prices.close().movePointRight(scale().price()))
+                    .ifPresent(close -> trades.session().previous().add(start, close.longValue(), TickFlags.TRADE));
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.KnownPrices;
 import dev.bourse.state.bar.MarketCalendar;
@@ -14,14 +15,16 @@ import dev.bourse.state.bar.ScaledTrade;
 import java.math.BigInteger;
 
 /**
- * The session of the newest trade: open, high, low, volume, trades and averages. A late trade of an earlier session is
- * ignored. Used by one thread.
+ * The session of the newest trade: open, high, low, volume, trades and averages. A late trade of an earlier session
+ * counts for the previous close only. Used by one thread.
  */
 final class Session {
     private final Ohlc range = new Ohlc();
     private final WideSum prices = new WideSum();
     private final WideSum volume = new WideSum();
     private final WideSum notional = new WideSum();
+    private final PreviousClose previous = new PreviousClose();
+    private final SessionMinutes minutes = new SessionMinutes();
     private long start = Long.MAX_VALUE;
     private long end = Long.MIN_VALUE;
     private long priceCount;
@@ -32,8 +35,13 @@ final class Session {
         if (time >= end) {
             begin(calendar.of(BarSize.DAY), time);
         } else if (time < start) {
+            previous.add(time, price, flags);
             return;
         }
+        if (TickFlags.setsLast(flags)) {
+            previous.priced();
+        }
+        minutes.add(time, price, size, flags);
         range.add(time, price, flags);
         if (!TickFlags.isBarPart(flags)) {
             count(1, price, size, flags);
@@ -43,8 +51,10 @@ final class Session {
     /** Removes a trade. Returns false if the prices are an estimate then. */
     boolean cancel(ScaledTrade trade, KnownPrices known) {
         if (trade.time() < start) {
+            previous.cancel(trade, known, start);
             return true;
         }
+        minutes.cancel(trade);
         count(-1, trade.price(), trade.size(), trade.flags());
         return range.cancel(trade, known, start, end);
     }
@@ -62,6 +72,8 @@ final class Session {
     }
 
     private void begin(MarketCalendar.Intervals days, long time) {
+        previous.follow(range, start);
+        minutes.clear();
         start = days.start(time);
         end = days.end();
         priceCount = 0;
@@ -75,6 +87,8 @@ final class Session {
     /** Multiplies all prices and sizes. */
     void adjust(Ratio ofPrices, Ratio ofSizes) {
         range.adjust(ofPrices);
+        previous.adjust(ofPrices);
+        minutes.adjust(ofPrices, ofSizes);
         prices.multiply(ofPrices);
         BigInteger before = volume.value();
         volume.multiply(ofSizes);
@@ -89,6 +103,10 @@ final class Session {
         return start;
     }
 
+    PreviousClose previous() {
+        return previous;
+    }
+
     /** Writes the session's prices and totals into a record that has its decimals. */
     void write(long[] record, int at) {
         record[at + StateField.SESSION_OPEN.ordinal()] = range.open();
@@ -100,6 +118,11 @@ final class Session {
             StateDecimals.putVolume(volume.value(), record, at);
         }
         record[at + StateField.SESSION_TRADES.ordinal()] = trades;
+        // A process of version 2 must be able to repeat a batch with the same result.
+        boolean added = DataVersion.ofCluster() >= 3;
+        record[at + StateField.PREVIOUS_CLOSE.ordinal()] = added ? previous.price() : StateField.ABSENT;
+        record[at + StateField.BREAKOUT_MINUTES.ordinal()] = added ? minutes.breakoutMinutes() : StateField.ABSENT;
+        record[at + StateField.RELATIVE_VOLUME.ordinal()] = added ? minutes.relativeVolume() : StateField.ABSENT;
     }
 
     /** Writes the session's averages, multiplied by {@code fine}. */
@@ -119,5 +142,9 @@ final class Session {
         prices.transfer(snapshot);
         volume.transfer(snapshot);
         notional.transfer(snapshot);
+        if (snapshot.since(3)) {
+            previous.transfer(snapshot);
+            minutes.transfer(snapshot);
+        }
     }
 }

@@ -6,6 +6,7 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.ByteSnapshot;
 import dev.bourse.state.bar.BarRules;
@@ -46,7 +47,11 @@ class InstrumentStateTest {
                     .as("tick %d %s", number, tick)
                     .isEqualTo(applied);
             if (applied) {
-                assertThat(record(state, rules)).as("tick %d %s", number, tick).isEqualTo(reference.record());
+                long[] record = record(state, rules);
+                // These depend on the order of arrival, and SessionMinutesTest has their rules.
+                record[StateField.BREAKOUT_MINUTES.ordinal()] = StateField.ABSENT;
+                record[StateField.RELATIVE_VOLUME.ordinal()] = StateField.ABSENT;
+                assertThat(record).as("tick %d %s", number, tick).isEqualTo(reference.record());
             }
         }
         for (BarSize period : rules.bars().kept().keySet()) {

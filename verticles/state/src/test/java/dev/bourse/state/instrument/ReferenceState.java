@@ -67,6 +67,9 @@ final class ReferenceState {
                 record,
                 StateField.SESSION_LOW,
                 session.stream().mapToLong(Tick::price).min().orElseThrow());
+        ticks.stream()
+                .filter(tick -> day(tick) < day(newest()))
+                .forEach(tick -> put(record, StateField.PREVIOUS_CLOSE, tick.price()));
         BigInteger volume = sum(session, Tick::size);
         put(record, StateField.SESSION_VOLUME, volume.longValueExact());
         put(record, StateField.SESSION_TRADES, session.size());

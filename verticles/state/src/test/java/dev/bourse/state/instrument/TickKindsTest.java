@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Quotes, sale conditions, cancels, splits and numbers at the limits. Each state passes a checkpoint before it is read.
  */
 class TickKindsTest {
+    private static final long DAY = 86_400_000;
     private static final long NOON = Instant.parse("2025-03-04T12:00:00Z").toEpochMilli();
     private static final int[] CONDITIONS = {TRADE, BUY, SELL, BUY, SELL, VOLUME_ONLY, NO_LAST};
 
@@ -279,6 +280,55 @@ class TickKindsTest {
         return trades;
     }
 
+    @Test
+    void thePreviousCloseIsTheLastPriceOfTheNewestDayWithTrades() {
+        Market market = new Market(2, 0);
+        market.tick(0, 9_000, 1, TRADE);
+        market.tick(1, 10_000, 1, TRADE);
+        assertThat(market.values("previous_close")).isEqualTo("-");
+
+        market.tick(DAY, 7_000, 1, TickFlags.VOLUME_ONLY);
+        market.tick(3 * DAY, 10_500, 1, TRADE);
+        assertThat(market.values("previous_close session_open")).isEqualTo("100 105");
+
+        market.tick(1, 10_000, 1, TickFlags.CANCEL);
+        assertThat(market.values("previous_close")).isEqualTo("90");
+    }
+
+    @Test
+    void neitherASplitNorADividendLooksLikeAMove() {
+        Market market = new Market(2, 0);
+        market.tick(0, 10_000, 1, TRADE);
+        market.tick(DAY, 11_000, 1, TRADE);
+        market.tick(DAY + 1, 2, 1, TickFlags.SPLIT);
+        assertThat(market.values("previous_close last")).isEqualTo("50 55");
+
+        market.tick(DAY + 2, 100, 0, TickFlags.DIVIDEND);
+        assertThat(market.values("previous_close last")).isEqualTo("50 55");
+        market.tick(2 * DAY, 5_400, 1, TRADE);
+        assertThat(market.values("previous_close last")).isEqualTo("54 54");
+
+        market.tick(3 * DAY, 5_500, 1, TRADE);
+        assertThat(market.values("previous_close")).isEqualTo("54");
+    }
+
+    @Test
+    void aCheckpointOfVersion2TakesThePreviousCloseFromItsBars() {
+        Market market = new Market(2, 0);
+        market.tick(0, 10_000, 1, TRADE);
+        market.tick(DAY, 10_500, 1, TRADE);
+        ByteSnapshot out = ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN);
+        out.version("the state", 2);
+        market.state.transfer(out);
+
+        Market upgraded = new Market(2, 0);
+        ByteSnapshot in = ByteSnapshot.loading(out.toByteArray(), ByteOrder.LITTLE_ENDIAN);
+        in.version("the state", 2);
+        upgraded.state.transfer(in);
+
+        assertThat(upgraded.values("previous_close last")).isEqualTo("100 105");
+    }
+
     /** One instrument. Times are milliseconds after noon. */
     private static final class Market {
         private final StateRules rules;
@@ -320,7 +370,7 @@ class TickKindsTest {
             new StateColumns(rules.layout())
                     .list()
                     .forEach(column -> columns.put(column.name(), text(column.value(instrument, record))));
-            columns.remove("sequence");
+            columns.keySet().removeAll(List.of("sequence", "breakout_minutes", "relative_volume"));
             return columns;
         }
 

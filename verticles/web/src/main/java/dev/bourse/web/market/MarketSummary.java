@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole market in a few numbers. Derived instruments do not count. Changes are in basis points since the open of
- * the session.
+ * The whole market in a few numbers. Derived instruments do not count. Changes are in basis points since the
+ * previous close.
  *
- * @param advancing instruments above their open
- * @param declining instruments below their open
+ * @param advancing instruments above their previous close
+ * @param declining instruments below it
  */
 public record MarketSummary(
         int instruments,
@@ -20,13 +20,13 @@ public record MarketSummary(
         Optional<Mover> best,
         Optional<Mover> worst) {
 
-    private static final long AT_OPEN = 100_000;
+    private static final long UNCHANGED = 100_000;
 
     /** The formula of {@link Instrument#INDEX} with the newest prices, in 1/100. That topic has a value a minute. */
     public record Index(long level) {
-        /** The index is 1000 when all instruments are at their open. */
+        /** The index is 1000 when all instruments are at their previous close. */
         public long change() {
-            return basisPoints(level - AT_OPEN);
+            return basisPoints(level - UNCHANGED);
         }
     }
 
@@ -48,11 +48,11 @@ public record MarketSummary(
                 continue;
             }
             instruments++;
-            long open = market.value(slot, RowColumn.OPEN);
+            long base = market.changeBase(slot);
             long last = market.value(slot, RowColumn.LAST);
-            if (open != StateField.ABSENT && open > 0 && last != StateField.ABSENT) {
-                advancing += last > open ? 1 : 0;
-                declining += last < open ? 1 : 0;
+            if (base > 0 && last != StateField.ABSENT) {
+                advancing += last > base ? 1 : 0;
+                declining += last < base ? 1 : 0;
                 long tenths = Sort.CHANGE.key(market, slot);
                 priced++;
                 returns += tenths;
@@ -65,7 +65,7 @@ public record MarketSummary(
                 instruments,
                 advancing,
                 declining,
-                priced == 0 ? Optional.empty() : Optional.of(new Index(AT_OPEN + returns / priced)),
+                priced == 0 ? Optional.empty() : Optional.of(new Index(UNCHANGED + returns / priced)),
                 Optional.ofNullable(best),
                 Optional.ofNullable(worst));
     }

@@ -53,6 +53,11 @@ public final class MarketView {
         return rows[slot * RowColumn.STRIDE + column.ordinal()];
     }
 
+    /** The price from which a row's change of the day counts, or {@link StateField#ABSENT}. */
+    public long changeBase(int slot) {
+        return StateField.changeBase(value(slot, RowColumn.PREVIOUS_CLOSE), value(slot, RowColumn.OPEN));
+    }
+
     /** The decimals of a row. */
     public Scale scale(int slot) {
         return StateDecimals.scale(instruments.instrument(slot), value(slot, RowColumn.DECIMALS));

@@ -15,6 +15,8 @@ public enum RowColumn {
     LAST(StateField.LAST),
     /** First price of the session. */
     OPEN(StateField.SESSION_OPEN),
+    /** Last price of the session before. */
+    PREVIOUS_CLOSE(StateField.PREVIOUS_CLOSE),
     /** Highest price of the session. */
     HIGH(StateField.SESSION_HIGH),
     /** Lowest price of the session. */

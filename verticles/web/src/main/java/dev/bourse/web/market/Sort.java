@@ -12,7 +12,7 @@ public enum Sort {
     SYMBOL,
     /** The last price, compared as a decimal. */
     LAST,
-    /** The relative change since the session's open, in steps of 1/100,000. */
+    /** The relative change since the previous close, in steps of 1/100,000. */
     CHANGE,
     /** The session's volume, compared as a decimal. */
     VOLUME,
@@ -41,15 +41,15 @@ public enum Sort {
         return switch (this) {
             case SYMBOL -> 0;
             case LAST -> ordered(market.decimal(slot, RowColumn.LAST));
-            case CHANGE -> change(market.value(slot, RowColumn.OPEN), market.value(slot, RowColumn.LAST));
+            case CHANGE -> change(market.changeBase(slot), market.value(slot, RowColumn.LAST));
             case VOLUME -> ordered(market.decimal(slot, RowColumn.VOLUME));
             case TIME -> market.value(slot, RowColumn.TIME);
         };
     }
 
-    private static long change(long open, long last) {
-        boolean known = open != 0 && open != StateField.ABSENT && last != StateField.ABSENT;
-        return known ? (long) (((double) last - open) * CHANGE_STEPS / Math.abs(open)) : 0;
+    private static long change(long base, long last) {
+        boolean known = base != 0 && base != StateField.ABSENT && last != StateField.ABSENT;
+        return known ? (long) (((double) last - base) * CHANGE_STEPS / Math.abs(base)) : 0;
     }
 
     /** A key in the order of the first 15 digits. The bits of positive doubles have the order of their values. */

@@ -58,9 +58,9 @@ final class StateDocument {
 
     /** The index starts each session at 1000. */
     private JsonObject comparedWith(@Nullable BigDecimal index) {
-        BigDecimal open = value(StateField.SESSION_OPEN);
+        BigDecimal base = changeBase();
         BigDecimal last = value(StateField.LAST);
-        if (index == null || open == null || last == null || open.signum() <= 0) {
+        if (index == null || base == null || last == null || base.signum() <= 0) {
             return new JsonObject();
         }
         BigDecimal market = index.movePointLeft(3);
@@ -68,25 +68,31 @@ final class StateDocument {
                 "return",
                 market.subtract(BigDecimal.ONE).doubleValue(),
                 "relative",
-                last.divide(open, MathContext.DECIMAL64).subtract(market).doubleValue());
+                last.divide(base, MathContext.DECIMAL64).subtract(market).doubleValue());
     }
 
     private JsonObject session() {
         JsonObject session = new JsonObject();
         put(session, "start", micros(answer.getLong("sessionStart")));
+        put(session, "previousClose", text(StateField.PREVIOUS_CLOSE));
         put(session, "open", text(StateField.SESSION_OPEN));
         put(session, "high", text(StateField.SESSION_HIGH));
         put(session, "low", text(StateField.SESSION_LOW));
         put(session, "last", text(StateField.LAST));
-        BigDecimal open = value(StateField.SESSION_OPEN);
+        BigDecimal base = changeBase();
         BigDecimal last = value(StateField.LAST);
-        if (open != null && last != null) {
-            session.put("change", last.subtract(open).toPlainString());
+        if (base != null && last != null) {
+            session.put("change", last.subtract(base).toPlainString());
         }
         put(session, "volume", text(StateField.SESSION_VOLUME));
         put(session, "vwap", text(StateField.SESSION_VWAP));
         put(session, "trades", fields.getLong(StateField.SESSION_TRADES.name()));
         return session;
+    }
+
+    private @Nullable BigDecimal changeBase() {
+        BigDecimal close = value(StateField.PREVIOUS_CLOSE);
+        return close == null ? value(StateField.SESSION_OPEN) : close;
     }
 
     private JsonArray averages() {

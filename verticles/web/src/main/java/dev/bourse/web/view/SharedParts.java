@@ -136,7 +136,12 @@ final class SharedParts {
         long vwap = market.value(slot, RowColumn.VWAP);
         out.number(vwap == StateField.ABSENT ? vwap : coarse(vwap, scale.fine() - scale.price()));
         out.number(market.value(slot, RowColumn.TRADES));
-        return out.string(market.signalClass(slot)).end(']').copy();
+        out.string(market.signalClass(slot));
+        long previousClose = market.value(slot, RowColumn.PREVIOUS_CLOSE);
+        if (previousClose != StateField.ABSENT) {
+            out.number(previousClose);
+        }
+        return out.end(']').copy();
     }
 
     private byte[] encode(Signal signal) {

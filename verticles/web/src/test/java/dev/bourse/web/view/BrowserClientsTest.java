@@ -273,6 +273,23 @@ class BrowserClientsTest extends ClientsFixture {
     }
 
     @Test
+    void theChangeOfTheDayCountsFromThePreviousCloseAndOnTheFirstDayFromTheOpen() {
+        states(new StateBatches().state(0, 1, 50, 10_100).previousClose(20_200).state(1, 1, 50, 10_050));
+        BrowserClient client = connect(new PageView(List.of(range(0, 1)), List.of(), false, true));
+
+        tickAt(1_000);
+
+        assertThat(sink(client).take())
+                .singleElement()
+                .asString()
+                .contains(
+                        ",1,null,20200]]",
+                        "\"advancing\":1,\"declining\":1,\"index\":{\"level\":75250,",
+                        "\"best\":{\"symbol\":\"S00001\",\"change\":50}",
+                        "\"worst\":{\"symbol\":\"S00000\",\"change\":-5000}");
+    }
+
+    @Test
     void aSignalIsSentOnceWithItsPriceAndMarksItsRow() {
         states(new StateBatches().state(0, 1, 50, 10_100));
         BrowserClient client = connect(new PageView(List.of(range(0, 1)), List.of(), true, false));

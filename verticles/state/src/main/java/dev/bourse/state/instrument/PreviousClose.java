@@ -1,0 +1,76 @@
+package dev.bourse.state.instrument;
+
+import dev.bourse.market.arithmetic.Ratio;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.StateField;
+import dev.bourse.market.snapshot.Snapshot;
+import dev.bourse.state.bar.KnownPrices;
+import dev.bourse.state.bar.Ohlc;
+import dev.bourse.state.bar.ScaledTrade;
+
+/**
+ * The last price of the newest earlier session that had one, less the dividends since then. It follows the late and the
+ * cancelled trades of that session. Used by one thread.
+ */
+final class PreviousClose {
+    private final Ohlc prices = new Ohlc();
+    private long start;
+    private long dividends;
+    /** The dividends after the last price, which still contains them. */
+    private long newDividends;
+
+    /** The price, or {@link StateField#ABSENT} in the first session. */
+    long price() {
+        long close = prices.close();
+        return close > dividends ? close - dividends : close;
+    }
+
+    /** Takes the prices of a session that has ended, unless it has none. */
+    void follow(Ohlc ended, long itsStart) {
+        if (ended.close() != StateField.ABSENT) {
+            prices.clear();
+            prices.add(ended);
+            start = itsStart;
+            dividends = 0;
+        }
+    }
+
+    /** Adds a trade from before the present session. */
+    void add(long time, long price, int flags) {
+        prices.add(time, price, flags);
+    }
+
+    /** Removes a trade from before the session that began at {@code until}. */
+    void cancel(ScaledTrade trade, KnownPrices known, long until) {
+        if (trade.time() >= start) {
+            prices.cancel(trade, known, start, until);
+        }
+    }
+
+    /** Notes a dividend. It lowers the close with the next price, so that it never looks like a move. */
+    void dividend(long amount) {
+        newDividends = Math.min(Instrument.MAX_PRICE, newDividends + amount);
+    }
+
+    /** The present session has a new last price. */
+    void priced() {
+        if (newDividends != 0) {
+            dividends = Math.min(Instrument.MAX_PRICE, dividends + newDividends);
+            newDividends = 0;
+        }
+    }
+
+    /** Multiplies all prices. */
+    void adjust(Ratio ratio) {
+        prices.adjust(ratio);
+        dividends = ratio.fits(dividends) ? ratio.times(dividends) : 0;
+        newDividends = ratio.fits(newDividends) ? ratio.times(newDividends) : 0;
+    }
+
+    void transfer(Snapshot snapshot) {
+        prices.transfer(snapshot);
+        start = snapshot.number("start", start);
+        dividends = snapshot.number("dividends", dividends);
+        newDividends = snapshot.number("new dividends", newDividends);
+    }
+}
