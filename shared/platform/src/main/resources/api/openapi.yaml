@@ -1617,8 +1617,8 @@ paths:
       tags: [Routing]
       summary: List parent orders
       description: >-
-        Roles: trader, auditor.
-      x-roles: [trader, auditor]
+        Roles: trader, operator, auditor.
+      x-roles: [trader, operator, auditor]
       parameters:
         - {name: account, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 4194303}, description: An account or a firm. Traders can omit it}
         - {name: status, in: query, schema: {type: string, enum: [open, all], default: all}, description: Orders to list}
@@ -1653,8 +1653,8 @@ paths:
       tags: [Routing]
       summary: Get a parent order
       description: >-
-        Roles: trader, auditor.
-      x-roles: [trader, auditor]
+        Roles: trader, operator, auditor.
+      x-roles: [trader, operator, auditor]
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
       responses:
@@ -1707,8 +1707,8 @@ paths:
       tags: [Routing]
       summary: List and verify the routing decisions of an order
       description: >-
-        Roles: trader, auditor. The gateway checks the seal of each record and calculates its decision again.
-      x-roles: [trader, auditor]
+        Roles: trader, operator, auditor. The gateway checks the seal of each record and calculates its decision again.
+      x-roles: [trader, operator, auditor]
       parameters:
         - {name: id, in: path, required: true, schema: {type: string, pattern: '^[1-9]\d{0,17}$', description: the id of a parent order}, description: Id of the order}
         - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only decisions with a higher number}
@@ -2353,6 +2353,74 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/ConfigurationHistory'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/overview:
+    get:
+      operationId: overview
+      tags: [Operations]
+      summary: Count the members, and what waits for an operator
+      description: >-
+        Roles: operator, auditor. The answer names nobody, so the audit log leaves this call out.
+      x-roles: [operator, auditor]
+      responses:
+        '200':
+          description: Counts and sums
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Overview'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/restrictedAccounts:
+    get:
+      operationId: restrictedAccounts
+      tags: [Accounts]
+      summary: List the accounts and firms that are stopped in some way
+      description: >-
+        Roles: operator, auditor. Their kill switch is engaged, their withdrawals are frozen, or they lack collateral.
+      x-roles: [operator, auditor]
+      parameters:
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only accounts with a higher number}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+      responses:
+        '200':
+          description: A page of accounts
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RestrictedAccounts'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/fixSessions:
+    get:
+      operationId: fixSessions
+      tags: [Operations]
+      summary: List the FIX sessions that are logged on
+      description: >-
+        Roles: operator, auditor. The gateway asks all processes through Redis. While Redis is down, it lists only those of its own process.
+      x-roles: [operator, auditor]
+      parameters:
+        - {name: after, in: query, schema: {$ref: '#/components/schemas/Cursor'}, description: Only sessions with a higher id}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum size of the page}
+      responses:
+        '200':
+          description: A page of sessions
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FixSessions'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/fixSessions/{id}:
+    delete:
+      operationId: logOutFixSession
+      tags: [Operations]
+      summary: Log a FIX session out
+      description: >-
+        Roles: operator. The client gets a Logout, and cancel on disconnect applies. It can log on again unless you revoke its key.
+      x-roles: [operator]
+      parameters:
+        - {name: id, in: path, required: true, schema: {$ref: '#/components/schemas/Id'}, description: Id of the session}
+      responses:
+        '200':
+          description: The session as it was before the Logout
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FixSession'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/system:
     get:
       operationId: system
@@ -2923,6 +2991,20 @@ paths:
               schema: {$ref: '#/components/schemas/BreakerRulesChanged'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/market/capacities:
+    get:
+      operationId: capacities
+      tags: [Market]
+      summary: Get the capacities of the exchange, and how much of them is used
+      description: >-
+        Roles: operator, auditor. The gateway asks the exchange with a command that changes nothing, so do not poll this call.
+      x-roles: [operator, auditor]
+      responses:
+        '200':
+          description: The capacities
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CapacitiesInUse'}
+        default: {$ref: '#/components/responses/Refused'}
     put:
       operationId: setCapacities
       tags: [Market]
@@ -6096,6 +6178,112 @@ components:
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
       examples: [{orders: 250000, ordersPerSide: 125000, ordersPerAccount: 5000, accounts: 200000, holdings: 250000, idsPerSecond: 300000,
           idSeconds: 15, sequence: 16}]
+    CapacitiesInUse:
+      type: object
+      required: [orders, ordersPerSide, ordersPerAccount, accounts, holdings, idsPerSecond, idSeconds, used, sequence]
+      properties:
+        orders: {type: integer, format: int64, description: Maximum of open orders}
+        ordersPerSide: {type: integer, format: int64, description: Maximum of open orders on a side of an instrument}
+        ordersPerAccount: {type: integer, format: int64, description: Maximum of open orders of an account without a limit of its own}
+        accounts: {type: integer, format: int64, description: 'Maximum of accounts, including closed ones that ever had a balance'}
+        holdings: {type: integer, format: int64, description: 'Maximum of assets and instruments of all accounts, without the first asset of each account'}
+        idsPerSecond: {type: integer, format: int64, description: Maximum of new client order ids in a second}
+        idSeconds: {type: integer, format: int64, description: Seconds for which each client order id is remembered}
+        used: {$ref: '#/components/schemas/CapacitiesUsed'}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
+      examples: [{orders: 250000, ordersPerSide: 125000, ordersPerAccount: 5000, accounts: 200000, holdings: 250000, idsPerSecond: 300000,
+          idSeconds: 15, used: {orders: 4210, ordersPerSide: 61, ordersPerAccount: 200, accounts: 310, holdings: 9120}, sequence: 16}]
+    CapacitiesUsed:
+      type: object
+      required: [orders, ordersPerSide, ordersPerAccount, accounts, holdings]
+      properties:
+        orders: {type: integer, format: int64, description: Open orders}
+        ordersPerSide: {type: integer, format: int64, description: Open orders on the fullest side of an instrument}
+        ordersPerAccount: {type: integer, format: int64, description: Open orders of the account that has the most}
+        accounts: {type: integer, format: int64, description: Accounts and firms}
+        holdings: {type: integer, format: int64, description: An estimate from the balances and positions that the gateway knows}
+    Overview:
+      type: object
+      required: [openOrders, traders, firms, accounts, verifications, transfers, sequence]
+      properties:
+        openOrders: {type: integer, format: int64, description: Open orders of all accounts}
+        traders: {type: integer, format: int64, description: 'Users with the role trader, including the members of firms'}
+        firms: {type: integer, format: int64, description: Number of firms}
+        accounts: {$ref: '#/components/schemas/AccountCounts'}
+        verifications: {$ref: '#/components/schemas/Waiting', description: Accounts that wait for their verification}
+        proposals: {$ref: '#/components/schemas/Waiting', description: 'Open proposals, up to 1000. Missing while the database is down'}
+        transfers: {type: array, items: {$ref: '#/components/schemas/WaitingTransfers'}, description: 'The open transfers by type, status and asset'}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
+      examples: [{openOrders: 4210, traders: 290, firms: 2, accounts: {open: 308, killed: 1, withdrawalsFrozen: 0, reduceOnly: 0},
+          verifications: {count: 3, oldestTime: 1700000000000000}, proposals: {count: 0},
+          transfers: [{type: withdrawal, status: requested, asset: USD, amount: '60000.00', count: 2, oldestTime: 1700000000000000}], sequence: 16}]
+    AccountCounts:
+      type: object
+      required: [open, killed, withdrawalsFrozen, reduceOnly]
+      properties:
+        open: {type: integer, format: int64, description: Accounts that are not closed}
+        killed: {type: integer, format: int64, description: Accounts and firms whose kill switch is engaged}
+        withdrawalsFrozen: {type: integer, format: int64, description: Accounts and firms whose withdrawals are frozen}
+        reduceOnly: {type: integer, format: int64, description: Accounts that lack collateral or have a debt}
+    Waiting:
+      type: object
+      required: [count]
+      properties:
+        count: {type: integer, format: int64}
+        oldestTime: {$ref: '#/components/schemas/Timestamp', description: Since when the oldest one waits. Missing if none does}
+    WaitingTransfers:
+      type: object
+      required: [type, status, asset, amount, count, oldestTime]
+      properties:
+        type: {type: string, enum: [deposit, withdrawal]}
+        status: {type: string, enum: [requested, approved, sent], description: 'A requested transfer waits for an operator, and the others for the bank'}
+        asset: {type: string}
+        amount: {$ref: '#/components/schemas/DecimalText', description: The sum}
+        count: {type: integer, format: int64}
+        oldestTime: {$ref: '#/components/schemas/Timestamp', description: When the oldest one was requested}
+    RestrictedAccounts:
+      type: object
+      required: [accounts]
+      properties:
+        accounts: {type: array, items: {$ref: '#/components/schemas/RestrictedAccount'}}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{accounts: [{account: 3, name: ann, isFirm: false, killed: true, withdrawalsFrozen: false, reduceOnly: false}]}]
+    RestrictedAccount:
+      type: object
+      required: [account, name, isFirm, killed, withdrawalsFrozen, reduceOnly]
+      properties:
+        account: {type: integer, format: int64, description: Number of the account or firm}
+        name: {type: string, description: 'Its user, or the name of the firm or of its account'}
+        isFirm: {type: boolean}
+        killed: {type: boolean, description: Whether the kill switch is engaged}
+        withdrawalsFrozen: {type: boolean}
+        reduceOnly: {type: boolean, description: Whether the account lacks collateral or has a debt}
+    FixSessions:
+      type: object
+      required: [sessions]
+      properties:
+        sessions: {type: array, items: {$ref: '#/components/schemas/FixSession'}}
+        next: {type: string, description: Use it as after to get the next page. Missing on the last page}
+      examples: [{sessions: []}]
+    FixSession:
+      type: object
+      required: [id, user, key, beginString, senderCompId, targetCompId, dropCopy, address, logonTime, state, nextSent, nextReceived, unreadBytes]
+      properties:
+        id: {type: string, description: It stays the same from one logon to the next}
+        user: {type: string}
+        key: {type: string, description: The API key of the logon}
+        beginString: {type: string, description: FIX.4.4 or FIXT.1.1}
+        senderCompId: {type: string, description: As in the messages of the client}
+        targetCompId: {type: string, description: As in the messages of the client}
+        dropCopy: {type: boolean}
+        address: {type: string, description: Network address of the client}
+        logonTime: {$ref: '#/components/schemas/Timestamp'}
+        state: {type: string, enum: [catching-up, active, slow], description: 'A session takes no orders while it catches up with the exchange, or while its client is slow to read'}
+        nextSent: {type: integer, format: int64, description: MsgSeqNum of the next message to the client}
+        nextReceived: {type: integer, format: int64, description: MsgSeqNum of the next message from the client}
+        unreadBytes: {type: integer, format: int64, description: What waits for the client to read it}
+      examples: [{id: '1', user: north, key: 9f2c41d07be3a655, beginString: FIX.4.4, senderCompId: DESK1, targetCompId: BOURSE, dropCopy: false,
+          address: 192.0.2.7, logonTime: 1700000000000000, state: active, nextSent: 42, nextReceived: 17, unreadBytes: 0}]
     DecimalText:
       description: Decimal number as text, such as "10.05"
       type: string

@@ -9,10 +9,12 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.management.FixSurvey;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -65,11 +67,16 @@ public final class FixGroup implements Group {
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
-        return deploy(node.clock(), node.telemetry(), settings);
+        return deploy(node.clock(), node.telemetry(), settings, Optional.of(node.vertx()));
     }
 
     /** Starts without a cluster. */
     public Future<?> deploy(Clock clock, Telemetry telemetry, Settings settings) {
+        return deploy(clock, telemetry, settings, Optional.empty());
+    }
+
+    /** @param process where the console's queries arrive. Without it, they arrive at the gateway's Vert.x */
+    private Future<?> deploy(Clock clock, Telemetry telemetry, Settings settings, Optional<Vertx> process) {
         FixOptions options = FixOptions.from(settings);
         Future<?> ready = own.isPresent()
                 ? own.get().deployWithoutPorts(clock, telemetry, settings, folder(settings))
@@ -78,7 +85,13 @@ public final class FixGroup implements Group {
                     GatewayParts parts = gateway.get();
                     FixService market = new MarketService(parts, telemetry);
                     FixAcceptor acceptor = new FixAcceptor(parts, options, List.of(market), clock, telemetry);
-                    stop = () -> onGateway(acceptor::stop);
+                    Runnable unregister = FixSurvey.register(
+                            process.orElse(parts.context().owner()),
+                            query -> onGateway(() -> Future.succeededFuture(acceptor.answer(query))));
+                    stop = () -> {
+                        unregister.run();
+                        return onGateway(acceptor::stop);
+                    };
                     Future<?> checked = acceptor.checkStore();
                     telemetry.health().live("fix", () -> liveness);
                     if (own.isPresent()) {

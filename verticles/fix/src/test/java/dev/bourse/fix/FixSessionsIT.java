@@ -58,6 +58,33 @@ class FixSessionsIT {
     }
 
     @Test
+    void anOperatorSeesASessionWithItsNumbersAndLogsItOut() throws IOException {
+        try (FixWire client = new FixWire(buyer, new SessionID("FIX.4.4", "DESK7", "BOURSE"))) {
+            client.logOn(venue.port(), "");
+            client.send(buy("a")).expect("35=8|34=2|11=a");
+
+            JsonObject session = listedSessions().getFirst();
+            assertThat(session.getMap())
+                    .containsEntry("key", buyer.key())
+                    .containsEntry("senderCompId", "DESK7")
+                    .containsEntry("state", "active")
+                    .containsEntry("nextSent", 3)
+                    .containsEntry("nextReceived", 3);
+
+            venue.operate("DELETE", "/v1/fixSessions/" + session.getString("id"), new JsonObject());
+            client.expect("35=5|58=An operator has logged the session out");
+            assertThat(listedSessions()).isEmpty();
+        }
+    }
+
+    private List<JsonObject> listedSessions() {
+        return venue.operate("GET", "/v1/fixSessions?limit=1000", new JsonObject()).getJsonArray("sessions").stream()
+                .map(JsonObject.class::cast)
+                .filter(session -> session.getString("user").equals(buyer.user()))
+                .toList();
+    }
+
+    @Test
     void aMessageWhoseTimeIsThreeMinutesOffIsRejectedAndEndsTheSession() throws IOException {
         wire.logOn(venue.port(), "");
 

@@ -317,7 +317,7 @@ public final class GatewayServer extends VerticleBase {
                 new FirmsFeature(gateway, identity),
                 new MarketFeature(gateway, redis, trades),
                 routing,
-                new ConsoleFeature(gateway, redis, survey));
+                new ConsoleFeature(gateway, redis, survey, stores.proposals()));
         Calls calls = new Calls(
                         gateway.exchange(),
                         contract,

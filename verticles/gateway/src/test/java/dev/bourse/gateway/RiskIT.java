@@ -219,6 +219,43 @@ class RiskIT {
         assertThat(set.getInteger("orders")).isPositive();
         Answer none = gateway.call("PUT", "/v1/market/capacities", operator, new JsonObject("{\"orders\":0}"));
         assertThat(none.field()).isEqualTo("orders");
+
+        JsonObject before = read("/v1/market/capacities");
+        expect(201, place(ann, order("buy", "1.00", "1")));
+        JsonObject after = read("/v1/market/capacities");
+        assertThat(after.getInteger("ordersPerAccount")).isEqualTo(5_000);
+        assertThat(after.getJsonObject("used").getInteger("orders"))
+                .isEqualTo(before.getJsonObject("used").getInteger("orders") + 1);
+    }
+
+    @Test
+    void theOverviewCountsAKillSwitchAndSumsTheDepositsThatWait() {
+        int account = gateway.call("GET", "/v1/account", ann, null).json().getInteger("account");
+        for (String reference : List.of("first", "second")) {
+            JsonObject deposit = JsonObject.of("asset", "USD", "amount", "70000", "reference", reference);
+            gateway.call("POST", "/v1/deposits/requests", ann, deposit);
+        }
+        set("/v1/accounts/" + account + "/killSwitch", "{\"engaged\":true}");
+
+        JsonObject overview = read("/v1/overview");
+
+        assertThat(overview.getJsonObject("accounts").getInteger("killed")).isEqualTo(1);
+        assertThat(overview.getJsonArray("transfers").getJsonObject(0).getMap())
+                .containsEntry("type", "deposit")
+                .containsEntry("status", "requested")
+                .containsEntry("count", 2)
+                .hasEntrySatisfying("amount", sum -> assertThat((String) sum).startsWith("140000."));
+        assertThat(read("/v1/restrictedAccounts")
+                        .getJsonArray("accounts")
+                        .getJsonObject(0)
+                        .getMap())
+                .containsEntry("account", account)
+                .containsEntry("killed", true);
+        set("/v1/accounts/" + account + "/killSwitch", "{\"engaged\":false}");
+    }
+
+    private JsonObject read(String path) {
+        return expect(200, gateway.call("GET", path, operator, null)).json();
     }
 
     @Test

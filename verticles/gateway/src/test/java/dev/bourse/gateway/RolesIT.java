@@ -96,7 +96,8 @@ class RolesIT {
                 gateway.call(made, gateway.user(operator, name, "operator"));
                 bySocket(made, gateway.logIn(name, TestGateway.PASSWORD));
                 logged.put(made.operation(), logged(auditor, name, made.operation()));
-                boolean monitoring = made.method().equals("GET") && made.path().startsWith("/v1/system");
+                boolean monitoring =
+                        made.method().equals("GET") && made.path().matches("/v1/(system|overview|routing/book).*");
                 expected.put(made.operation(), monitoring ? List.of() : List.of(name, name));
             }
         }

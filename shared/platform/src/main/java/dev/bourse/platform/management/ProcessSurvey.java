@@ -2,6 +2,7 @@ package dev.bourse.platform.management;
 
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
+import dev.bourse.platform.survey.FixSessionReport;
 import dev.bourse.platform.survey.SurveyQuery;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -78,6 +79,15 @@ public final class ProcessSurvey {
                 .compose(this::collect)
                 .compose(all -> context.executeBlocking(
                         () -> all.stream().map(json -> json.mapTo(answer)).toList(), false));
+    }
+
+    /** Returns the FIX sessions of all processes. A sandbox has no responder, and its FIX group shares this Vert.x. */
+    public Future<List<FixSessionReport>> fixSessions(SurveyQuery.FixSessions query) {
+        Future<List<FixSessionReport.OfProcess>> reports = ownProcess.isEmpty() && queries.isEmpty()
+                ? FixSurvey.ask(context.owner(), query).map(List::of)
+                : ask(query, FixSessionReport.OfProcess.class);
+        return reports.map(
+                all -> all.stream().flatMap(each -> each.sessions().stream()).toList());
     }
 
     private Future<List<JsonObject>> collect(SurveyMessage query) {

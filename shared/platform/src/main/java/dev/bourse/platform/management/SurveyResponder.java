@@ -81,9 +81,12 @@ public final class SurveyResponder {
 
     private Future<SurveyMessage> answer(SurveyMessage message) {
         return vertx.executeBlocking(message::query, false)
-                .compose(query -> analysisFor(query)
-                        .compose(
-                                cluster -> vertx.executeBlocking(() -> message.answer(answer(query, cluster)), false)));
+                .compose(query -> query instanceof SurveyQuery.FixSessions sessions
+                        ? FixSurvey.ask(vertx, sessions)
+                                .compose(found -> vertx.executeBlocking(() -> message.answer(found), false))
+                        : analysisFor(query)
+                                .compose(cluster ->
+                                        vertx.executeBlocking(() -> message.answer(answer(query, cluster)), false)));
     }
 
     private Future<Optional<ProcessReport.Analysis>> analysisFor(SurveyQuery query) {
@@ -110,6 +113,7 @@ public final class SurveyResponder {
                                 .filter(breach -> process.equals(self.name())
                                         && breach.late().time() == time)
                                 .toList());
+            case SurveyQuery.FixSessions sessions -> throw new IllegalStateException("FIX answers " + sessions);
             case SurveyQuery.Kill(String run) -> new SurveyQuery.Kill.Answer(kill(run));
         };
     }

@@ -27,6 +27,13 @@ public sealed interface SurveyQuery {
     /** Asks for a {@link Breaches.Answer} with one breach and its traffic. */
     record Traffic(String process, long time) implements SurveyQuery {}
 
+    /**
+     * Asks for a {@link FixSessionReport.OfProcess} with the first sessions whose id is above {@code after}.
+     *
+     * @param logOut asks only for the session with the very next id, and logs it out
+     */
+    record FixSessions(long after, int limit, boolean logOut) implements SurveyQuery {}
+
     /** Ends one run of a process, if its own settings allow that. A restarted process is another run. */
     record Kill(String run) implements SurveyQuery {
         /** Whether this process ends. */

@@ -4,11 +4,14 @@ import dev.bourse.fix.store.ExchangeLink;
 import dev.bourse.fix.store.SessionClaims;
 import dev.bourse.fix.store.SessionLog;
 import dev.bourse.gateway.GatewayParts;
+import dev.bourse.platform.survey.FixSessionReport;
+import dev.bourse.platform.survey.SurveyQuery;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -55,6 +58,21 @@ public final class FixAcceptor {
         return host.gateway()
                 .admission()
                 .listen(vertx, "fix.port", host.options().address(), this::accept);
+    }
+
+    /** Answers the console's query about the clients that are logged on. */
+    public List<FixSessionReport> answer(SurveyQuery.FixSessions query) {
+        List<FixSession> found = logons.sessions().stream()
+                .filter(session -> !session.hasEnded())
+                .filter(session -> query.logOut() ? session.id() == query.after() + 1 : session.id() > query.after())
+                .sorted(Comparator.comparingInt(FixSession::id))
+                .limit(query.limit())
+                .toList();
+        List<FixSessionReport> reports = found.stream().map(FixSession::report).toList();
+        if (query.logOut()) {
+            found.forEach(session -> session.logOut("An operator has logged the session out"));
+        }
+        return reports;
     }
 
     /** Logs all clients out, and completes when their sessions are stored. */

@@ -8,6 +8,7 @@ import dev.bourse.fix.store.SessionClaim;
 import dev.bourse.fix.store.SessionPosition;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.survey.FixSessionReport;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,7 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
     private final SessionEngine engine;
     private final OrderMessages messages;
     private final boolean micros;
+    private final long logonMicros;
     private long checkpointMillis;
     private boolean lacksUnconfirmed;
     private boolean caughtUp;
@@ -59,6 +61,7 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
         outbox = new SessionOutbox(connection.socket, host.gateway().context(), durable, frames, host.clock());
         engine = new SessionEngine(logon.id(), journal, this, host.clock(), logon.hasNextExpected());
         checkpointMillis = host.clock().monotonicMillis();
+        logonMicros = host.clock().micros();
     }
 
     /** Completes when the session can {@link #start}. */
@@ -243,6 +246,28 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
             durable.end();
             connection.abortAfter(LINGER_MILLIS);
         }
+    }
+
+    int id() {
+        return durable.stored().session();
+    }
+
+    /** The id of QuickFIX/J names the parties as Bourse sends them, so the client's are the other way round. */
+    FixSessionReport report() {
+        return new FixSessionReport(
+                id(),
+                principal.user(),
+                logon.key(),
+                logon.id().getBeginString(),
+                logon.id().getTargetCompID(),
+                logon.id().getSenderCompID(),
+                logon.dropCopy(),
+                connection.address.toString(),
+                logonMicros,
+                !isWritable() ? "slow" : caughtUp ? "active" : "catching-up",
+                journal.getNextSenderMsgSeqNum(),
+                journal.getNextTargetMsgSeqNum(),
+                outbox.bytes());
     }
 
     boolean hasEnded() {

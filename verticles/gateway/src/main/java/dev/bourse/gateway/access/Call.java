@@ -68,6 +68,10 @@ public enum Call {
     CONFIGURATION_HISTORY("configurationHistory", READ, OPERATOR, AUDITOR),
     CHANGE_CONFIGURATION("changeConfiguration", OPERATE, OPERATOR),
 
+    OVERVIEW("overview", READ, OPERATOR, AUDITOR),
+    RESTRICTED_ACCOUNTS("restrictedAccounts", READ, OPERATOR, AUDITOR),
+    FIX_SESSIONS("fixSessions", READ, OPERATOR, AUDITOR),
+    LOG_OUT_FIX_SESSION("logOutFixSession", OPERATE, OPERATOR),
     SYSTEM("system", READ, OPERATOR, AUDITOR),
     QUEUES("queues", READ, OPERATOR, AUDITOR),
     LATENCY("latency", READ, TRADER, OPERATOR, AUDITOR),
@@ -95,9 +99,9 @@ public enum Call {
     CHANGE_PARENT("changeParentOrder", TRADE, TRADER),
     CANCEL_PARENT("cancelParentOrder", TRADE, TRADER),
     CANCEL_PARENTS("cancelParentOrders", TRADE, TRADER),
-    PARENT("parentOrder", READ, TRADER, AUDITOR),
-    PARENTS("parentOrders", READ, TRADER, AUDITOR),
-    DECISIONS("routingDecisions", READ, TRADER, AUDITOR),
+    PARENT("parentOrder", READ, TRADER, OPERATOR, AUDITOR),
+    PARENTS("parentOrders", READ, TRADER, OPERATOR, AUDITOR),
+    DECISIONS("routingDecisions", READ, TRADER, OPERATOR, AUDITOR),
 
     OPEN_ACCOUNT("openAccount", TRADE, TRADER),
     SEND_DOCUMENT("sendDocument", CREDENTIALS, TRADER),
@@ -150,6 +154,7 @@ public enum Call {
 
     MARKET("market", READ, PUBLIC, TRADER, OPERATOR, AUDITOR),
     HALT_MARKET("haltMarket", OPERATE, OPERATOR),
+    CAPACITIES("capacities", READ, OPERATOR, AUDITOR),
     SET_CAPACITIES("setCapacities", OPERATE, OPERATOR),
     RULES("rules", READ, PUBLIC, TRADER, OPERATOR, AUDITOR),
     SET_LIMITS("setLimits", OPERATE, OPERATOR),

@@ -71,8 +71,16 @@ public final class Audit {
             EnumSet.of(Call.PREFERENCES, Call.PREFERENCE, Call.SAVE_PREFERENCE, Call.DELETE_PREFERENCE);
 
     /** A console repeats these calls each second. They read no data of users. */
-    private static final Set<Call> MONITORING =
-            EnumSet.of(Call.SYSTEM, Call.QUEUES, Call.LATENCY, Call.BURSTS, Call.BREACHES, Call.BREACH, Call.KILLS);
+    private static final Set<Call> MONITORING = EnumSet.of(
+            Call.OVERVIEW,
+            Call.GLOBAL_BOOK,
+            Call.SYSTEM,
+            Call.QUEUES,
+            Call.LATENCY,
+            Call.BURSTS,
+            Call.BREACHES,
+            Call.BREACH,
+            Call.KILLS);
 
     /** Calls that are recorded if a member of a firm makes them. */
     private static final Set<Call> OF_FIRMS = EnumSet.of(

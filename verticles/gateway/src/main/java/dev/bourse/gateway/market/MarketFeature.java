@@ -26,6 +26,7 @@ public final class MarketFeature implements Feature {
     public void addTo(Calls calls) {
         new MarketCalls(gateway.exchange()).addTo(calls);
         new RuleCalls(gateway.exchange()).addTo(calls);
+        new CapacityCalls(gateway.exchange()).addTo(calls);
         new ActionCalls(gateway.exchange()).addTo(calls);
         new TradeCalls(gateway.exchange(), trades).addTo(calls);
         new InterruptionCalls(gateway.exchange()).addTo(calls);

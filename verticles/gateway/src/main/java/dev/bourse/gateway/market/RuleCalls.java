@@ -2,7 +2,6 @@ package dev.bourse.gateway.market;
 
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.risk.Bounds;
-import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
@@ -39,7 +38,6 @@ final class RuleCalls {
     void addTo(Calls calls) {
         calls.put(Call.MARKET, request -> exchange.caughtUp().map(caughtUp -> market()))
                 .put(Call.HALT_MARKET, this::haltMarket)
-                .put(Call.SET_CAPACITIES, this::setCapacities)
                 .put(Call.RULES, request -> exchange.caughtUp().map(caughtUp -> rules(request)))
                 .put(Call.SET_LIMITS, this::setLimits)
                 .put(Call.SET_BOUNDS, this::setBounds)
@@ -75,18 +73,6 @@ final class RuleCalls {
                 ? exchange.commands().resumeMarketImmediately()
                 : exchange.commands().haltMarket(halted);
         return exchange.change(command, RuleDocuments::halt);
-    }
-
-    private Future<Reply> setCapacities(Request request) {
-        Fields body = request.body().notEmpty();
-        return exchange.change(
-                exchange.commands().setCapacities(field -> capacity(body, field)), RuleDocuments::capacities);
-    }
-
-    /** The new capacity, 0 to keep the current one. */
-    private static int capacity(Fields body, String field) {
-        int max = field.equals("idSeconds") ? Capacities.MAX_ID_SECONDS : Integer.MAX_VALUE;
-        return body.has(field) ? (int) body.whole(field, 1, max) : 0;
     }
 
     private Reply rules(Request request) {

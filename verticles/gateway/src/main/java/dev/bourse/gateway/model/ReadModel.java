@@ -314,6 +314,11 @@ public final class ReadModel implements ExchangeModel {
         return history.order(id);
     }
 
+    /** The open orders of all accounts. */
+    public Collection<Order> openOrders() {
+        return Collections.unmodifiableCollection(history.open.values());
+    }
+
     /** The number of stored orders, open or ended. */
     public int orderCount() {
         return history.orderCount();

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** All open transfers, the newest of the others, and the amounts that need no approval. Not thread-safe. */
 public final class Transfers {
@@ -29,6 +30,9 @@ public final class Transfers {
 
     /** The ids of the transfers that are approved or sent. */
     private final TreeSet<Long> payments = new TreeSet<>();
+
+    /** The ids of the transfers that wait for an operator. */
+    private final TreeSet<Long> requests = new TreeSet<>();
 
     private final TreeMap<Integer, Long> approvalLimits = new TreeMap<>();
     private boolean marketFrozen;
@@ -88,6 +92,11 @@ public final class Transfers {
     /** The ids of the transfers that wait for the bank, oldest first. */
     public Collection<Long> payments() {
         return Collections.unmodifiableCollection(payments);
+    }
+
+    /** The transfers that wait for an operator or for the bank. */
+    public Stream<Transfer> open() {
+        return Stream.concat(requests.stream(), payments.stream()).map(this::get);
     }
 
     /** Returns true if the withdrawals of the whole market are frozen. */
@@ -200,6 +209,11 @@ public final class Transfers {
             payments.add(transfer.id());
         } else {
             payments.remove(transfer.id());
+        }
+        if (transfer.state == TransferState.REQUESTED) {
+            requests.add(transfer.id());
+        } else {
+            requests.remove(transfer.id());
         }
         if (transfer.isOpen()) {
             return;

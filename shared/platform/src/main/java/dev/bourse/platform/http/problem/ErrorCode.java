@@ -60,6 +60,7 @@ public enum ErrorCode {
     UNKNOWN_USER(404, "The user does not exist"),
     UNKNOWN_KEY(404, "The API key does not exist"),
     UNKNOWN_BREACH(404, "No running process keeps this breach"),
+    UNKNOWN_FIX_SESSION(404, "The FIX session is not logged on"),
     USER_EXISTS(409, "The name is taken"),
     SECOND_OPERATOR_NEEDED(403, "One operator may not do this alone. Propose the call to a second one"),
     UNKNOWN_PROPOSAL(404, "The proposal does not exist, or is older than 30 days"),
