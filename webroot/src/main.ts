@@ -7,9 +7,11 @@ import { preference } from './account/preferences.ts';
 import { registrationWanted, secondFactorWanted } from './account/sign-in-dialog.ts';
 import { watchAlerts } from './alerts/service.ts';
 import { byId } from './kit/dom.ts';
+import { during } from './kit/value.ts';
 import { PANELS } from './panels.ts';
 import { publish } from './shell/diagnostics.ts';
 import { mountLayouts, mountTools } from './shell/header.ts';
+import { mountInstrument } from './shell/instrument.ts';
 import { Keyboard } from './shell/keyboard.ts';
 import { followAddress } from './shell/main-symbol.ts';
 import { configuration, feed, loadServices } from './shell/services.ts';
@@ -57,6 +59,9 @@ async function start(): Promise<void> {
   const layouts = named === null ? showLayouts(workspace) : showPanels(workspace, named);
   const keyboard = new Keyboard(workspace, layouts);
   mountTools(byId('tools'), workspace, () => keyboard.showHelp());
+  if (!isOwnWindow) {
+    mountInstrument(byId('instrument'), () => workspace.open('watchlist', 'blue'));
+  }
 }
 
 function offeredPanels(): readonly PanelType[] {
@@ -73,6 +78,11 @@ function showLayouts(workspace: Workspace): Layouts {
   layouts.start(presetNamed(query.get('layout')));
   saved.replaced.on(() => layouts.reload());
   mountLayouts(byId('layouts'), layouts);
+  during(workspace.isNarrow, async (isNarrow, until) => {
+    if (isNarrow && configuration.value.trading) {
+      (await import('./phone/trade-bar.ts')).showTradeBar(byId('trade-bar'), workspace, until);
+    }
+  });
   return layouts;
 }
 

@@ -18,7 +18,7 @@ await withBourse([], async (session) => {
 
   const trader = await open(session);
   await trade(trader, session.url);
-  await (values.all ? everyPanel(trader, false) : tradersPictures(trader));
+  await (values.all ? everyPanel(trader, false) : tradersPictures(trader, session));
   await trader.close();
 
   const operator = await open(session);
@@ -51,12 +51,32 @@ async function trade(page: Page, url: string): Promise<void> {
   }
 }
 
-async function tradersPictures(page: Page): Promise<void> {
+async function tradersPictures(page: Page, session: Session): Promise<void> {
+  await phonePicture(page, session);
   await page.getByRole('tab', { name: 'Positions' }).click();
   await save(page, '../docs/pictures/trade.png');
   await layoutPicture(page, 'Order flow', 'order-flow');
   await choose(page, 'Appearance', 'Light');
   await layoutPicture(page, 'Watch', 'watch');
+}
+
+/** Three screens of the same user's phone, side by side. */
+async function phonePicture(trader: Page, { browser, url }: Session): Promise<void> {
+  const storageState = await trader.context().storageState();
+  const phone = await browser.newPage({ storageState, viewport: { width: 390, height: 780 }, colorScheme: 'dark' });
+  await phone.goto(url);
+  await choose(phone, 'Appearance', 'Comfortable');
+  const screens: string[] = [];
+  for (const control of ['[role=tab]:has-text("Watchlist")', '[role=tab]:has-text("Chart")', '#trade-bar .buy']) {
+    await phone.click(control);
+    await untilLoaded(phone);
+    await sleep(2_000);
+    screens.push(`<img src="data:image/png;base64,${(await phone.screenshot()).toString('base64')}">`);
+  }
+  await phone.goto('about:blank');
+  await phone.setContent(`<body style="margin: 0; display: flex; gap: 24px; width: max-content">${screens.join('')}`);
+  await phone.locator('body').screenshot({ path: '../docs/pictures/phone.png', omitBackground: true });
+  await phone.close();
 }
 
 async function layoutPicture(page: Page, layout: string, name: string): Promise<void> {

@@ -1,9 +1,30 @@
 import { html, type TemplateResult } from 'lit';
-import { isZero } from '../format/decimal.ts';
-import { formatDecimal } from '../format/number.ts';
+import type { Position } from '../../../clients/typescript/src/bourse.ts';
+import { abs, decimal, isZero, minus, text, times, trimmed } from '../format/decimal.ts';
+import { decimalsOf, formatDecimal, roundDecimal } from '../format/number.ts';
 
 /** A profit or a loss. Its sign says the same as its colour. */
 export function profit(amount: string): TemplateResult {
   const way = isZero(amount) ? '' : amount.startsWith('-') ? 'down' : 'up';
   return html`<span class=${way}>${way === 'up' ? '+' : ''}${formatDecimal(amount)}</span>`;
+}
+
+/** The profit of a position at a price, as the gateway computes it for the last one: the value minus the cost. */
+export function openProfit(
+  { quantity, cost, unrealisedProfit }: Pick<Position, 'quantity' | 'cost' | 'unrealisedProfit'>,
+  price: string | undefined,
+): string {
+  return price === undefined
+    ? unrealisedProfit
+    : roundDecimal(text(minus(times(decimal(quantity), decimal(price)), decimal(cost))), decimalsOf(cost));
+}
+
+/** `Long 100` or `Short 100`. */
+export function positionText({ quantity }: Pick<Position, 'quantity'>): string {
+  return `${quantity.startsWith('-') ? 'Short' : 'Long'} ${formatDecimal(text(abs(decimal(quantity))))}`;
+}
+
+/** The average price with the decimals of a price, and up to two more. */
+export function averageText({ averagePrice }: Pick<Position, 'averagePrice'>, decimals: number): string | undefined {
+  return averagePrice && formatDecimal(text(trimmed(decimal(roundDecimal(averagePrice, decimals + 2)), decimals)));
 }

@@ -1,14 +1,20 @@
 import { html, nothing, render } from 'lit';
 import { Problem } from '../../../clients/typescript/src/bourse.ts';
-import { decimalsOf, formatDecimal, formatPercent, roundDecimal, wayOf, withoutPadding } from '../format/number.ts';
+import {
+  decimalsOf,
+  formatDecimal,
+  formatPercent,
+  formatPlain,
+  roundDecimal,
+  wayOf,
+  withoutPadding,
+} from '../format/number.ts';
 import { formatMinute } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
 import { make } from '../kit/dom.ts';
-import { closeOn, inTurn, poll } from '../kit/schedule.ts';
-import { markets } from '../market/markets.ts';
-import { decimalText } from '../market/scaled.ts';
+import { inTurn, poll } from '../kit/schedule.ts';
 import { fetchState, type InstrumentState } from '../rest.ts';
-import { companies, configuration, showFeedStatus } from '../shell/services.ts';
+import { companies, showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import './details.css';
 
@@ -17,50 +23,29 @@ const FINE_DECIMALS = 2;
 
 type Fact = readonly [name: string, value: unknown];
 
-/** The state of one instrument in the analysis. The last price is that of the exchange, if it is listed there. */
+/** The state of one instrument in the analysis. Its price is in the header of the page. */
 export function mount(panel: Panel): void {
-  const head = make('div', 'details-head');
   const body = make('div', 'scroll stack padded details-sections');
   Object.assign(body, { tabIndex: 0, role: 'group', ariaLabel: 'Figures' });
-  panel.root.append(head, body);
+  panel.root.append(body);
   panel.whileShowing((symbol, until) => {
     let state: InstrumentState = { symbol };
-    const showHead = inTurn(() => until.aborted || render(headline(state), head));
     const showBody = inTurn(() => until.aborted || render(sections(state), body));
     const showEmpty = (): void => panel.status('empty', `${symbol} has not traded yet.`);
     const load = async (): Promise<void> => {
       state = await fetchState(symbol, until);
       showBody();
-      showHead();
       return state.session?.last === undefined && Object.keys(state.quote ?? {}).length === 0
         ? showEmpty()
         : panel.status('ready');
     };
     render(nothing, body);
-    showHead();
     panel.status('loading');
     showFeedStatus(panel, until);
     poll(INTERVAL, load, until, (error) =>
       error instanceof Problem && error.status === 404 ? showEmpty() : panel.status('stale'),
     );
-    if (configuration.value.orderBooks) {
-      closeOn(
-        until,
-        markets.watch(symbol, (_, trades) => trades.length > 0 && showHead()),
-      );
-    }
   });
-}
-
-function headline({ symbol, session }: InstrumentState): unknown {
-  const company = companies.value.get(symbol);
-  const market = markets.get(symbol);
-  const last = market?.last === undefined ? session?.last : decimalText(market.last, market.scale.price);
-  return html`<h2 data-testid="details-symbol">${symbol}</h2>
-    <span class="gap"></span>
-    <strong class="number" data-testid="details-last">${last && exact(last)}</strong
-    >${percent(distance(last, session?.previousClose ?? session?.open))}
-    ${company && html`<p class="quiet">${company.name} · ${company.sector}</p>`}`;
 }
 
 function sections(state: InstrumentState): unknown {
@@ -74,11 +59,12 @@ function sections(state: InstrumentState): unknown {
       exactly('Low', session.low),
       ['VWAP', session.vwap && fine(session.vwap, state)],
       exactly('Volume', session.volume),
-      ['Trades', session.trades?.toLocaleString('en-US')],
+      ['Trades', session.trades && formatPlain(session.trades, 0)],
       ['Since', session.start && formatMinute(session.start)],
       ['Index', percent(index?.return)],
       ['Against the index', percent(index?.relative)],
     ]),
+    section('Company', [['Sector', companies.value.get(state.symbol)?.sector]]),
     section('Quote', [
       exactly('Bid', quote.bid),
       exactly('Ask', quote.ask),
@@ -114,7 +100,7 @@ function section(title: string, facts: readonly Fact[]): unknown {
   return known.length === 0
     ? nothing
     : html`<div>
-        <h3 class="caption">${title}</h3>
+        <h2 class="caption">${title}</h2>
         <dl class="facts">${known}</dl>
       </div>`;
 }

@@ -5,6 +5,7 @@ import { get } from '../console/calls.ts';
 import { attempt, openForm, type Form } from '../console/form.ts';
 import { badge, facts } from '../console/parts.ts';
 import { filled, type Values } from '../console/values.ts';
+import { formatPlain } from '../format/number.ts';
 import { fieldDate } from '../format/time.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { poll } from '../kit/schedule.ts';
@@ -137,7 +138,7 @@ async function sendDocuments({ legalName, type, country, expires }: Values, data
       check(
         file.size > 0 && file.size <= MOST_BYTES,
         name,
-        `The file has ${file.size.toLocaleString('en')} bytes. Allowed is 1 byte to 2 MB.`,
+        `The file has ${formatPlain(file.size, 0)} bytes. Allowed is 1 byte to 2 MB.`,
       );
       uploads.push({ ...description, ...(await readDocument(file)) });
     }

@@ -35,7 +35,7 @@ export class Keyboard {
     void openDialog(
       'Keys and notices',
       () =>
-        html` <p tabindex="-1" autofocus>Change is measured from the previous close. All times are UTC.</p>
+        html` <p tabindex="-1" autofocus>Change is measured from the previous close. Times are those of your zone.</p>
           ${[...sections].map(
             ([title, keys]) =>
               html`<h3 class="caption">${title}</h3>

@@ -2,7 +2,9 @@ import { html, nothing, render } from 'lit';
 import { systemClock } from '../../../clients/typescript/src/bourse.ts';
 import type { FeedStatus } from '../connection/feed.ts';
 import type { Cause } from '../connection/health.ts';
+import { formatPlain } from '../format/number.ts';
 import { formatClock, formatZone } from '../format/time.ts';
+import { openDialog } from '../kit/dialog.ts';
 import { configuration, feed } from './services.ts';
 
 const PHASES = {
@@ -22,34 +24,45 @@ const CAUSES: Record<Cause, string> = {
   silence: 'The server does not answer.',
 };
 
-/** The line at the bottom: the connection, notices and the time of the server. */
+/** The line at the bottom: the connection, notices, a place for the summary, and the time of the server. */
 export function mountStatus(root: HTMLElement): void {
   let status: FeedStatus;
-  let sample = { frames: 0, bytes: 0, at: systemClock.now() };
-  let rate = '';
-  feed.status((next) => render(line((status = next), rate), root));
-  setInterval(() => {
-    const { frames, bytes } = feed.link.counters;
-    const at = systemClock.now();
-    const millis = at - sample.at;
-    rate = `${Math.round(((frames - sample.frames) * 1_000) / millis)} updates/s · ${((bytes - sample.bytes) / millis).toFixed(1)} kB/s`;
-    sample = { frames, bytes, at };
-    render(line(status, rate), root);
-  }, 1_000);
+  feed.status((next) => render(line((status = next)), root));
+  setInterval(() => render(line(status), root), 1_000);
 }
 
-function line({ phase, cause, refusal }: FeedStatus, rate: string): unknown {
+function line({ phase, cause, refusal }: FeedStatus): unknown {
   const [label, tone] = PHASES[phase];
-  return html`<span class="status-phase ${tone}" role="status" data-testid="connection">${label}</span>
-    <span class="warn" role="alert" data-testid="banner">${CAUSES[cause] || refusal}</span>
+  return html`<button type="button" class="button ghost" title="Details of the connection" @click=${showDetails}>
+      <span class="status-phase ${tone}" role="status" data-testid="connection">${label}</span>
+    </button>
+    <span class="warn" role="alert" data-testid="banner">${CAUSES[cause] || (refusal ?? nothing)}</span>
     ${phase === 'lost' ? retry() : nothing}
-    <b class="warn" data-testid="notice">${configuration.value.notice}</b>
-    <span class="gap"></span>
-    <span class="status-rate number">${rate}</span>
+    <b class="warn" data-testid="notice">${configuration.value.notice ?? nothing}</b>
+    <div id="summary" data-testid="summary"></div>
     <span class="number" data-testid="clock"
       >${feed.time > 0 ? `${formatClock(feed.time)} ${formatZone(feed.time)}` : ''}</span
     >
     <a class="button ghost" href="./docs/" data-testid="docs">API</a>`;
+}
+
+/** Figures for those who look for a fault, as averages since the page was opened. */
+function showDetails(): void {
+  const { frames, bytes, connections, skipped, gaps } = feed.link.counters;
+  const seconds = performance.now() / 1_000;
+  const facts = {
+    Updates: `${formatPlain(frames / seconds, 1)} per second`,
+    Data: `${formatPlain(bytes / seconds / 1_000, 1)} kB/s`,
+    'Updates left out for a slow page': formatPlain(skipped, 0),
+    'Updates lost': formatPlain(gaps, 0),
+    Connections: formatPlain(connections, 0),
+  };
+  const entries = Object.entries(facts).map(
+    ([name, value]) =>
+      html`<dt>${name}</dt>
+        <dd>${value}</dd>`,
+  );
+  void openDialog('The connection since the page was opened', () => html`<dl class="facts">${entries}</dl>`);
 }
 
 function retry(): unknown {

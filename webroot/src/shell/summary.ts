@@ -1,5 +1,5 @@
 import { html, nothing, render } from 'lit';
-import { formatPercent, formatScaled, wayOf } from '../format/number.ts';
+import { formatPercent, formatPlain, formatScaled, wayOf } from '../format/number.ts';
 import type { Summary } from '../frame/wire.ts';
 import { inTurn } from '../kit/schedule.ts';
 import { mainGroup } from '../workspace/links.ts';
@@ -7,7 +7,7 @@ import { configuration, feed } from './services.ts';
 
 const SIMULATED = 'This exchange is a simulation on a real matching engine. No real money is involved.';
 
-/** The market at a glance, in the header. */
+/** The market at a glance, in the line at the bottom. */
 export function mountSummary(root: HTMLElement): void {
   let newest: Partial<Summary> = {};
   render(figures(newest), root);
@@ -20,16 +20,10 @@ export function mountSummary(root: HTMLElement): void {
 }
 
 function figures({ tradesPerSecond, index, best, worst }: Partial<Summary>): unknown {
-  const simulated = html`<p class="summary-figure" title=${SIMULATED}>
-    <small>Exchange</small><b class="warn">Simulated</b>
-  </p>`;
-  return html`${configuration.value.simulated ? simulated : nothing}
-    <p class="summary-figure">
-      <small>Trades/s</small><span class="number">${tradesPerSecond?.toLocaleString('en-US') ?? '–'}</span>
-    </p>
+  return html`${configuration.value.simulated ? html`<b class="warn" title=${SIMULATED}>Simulated market</b>` : nothing}
+    <p class="summary-figure rate">Trades/s <span class="number">${formatPlain(tradesPerSecond, 0)}</span></p>
     <p class="summary-figure wide">
-      <small>Index</small
-      ><span class="number">${index ? html`${formatScaled(index.level, 2)} ${change(index)}` : '–'}</span>
+      Index <span class="number">${index ? html`${formatScaled(index.level, 2)} ${change(index)}` : '–'}</span>
     </p>
     ${mover('Best', best)} ${mover('Worst', worst)}`;
 }
@@ -40,7 +34,7 @@ function mover(label: string, stock: Summary['best']): unknown {
     class="summary-figure wide"
     @click=${() => stock && mainGroup.send({ symbol: stock.symbol })}
   >
-    <small>${label}</small><span>${stock ? html`${stock.symbol} ${change(stock)}` : '–'}</span>
+    ${label} <span>${stock ? html`${stock.symbol} ${change(stock)}` : '–'}</span>
   </button>`;
 }
 

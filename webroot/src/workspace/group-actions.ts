@@ -7,6 +7,7 @@ import { onNextFrame } from '../kit/schedule.ts';
 import { moveCommands, panelCommands } from './commands.ts';
 import { LINKS, type LinkColour } from './layout.ts';
 import type { OpenPanel } from './open-panel.ts';
+import { isOwnWindow } from './own-window.ts';
 import type { Workspace } from './workspace.ts';
 
 const LINK_NAMES: Record<LinkColour, string> = {
@@ -47,6 +48,7 @@ function actions(workspace: Workspace, group: DockviewGroupPanel, panel: OpenPan
   ];
 }
 
+/** It names the instrument unless the header of the page does. */
 function linkButton({ link, symbol }: OpenPanel): unknown {
   const showMenu = (event: Event): void =>
     openMenu(event, {
@@ -61,10 +63,12 @@ function linkButton({ link, symbol }: OpenPanel): unknown {
     type="button"
     class="button ghost dock-link"
     title="Link: ${name}"
+    aria-label="Link: ${name}, ${symbol.value}"
     aria-haspopup="menu"
     data-testid="link"
     @click=${showMenu}
   >
-    <span>${symbol.value}</span><i data-link=${link.value}>${link.value === 'none' ? '–' : name[0]}</i>
+    <span>${link.value === 'blue' && !isOwnWindow ? '' : symbol.value}</span
+    ><i data-link=${link.value}>${link.value === 'none' ? '–' : name[0]}</i>
   </button>`;
 }

@@ -1,6 +1,6 @@
 import { Value } from '../kit/value.ts';
 import { flatten, split, type Layout } from './layout.ts';
-import { PRESETS } from './presets.ts';
+import { NARROW_PRESETS, PRESETS } from './presets.ts';
 import type { Workspace } from './workspace.ts';
 
 /** A user's layouts by name, with changed presets. A narrow screen has its own arrangement of each. */
@@ -87,7 +87,8 @@ export class Layouts {
     const saved = this.saved.value;
     const preset = PRESETS[name] ?? split(1);
     this.screen = this.workspace.isNarrow.value ? 'narrow' : 'wide';
-    const fitted = (layout: Layout): Layout => (this.screen === 'narrow' ? flatten(layout) : layout);
+    const fitted = (layout: Layout): Layout =>
+      this.screen === 'narrow' ? (NARROW_PRESETS[name] ?? flatten(layout)) : layout;
     try {
       this.workspace.show(saved[this.screen]?.[name] ?? fitted(saved.wide?.[name] ?? preset));
     } catch (error) {

@@ -1,5 +1,14 @@
 import { split, tabs, type Layout } from './layout.ts';
 
+/** On a low screen the ticket needs the whole height. */
+const TICKET =
+  globalThis.innerHeight < 800 ? tabs(20, 'ticket', 'trades') : split(20, tabs(66, 'ticket'), tabs(34, 'trades'));
+
+/** What a narrow screen shows in place of all panels of a preset. */
+export const NARROW_PRESETS: Readonly<Record<string, Layout>> = {
+  Trade: split(1, tabs(1, 'watchlist', 'chart', 'book', 'ticket', 'positions', 'orders')),
+};
+
 export const PRESETS: Readonly<Record<string, Layout>> = {
   Watch: split(
     1,
@@ -15,7 +24,7 @@ export const PRESETS: Readonly<Record<string, Layout>> = {
       split(66, tabs(68, 'chart', 'heatmap', 'depth'), tabs(32, 'book', 'ladder')),
       tabs(34, 'orders', 'positions', 'fills', 'balances', 'signals', 'alerts', 'reports'),
     ),
-    split(20, tabs(66, 'ticket'), tabs(34, 'trades')),
+    TICKET,
   ),
   'Order flow': split(
     1,
