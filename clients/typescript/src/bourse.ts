@@ -37,6 +37,7 @@ export { BACKOFF, pauseBefore, systemClock, type Clock } from './clock.ts';
 export type { EventStream, EventStreamListener } from './event-stream.ts';
 export { LiveBook } from './live-book.ts';
 export type { MarketStream, MarketStreamListener, Wanted } from './market-stream.ts';
+export type { PreferenceChange, Versioned } from './preferences.ts';
 export { pathOf, Problem, type CallOptions, type Query } from './request.ts';
 export type { AskCode } from './second-factor.ts';
 export { randomId } from './signature.ts';

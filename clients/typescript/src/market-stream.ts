@@ -7,6 +7,8 @@ import type { BookMessage, Trade } from './types.ts';
 export interface Wanted {
   readonly symbol: string;
   readonly depth?: number;
+  /** False leaves out the trades. */
+  readonly trades?: boolean;
 }
 
 export interface MarketStreamListener {
@@ -211,7 +213,9 @@ export class MarketStream {
   }
 }
 
-function channelsOf({ symbol, depth }: Wanted): readonly Message[] {
-  const trades = { channel: 'trades', symbol };
-  return depth === undefined ? [trades] : [{ channel: 'book', symbol, depth }, trades];
+function channelsOf({ symbol, depth, trades = true }: Wanted): readonly Message[] {
+  return [
+    ...(depth === undefined ? [] : [{ channel: 'book', symbol, depth }]),
+    ...(trades ? [{ channel: 'trades', symbol }] : []),
+  ];
 }

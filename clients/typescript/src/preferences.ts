@@ -1,6 +1,21 @@
 import type { Caller } from './request.ts';
+import { randomId } from './signature.ts';
+import type { Schema } from './types.ts';
 
-/** The named JSON documents of the signed-in user, such as layouts. The last write of a name wins. */
+/** A change of one item of a document. The path has names of members, and ids of the elements of arrays. */
+export interface PreferenceChange {
+  readonly operation: Schema<'PreferenceChange'>['operation'];
+  readonly path: readonly string[];
+  readonly content?: unknown;
+}
+
+/** A document with its version. Both are undefined if the user has none. */
+export interface Versioned<T> {
+  readonly document: T | undefined;
+  readonly version: string | undefined;
+}
+
+/** The named JSON documents of the signed-in user, such as layouts. */
 export class Preferences {
   private readonly caller: Caller;
 
@@ -12,12 +27,27 @@ export class Preferences {
     return (await this.caller.call('GET', '/v1/preferences')).names;
   }
 
-  /** Returns a document, or undefined if there is none. The server does not check its form. */
-  async get<T = unknown>(name: string): Promise<T | undefined> {
-    const { content } = await this.caller.call('GET', pathOfName(name));
-    return content === undefined ? undefined : (JSON.parse(content) as T);
+  /** The version of each document by its name. One call tells which of them others have changed. */
+  async versions(): Promise<Readonly<Record<string, string>>> {
+    return (await this.caller.call('GET', '/v1/preferences')).versions;
   }
 
+  /** Returns a document, or undefined if there is none. The server does not check its form. */
+  async get<T = unknown>(name: string): Promise<T | undefined> {
+    return (await this.getVersioned<T>(name)).document;
+  }
+
+  async getVersioned<T = unknown>(name: string): Promise<Versioned<T>> {
+    return versioned(await this.caller.call('GET', pathOfName(name)));
+  }
+
+  /** Changes up to 100 items and leaves the others. Changes with the same id are applied once. */
+  async merge<T = unknown>(name: string, changes: readonly PreferenceChange[], id = randomId()): Promise<Versioned<T>> {
+    const body = { id, changes: changes.map((change) => ({ ...change, content: JSON.stringify(change.content) })) };
+    return versioned(await this.caller.call('POST', pathOfName(name), body, { repeatable: true }));
+  }
+
+  /** Replaces the whole document, with all that others have changed. */
   async put(name: string, document: unknown): Promise<void> {
     await this.caller.call('PUT', pathOfName(name), { content: JSON.stringify(document) }, { repeatable: true });
   }
@@ -29,4 +59,8 @@ export class Preferences {
 
 function pathOfName(name: string): `/v1/preferences/${string}` {
   return `/v1/preferences/${encodeURIComponent(name)}`;
+}
+
+function versioned<T>({ content, version }: Schema<'Preference'>): Versioned<T> {
+  return { document: content === undefined ? undefined : (JSON.parse(content) as T), version };
 }

@@ -45,6 +45,16 @@ export class Session {
     return this.tokens?.user ?? '';
   }
 
+  /** The name that the user signs in with. It differs from `user` for a demo account that has got a name. */
+  get displayName(): string {
+    return this.tokens?.signInName ?? this.user;
+  }
+
+  /** Whether this is a demo account without a password, which is lost with its session. */
+  get isUnnamedDemo(): boolean {
+    return this.tokens?.demo === true && this.tokens.signInName === undefined;
+  }
+
   get role(): Role | undefined {
     return this.tokens?.role;
   }
@@ -82,6 +92,17 @@ export class Session {
   /** Creates a demo account with play money and signs in. */
   async signInAsDemo(): Promise<void> {
     this.begin((await this.send('POST', '/v1/demo')) as Tokens);
+  }
+
+  /** Gives the demo account a name and a password. The session goes on. */
+  async nameDemo(user: string, password: string): Promise<void> {
+    const { epoch } = this;
+    await this.send('PUT', '/v1/demo', { user, password }, await this.token());
+    // Tokens that are being renewed must be taken first, since their predecessor is used up.
+    await this.renewing?.catch(() => undefined);
+    if (epoch === this.epoch && this.tokens !== undefined) {
+      this.tokens = { ...this.tokens, signInName: user };
+    }
   }
 
   /** Continues the session in the cookie. Returns false if the user has signed in or out in the meantime. */

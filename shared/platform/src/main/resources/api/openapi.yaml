@@ -104,7 +104,7 @@ paths:
       summary: Create a demo trader with money
       description: >-
         No login needed. Send no access token. The call needs a simulated market and a client on the machine of the exchange. The
-        trader is logged in and has a verified account with 100,000 USD.
+        trader is logged in and has a verified account with 100,000 USD. Its session ends after a year without a refresh.
       x-roles: [public]
       security: []
       responses:
@@ -113,6 +113,26 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Tokens'}
+        default: {$ref: '#/components/responses/Refused'}
+    put:
+      operationId: nameDemo
+      tags: [Users]
+      summary: Give your demo trader a name and a password
+      description: >-
+        Roles: trader. API keys cannot make this call. It works once, for a user from POST /v1/demo. The user can then log in with the new
+        name, and keeps its session, keys, account and first name.
+      x-roles: [trader]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Credentials'}
+      responses:
+        '200':
+          description: The user with its new name
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/User'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/user/password:
     put:
@@ -716,6 +736,29 @@ paths:
       responses:
         '200':
           description: The name of the saved document
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Preference'}
+        default: {$ref: '#/components/responses/Refused'}
+    post:
+      operationId: mergePreference
+      tags: [Users]
+      summary: Change items of a preference
+      description: >-
+        Roles: trader, operator, auditor. API keys cannot make this call. The changes are applied together and in order, and all other
+        items stay. A change within an item that was removed does nothing. A document that you have not saved begins as an empty object.
+        The limits are those of saving.
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Name of the document}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PreferenceMerge'}
+      responses:
+        '200':
+          description: The whole document after the changes
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Preference'}
@@ -4131,6 +4174,8 @@ components:
         sessions: {type: integer, format: int64, description: Number of sessions}
         keyList: {type: array, items: {$ref: '#/components/schemas/Key'}}
         firm: {type: integer, format: int64, description: Number of the firm. Only for its members}
+        demo: {type: boolean, description: 'True for a demo trader, otherwise missing'}
+        signInName: {type: string, description: The name that a demo trader has chosen for logging in}
       examples: [{user: ann, role: trader}]
     Users:
       type: object
@@ -4294,6 +4339,8 @@ components:
         tokenType: {type: string, description: Always Bearer}
         expiresInSeconds: {type: integer, format: int64, description: Lifetime of the access token in seconds}
         mustEnrol: {type: boolean, description: 'True if the session can only enrol a second factor, otherwise missing'}
+        demo: {type: boolean, description: 'True for a demo trader, otherwise missing'}
+        signInName: {type: string, description: The name that a demo trader has chosen for logging in}
       examples: [{user: ann, role: trader, accessToken: ACCESS-TOKEN, refreshToken: REFRESH-TOKEN, tokenType: Bearer, expiresInSeconds: 300}]
     EndedSessions:
       type: object
@@ -5044,17 +5091,36 @@ components:
       examples: [{content: YSBzY2FuIG9mIHRoZSBwYXNzcG9ydCBvZiBncmV0YQ==}]
     PreferenceNames:
       type: object
-      required: [names]
+      required: [names, versions]
       properties:
         names: {type: array, items: {type: string}}
-      examples: [{names: [layouts]}]
+        versions: {type: object, additionalProperties: {type: string}, description: The version of each document by its name}
+      examples: [{names: [layouts], versions: {layouts: 44136fa355b3678a}}]
     Preference:
       type: object
       required: [name]
       properties:
         name: {type: string}
         content: {type: string, description: JSON as text}
-      examples: [{name: layouts, content: '{}'}]
+        version: {type: string, description: Changes with the content}
+      examples: [{name: layouts, content: '{}', version: 44136fa355b3678a}]
+    PreferenceMerge:
+      type: object
+      additionalProperties: false
+      required: [id, changes]
+      properties:
+        id: {type: string, minLength: 1, maxLength: 40, description: 'A random text. If one of the last 64 merges into the document had it, nothing changes'}
+        changes: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/PreferenceChange'}}
+      examples: [{id: k3x9q2, changes: [{operation: add, path: [symbols], content: '["ACME"]'}]}]
+    PreferenceChange:
+      type: object
+      additionalProperties: false
+      required: [operation, path]
+      properties:
+        operation: {type: string, enum: [add, replace, remove, order], description: 'add merges into an item that exists, and replace needs one. order sorts an array'}
+        path: {type: array, minItems: 1, maxItems: 16, items: {type: string, maxLength: 64}, description: 'Names of members and ids of elements, down to the item. The id of an element is its member id, or itself if it is a text'}
+        content: {type: string, minLength: 1, maxLength: 65536, description: 'JSON as text: the value, or for order the array of ids. A removal has none'}
+      examples: [{operation: remove, path: [symbols, ACME]}]
     PreferenceContent:
       type: object
       additionalProperties: false

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One call creates a trader with play money, only for clients on the exchange's own machine. */
 class DemoIT {
     @Test
-    @DisplayName("One call creates a verified trader with a session and 100,000 USD")
+    @DisplayName("One call creates a verified trader with a session and 100,000 USD, who can get a name once")
     void aDemoAccountHasMoney(@TempDir Path folder) throws Exception {
         try (TestGateway gateway = TestGateway.start(folder, Map.of())) {
             gateway.openMarket(gateway.operator());
@@ -27,7 +27,56 @@ class DemoIT {
                     .isEqualTo("100000.000");
             assertThat(account.getJsonArray("shortSales").getJsonObject(0).getString("maxShortValue"))
                     .isEqualTo("200000.000");
+            assertKeptWithAName(gateway, demo);
         }
+    }
+
+    private static void assertKeptWithAName(TestGateway gateway, JsonObject demo) {
+        String token = demo.getString("accessToken");
+        TestGateway.ApiKey key = gateway.key(token);
+        assertThat(gateway.call("PUT", "/v1/demo", token, credentials("operator"))
+                        .code())
+                .isEqualTo("user-exists");
+
+        expect(200, gateway.call("PUT", "/v1/demo", token, credentials("dora")));
+
+        JsonObject again = expect(201, gateway.call("POST", "/v1/session", (String) null, credentials("dora")))
+                .json();
+        assertThat(again.getString("user")).isEqualTo(demo.getString("user"));
+        assertThat(again.getString("signInName")).isEqualTo("dora");
+        expect(200, gateway.signed(key, "GET", "/v1/account", null));
+        assertThat(gateway.call("PUT", "/v1/demo", token, credentials("twice")).code())
+                .isEqualTo("conflict");
+        assertThat(gateway.call("POST", "/v1/user", (String) null, credentials("dora"))
+                        .code())
+                .isEqualTo("user-exists");
+        expect(201, gateway.call("POST", "/v1/user", (String) null, credentials("demo-fake")));
+        String registered = gateway.logIn("demo-fake", TestGateway.PASSWORD);
+        assertThat(gateway.call("PUT", "/v1/demo", registered, credentials("real"))
+                        .code())
+                .isEqualTo("conflict");
+    }
+
+    @Test
+    void theCookieOfADemoOutlastsTheBrowserAndTheGateway(@TempDir Path folder) throws Exception {
+        String cookie;
+        try (TestGateway gateway = TestGateway.start(folder, Map.of())) {
+            gateway.openMarket(gateway.operator());
+            cookie = expect(201, demo(gateway, Map.of("Bourse-Page", "http://localhost")))
+                    .headers()
+                    .getOrDefault("set-cookie", "");
+            assertThat(cookie).contains("Max-Age=31536000");
+        }
+        try (TestGateway gateway = TestGateway.start(folder, Map.of())) {
+            Map<String, String> page =
+                    Map.of("Bourse-Page", "http://localhost", "Cookie", cookie.substring(0, cookie.indexOf(';')));
+            Answer resumed = expect(200, gateway.call("PUT", "/v1/session", page, "{}"));
+            expect(200, gateway.call("GET", "/v1/keys", resumed.json().getString("accessToken"), null));
+        }
+    }
+
+    private static JsonObject credentials(String name) {
+        return JsonObject.of("user", name, "password", TestGateway.PASSWORD);
     }
 
     @Test

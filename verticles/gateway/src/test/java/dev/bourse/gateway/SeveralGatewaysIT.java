@@ -12,6 +12,8 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,6 +69,36 @@ class SeveralGatewaysIT {
         Eventually.equal(401, () -> second.call("GET", "/v1/keys", again, null).status());
         Eventually.equal(401, () -> second.signed(key, "GET", "/v1/keys", null).status());
         assertThat(logIn(second, "ann", "another lamp and river").code()).isEqualTo("user-disabled");
+    }
+
+    @Test
+    void mergesThroughBothGatewaysAtOnceLoseNoItemAndARepeatedOneBringsNothingBack() {
+        String token = first.user(operator, "merger", "trader");
+        Eventually.equal(
+                200, () -> second.call("GET", "/v1/preferences", token, null).status());
+        List<String> items = List.of("a", "b", "c", "d", "e", "f");
+        try (ExecutorService browsers = Executors.newVirtualThreadPerTaskExecutor()) {
+            items.forEach(item -> browsers.execute(
+                    () -> merge(items.indexOf(item) % 2 == 0 ? first : second, token, item, add(item))));
+        }
+        merge(second, token, "removal", JsonObject.of("operation", "remove", "path", List.of("list", "a")));
+
+        JsonObject merged = merge(first, token, "a", add("a"));
+
+        assertThat(new JsonObject(merged.getString("content")).getJsonArray("list"))
+                .containsExactlyInAnyOrder("b", "c", "d", "e", "f");
+        assertThat(second.call("GET", "/v1/preferences", token, null).json().getJsonObject("versions"))
+                .isEqualTo(JsonObject.of("lists", merged.getString("version")));
+    }
+
+    private static JsonObject add(String item) {
+        return JsonObject.of("operation", "add", "path", List.of("list"), "content", "[\"" + item + "\"]");
+    }
+
+    private static JsonObject merge(TestGateway gateway, String token, String id, JsonObject change) {
+        JsonObject body = JsonObject.of("id", id, "changes", List.of(change));
+        return expect(200, gateway.call("POST", "/v1/preferences/lists", token, body))
+                .json();
     }
 
     @Test

@@ -83,7 +83,16 @@ class UsersIT {
                 .isEqualTo("content");
         expect(200, gateway.call("PUT", "/v1/preferences/p0", token, JsonObject.of("content", "[1]")));
         assertThat(gateway.call("GET", "/v1/preferences/p0", token, null).json())
-                .isEqualTo(JsonObject.of("name", "p0", "content", "[1]"));
+                .isEqualTo(JsonObject.of("name", "p0", "content", "[1]", "version", "080a9ed428559ef6"));
+        JsonObject more =
+                JsonObject.of("operation", "add", "path", List.of("more"), "content", large.getString("content"));
+        assertThat(gateway.call(
+                                "POST",
+                                "/v1/preferences/other",
+                                token,
+                                JsonObject.of("id", "a", "changes", List.of(more)))
+                        .code())
+                .isEqualTo("too-many-preferences");
         assertThat(gateway.call("GET", "/v1/preferences/p0", operator, null).json())
                 .isEqualTo(JsonObject.of("name", "p0"));
         expect(200, gateway.call("DELETE", "/v1/preferences/p0", token, null));

@@ -67,8 +67,8 @@ public final class Audit {
                     ReadLog.CALLS.stream())
             .toList();
     /** Calls that concern only the look of the caller's own page. */
-    private static final Set<Call> PERSONAL =
-            EnumSet.of(Call.PREFERENCES, Call.PREFERENCE, Call.SAVE_PREFERENCE, Call.DELETE_PREFERENCE);
+    private static final Set<Call> PERSONAL = EnumSet.of(
+            Call.PREFERENCES, Call.PREFERENCE, Call.SAVE_PREFERENCE, Call.MERGE_PREFERENCE, Call.DELETE_PREFERENCE);
 
     /** A console repeats these calls each second. They read no data of users. */
     private static final Set<Call> MONITORING = EnumSet.of(

@@ -29,6 +29,7 @@ public final class CallsInProgress {
             Call.PREFERENCES,
             Call.PREFERENCE,
             Call.SAVE_PREFERENCE,
+            Call.MERGE_PREFERENCE,
             Call.DELETE_PREFERENCE,
             Call.PLACE_PARENT,
             Call.CHANGE_PARENT,

@@ -3,17 +3,18 @@ package dev.bourse.gateway.memory;
 import static io.vertx.core.Future.succeededFuture;
 
 import dev.bourse.gateway.port.PreferenceStore;
+import dev.bourse.gateway.port.PreferenceStore.Document;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The preferences of users, for gateways that follow each other. Thread-safe. */
 final class MemoryPreferences {
-    private final Map<Author, Map<String, String>> documents = new ConcurrentHashMap<>();
+    private final Map<Author, Map<String, Document>> documents = new ConcurrentHashMap<>();
 
     /** A later user with the same name is somebody else. */
     private record Author(String name, long createdMillis) {
@@ -36,40 +37,46 @@ final class MemoryPreferences {
         }
 
         @Override
-        public Future<Boolean> save(String user, String name, String content, int maxBytes) {
-            Map<String, String> changed = copyOf(user);
-            changed.put(name, content);
+        public Future<Outcome> replace(
+                String user, String name, Optional<Document> expected, Document next, int maxBytes) {
+            Map<String, Document> changed = copyOf(user);
+            if (!Optional.ofNullable(changed.put(name, next)).equals(expected)) {
+                return succeededFuture(Outcome.OUTDATED);
+            }
             long bytes = changed.values().stream()
-                    .mapToLong(text -> text.getBytes(StandardCharsets.UTF_8).length)
+                    .mapToLong(document -> document.content().getBytes(StandardCharsets.UTF_8).length)
                     .sum();
-            return succeededFuture(changed.size() <= MAX_DOCUMENTS && bytes <= maxBytes && replace(user, changed));
+            boolean saved = changed.size() <= MAX_DOCUMENTS && bytes <= maxBytes && keep(user, changed);
+            return succeededFuture(saved ? Outcome.SAVED : Outcome.FULL);
         }
 
         @Override
-        public Future<Optional<String>> read(String user, String name) {
+        public Future<Optional<Document>> read(String user, String name) {
             return succeededFuture(Optional.ofNullable(copyOf(user).get(name)));
         }
 
         @Override
-        public Future<List<String>> names(String user) {
-            return succeededFuture(List.copyOf(copyOf(user).keySet()));
+        public Future<SortedMap<String, String>> versions(String user) {
+            SortedMap<String, String> versions = new TreeMap<>();
+            copyOf(user).forEach((name, document) -> versions.put(name, document.version()));
+            return succeededFuture(versions);
         }
 
         @Override
         public Future<Void> delete(String user, String name) {
-            Map<String, String> changed = copyOf(user);
+            Map<String, Document> changed = copyOf(user);
             changed.remove(name);
-            replace(user, changed);
+            keep(user, changed);
             return succeededFuture();
         }
 
-        private Map<String, String> copyOf(String user) {
-            Map<String, String> copy = new TreeMap<>();
+        private Map<String, Document> copyOf(String user) {
+            Map<String, Document> copy = new TreeMap<>();
             Author.of(users, user).map(documents::get).ifPresent(copy::putAll);
             return copy;
         }
 
-        private boolean replace(String user, Map<String, String> changed) {
+        private boolean keep(String user, Map<String, Document> changed) {
             Optional<Author> author = Author.of(users, user);
             author.ifPresent(known -> documents.put(known, changed));
             return author.isPresent();

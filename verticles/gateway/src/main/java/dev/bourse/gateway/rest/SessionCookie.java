@@ -1,6 +1,7 @@
 package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.users.identity.Sessions;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -69,7 +70,12 @@ final class SessionCookie {
         if (!(reply.body().getValue(FIELD) instanceof String token)) {
             return reply;
         }
-        request.response().addCookie(cookie(authentication.reusable(token)));
+        Cookie cookie = cookie(authentication.reusable(token));
+        if (reply.body().getBoolean("demo", false)) {
+            // Without an age, the browser deletes the cookie when it is closed. That is right for real money only.
+            cookie.setMaxAge(Sessions.DEMO_LIFETIME.toSeconds());
+        }
+        request.response().addCookie(cookie);
         JsonObject body = reply.body().copy();
         body.remove(FIELD);
         return new Reply(reply.status(), body);

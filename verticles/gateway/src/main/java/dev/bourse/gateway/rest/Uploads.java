@@ -3,6 +3,7 @@ package dev.bourse.gateway.rest;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.RateLimiter;
+import dev.bourse.gateway.port.PreferenceStore;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.RateLimitHeaders;
 import dev.bourse.platform.http.Responses;
@@ -13,6 +14,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
@@ -23,9 +25,6 @@ import io.vertx.ext.web.handler.BodyHandler;
  * context.
  */
 final class Uploads {
-    /** The most characters of a preference, as the contract has it. */
-    private static final int MAX_PREFERENCE_LENGTH = 64 * 1024;
-
     private static final String PATH = "/v1/account/documents/:sha256";
     private static final String PREFERENCE = "/v1/preferences/:name";
     private static final int MAX_DOCUMENTS = 32;
@@ -57,10 +56,15 @@ final class Uploads {
     void mount(Router router, int maxDocument) {
         router.put(PATH).handler(this::admit);
         router.put(PATH).handler(BodyHandler.create(false).setBodyLimit(maxDocument / 3 * 4 + OTHER_BYTES));
-        router.put(PREFERENCE)
-                .handler(context -> receive(context, authorize(Call.SAVE_PREFERENCE, context), preferences));
+        mountPreference(router, HttpMethod.PUT, Call.SAVE_PREFERENCE);
+        mountPreference(router, HttpMethod.POST, Call.MERGE_PREFERENCE);
+    }
+
+    private void mountPreference(Router router, HttpMethod method, Call call) {
+        router.route(method, PREFERENCE).handler(context -> receive(context, authorize(call, context), preferences));
         // A character takes up to three bytes.
-        router.put(PREFERENCE).handler(BodyHandler.create(false).setBodyLimit(3 * MAX_PREFERENCE_LENGTH + OTHER_BYTES));
+        router.route(method, PREFERENCE)
+                .handler(BodyHandler.create(false).setBodyLimit(3 * PreferenceStore.MAX_LENGTH + OTHER_BYTES));
     }
 
     private Principal authorize(Call call, RoutingContext context) {

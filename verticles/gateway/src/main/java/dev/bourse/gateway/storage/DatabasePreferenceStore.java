@@ -5,12 +5,20 @@ import io.vertx.core.Future;
 import io.vertx.sqlclient.Tuple;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The preferences of users in the database. Runs on the gateway's context. */
 final class DatabasePreferenceStore implements PreferenceStore {
-    private static final String SAVE = "SELECT gateway.save_preference($1, $2, $3, $4, $5)";
-    private static final String READ = "SELECT content FROM gateway.preferences WHERE user_name = $1 AND name = $2";
-    private static final String NAMES = "SELECT name FROM gateway.preferences WHERE user_name = $1 ORDER BY name";
+    private static final String REPLACE = "SELECT gateway.replace_preference($1, $2, $3, $4, $5, $6, $7, $8)";
+    private static final String READ =
+            "SELECT content, merges FROM gateway.preferences WHERE user_name = $1 AND name = $2";
+    /** Calculates {@link Document#version} in the database, so that the documents stay there. */
+    private static final String VERSIONS = """
+        SELECT name, left(encode(sha256(convert_to(content, 'UTF8')), 'hex'), 16)
+        FROM gateway.preferences WHERE user_name = $1\
+        """;
+
     private static final String DELETE = "DELETE FROM gateway.preferences WHERE user_name = $1 AND name = $2";
 
     private final Tables tables;
@@ -20,21 +28,34 @@ final class DatabasePreferenceStore implements PreferenceStore {
     }
 
     @Override
-    public Future<Boolean> save(String user, String name, String content, int maxBytes) {
-        return tables.execute(SAVE, Tuple.of(user, name, content, MAX_DOCUMENTS, maxBytes))
-                .map(rows -> rows.iterator().next().getBoolean(0));
+    public Future<Outcome> replace(String user, String name, Optional<Document> expected, Document next, int maxBytes) {
+        Tuple values = Tuple.of(user, name)
+                .addString(expected.map(Document::content).orElse(null))
+                .addArrayOfString(
+                        expected.map(Document::merges).orElse(List.of()).toArray(String[]::new))
+                .addString(next.content())
+                .addArrayOfString(next.merges().toArray(String[]::new))
+                .addInteger(MAX_DOCUMENTS)
+                .addInteger(maxBytes);
+        return tables.execute(REPLACE, values)
+                .map(rows -> Outcome.valueOf(rows.iterator().next().getString(0)));
     }
 
     @Override
-    public Future<Optional<String>> read(String user, String name) {
+    public Future<Optional<Document>> read(String user, String name) {
         return tables.execute(READ, Tuple.of(user, name))
-                .map(rows -> rows.stream().map(row -> row.getString(0)).findFirst());
+                .map(rows -> rows.stream()
+                        .map(row -> new Document(row.getString(0), List.of(row.getArrayOfStrings(1))))
+                        .findFirst());
     }
 
     @Override
-    public Future<List<String>> names(String user) {
-        return tables.execute(NAMES, Tuple.of(user))
-                .map(rows -> rows.stream().map(row -> row.getString(0)).toList());
+    public Future<SortedMap<String, String>> versions(String user) {
+        return tables.execute(VERSIONS, Tuple.of(user)).map(rows -> {
+            SortedMap<String, String> versions = new TreeMap<>();
+            rows.forEach(row -> versions.put(row.getString(0), row.getString(1)));
+            return versions;
+        });
     }
 
     @Override

@@ -22,20 +22,22 @@ import org.slf4j.LoggerFactory;
 final class DatabaseUserStore implements UserStore {
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseUserStore.class);
     private static final String CREATE = """
-        INSERT INTO gateway.users AS known (name, version, account, content) VALUES ($1, $2, $3, $4::text::json)
+        INSERT INTO gateway.users AS known (name, version, account, content, sign_in_name)
+        VALUES ($1, $2, $3, $4::text::json, $5)
         ON CONFLICT (name) DO UPDATE
-        SET version = excluded.version, account = excluded.account, content = excluded.content
+        SET version = excluded.version, account = excluded.account, content = excluded.content,
+            sign_in_name = excluded.sign_in_name
         WHERE known.content IS NULL\
         """;
     private static final String CHANGE = """
-        UPDATE gateway.users SET version = $2, account = $3, content = $4::text::json
+        UPDATE gateway.users SET version = $2, account = $3, content = $4::text::json, sign_in_name = $5
         WHERE name = $1 AND version = $2 - 1 AND content IS NOT NULL\
         """;
     private static final String REMOVE = """
         WITH removed AS (SELECT name FROM gateway.users WHERE name = $1 AND version = $2 AND content IS NOT NULL),
             documents AS (DELETE FROM gateway.documents WHERE user_name IN (TABLE removed)),
             preferences AS (DELETE FROM gateway.preferences WHERE user_name IN (TABLE removed))
-        UPDATE gateway.users SET account = NULL, content = NULL
+        UPDATE gateway.users SET account = NULL, content = NULL, sign_in_name = NULL
         WHERE name = $1 AND version = $2 AND content IS NOT NULL\
         """;
 
@@ -76,7 +78,8 @@ final class DatabaseUserStore implements UserStore {
                 user.name(),
                 user.version(),
                 user.claim().map(AccountClaim::account).orElse(null),
-                UserJson.write(user));
+                UserJson.write(user),
+                user.credentials().signInName().orElse(null));
         return stored(user, tables.execute(user.version() == 1 ? CREATE : CHANGE, values));
     }
 

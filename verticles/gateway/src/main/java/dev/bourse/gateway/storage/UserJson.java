@@ -40,6 +40,7 @@ final class UserJson {
                         new JsonArray(
                                 credentials.keys().stream().map(UserJson::key).toList()))
                 .put("addresses", new JsonArray(credentials.addresses()));
+        credentials.signInName().ifPresent(name -> json.put("signInName", name));
         credentials.secondFactor().ifPresent(factor -> json.put("secondFactor", secondFactor(factor)));
         user.claim()
                 .ifPresent(claim -> json.put(
@@ -81,7 +82,8 @@ final class UserJson {
                         json.getLong("generation"),
                         objects(json, "keys").stream().map(UserJson::key).toList(),
                         texts(json, "addresses"),
-                        Optional.ofNullable(json.getJsonObject("secondFactor")).map(UserJson::secondFactor)),
+                        Optional.ofNullable(json.getJsonObject("secondFactor")).map(UserJson::secondFactor),
+                        Optional.ofNullable(json.getString("signInName"))),
                 claim == null
                         ? Optional.ofNullable(json.getJsonObject("membership")).map(UserJson::membership)
                         : Optional.of(claim(claim)));

@@ -22,6 +22,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +38,6 @@ import java.util.stream.IntStream;
 final class DemoCalls implements SimulatedAccounts {
     private static final String MONEY = "100000";
     private static final String SHORT_LIMIT = "200000";
-    private static final String PREFIX = "demo-";
     private static final double PER_SECOND = 0.2;
     private static final int BURST = 10;
     private static final long REVIEW_MILLIS = 5_000;
@@ -56,6 +56,7 @@ final class DemoCalls implements SimulatedAccounts {
     private final IdentityCalls identity;
     private final SecureRandom random;
     private final Clock clock;
+    private final int maxUsers;
     private final TokenBuckets<Address> rateLimit = new TokenBuckets<>(PER_SECOND, BURST, REMEMBERED);
 
     DemoCalls(
@@ -64,18 +65,20 @@ final class DemoCalls implements SimulatedAccounts {
             UserChanges changes,
             Passwords passwords,
             IdentityCalls identity,
-            SecureRandom random) {
+            SecureRandom random,
+            int maxUsers) {
         this.gateway = gateway;
         this.calls = calls;
         this.changes = changes;
         this.passwords = passwords;
         this.identity = identity;
         this.random = random;
+        this.maxUsers = maxUsers;
         clock = gateway.clock();
     }
 
     void addTo() {
-        calls.put(Call.DEMO, this::begin);
+        calls.put(Call.DEMO, this::begin).putIndependent(Call.NAME_DEMO, this::name);
         if (gateway.simulated()) {
             gateway.vertx().setPeriodic(REVIEW_MILLIS, timer -> allowEarlierAccounts());
         }
@@ -85,7 +88,7 @@ final class DemoCalls implements SimulatedAccounts {
     private void allowEarlierAccounts() {
         if (gateway.exchange().isCurrent()) {
             gateway.users().all().stream()
-                    .filter(user -> user.name().startsWith(PREFIX))
+                    .filter(user -> user.name().startsWith(User.DEMO_PREFIX))
                     .flatMap(user -> account(user).stream())
                     .filter(account ->
                             account.collaterals().isEmpty() && !account.isClosed() && account.kyc() == Kyc.VERIFIED)
@@ -119,10 +122,11 @@ final class DemoCalls implements SimulatedAccounts {
             throw Problem.of(ErrorCode.DEMO_CLOSED);
         }
         rateLimit.admit(address.counted(), clock.monotonicNanos());
+        UserCalls.requireRoom(gateway.users(), maxUsers);
         if (currencies().isEmpty()) {
             throw Problem.of(ErrorCode.UNKNOWN_ASSET, "The market has no currency yet");
         }
-        String name = PREFIX + Integer.toHexString(random.nextInt());
+        String name = User.DEMO_PREFIX + Integer.toHexString(random.nextInt());
         Principal trader = Principal.ofSession(name, Role.TRADER, name);
         return changes.create(User.created(name, Role.TRADER, clock.millis(), passwords.unmatchable(), true))
                 .compose(created -> open(trader, "Demo Trader", address))
@@ -131,6 +135,32 @@ final class DemoCalls implements SimulatedAccounts {
                         .compose(paid -> allowShortSales(account)))
                 .compose(paid -> call(Call.ADD_DESTINATION, address, trader, Map.of(), BANK_ACCOUNT))
                 .map(added -> Reply.created(identity.begin(name)));
+    }
+
+    /** Only the way to sign in changes. The user keeps its first name, and with it all that it has. */
+    private Future<Reply> name(Request request) {
+        if (!gateway.simulated()) {
+            throw Problem.of(ErrorCode.DEMO_CLOSED);
+        }
+        String user = request.principal().user();
+        requireUnnamed(gateway.users().user(user).orElseThrow());
+        String name = IdentityCalls.newName(request.body(), gateway.users());
+        String password = IdentityCalls.newPassword(request.body(), "password");
+        return passwords
+                .hashOfStranger("password", password, name)
+                .compose(hash -> changes.change(user, newest -> {
+                    requireUnnamed(newest);
+                    // Another user may have taken the name in the meantime.
+                    return newest.withSignIn(IdentityCalls.newName(request.body(), gateway.users()), hash);
+                }))
+                .map(named -> Reply.ok(
+                        JsonObject.of("user", user, "role", Role.TRADER.word(), "demo", true, "signInName", name)));
+    }
+
+    private static void requireUnnamed(User user) {
+        if (!user.isUnnamedDemo()) {
+            throw Problem.of(ErrorCode.CONFLICT, "The user " + user.name() + " has a name and a password already");
+        }
     }
 
     private Future<?> pay(int account, Address address) {

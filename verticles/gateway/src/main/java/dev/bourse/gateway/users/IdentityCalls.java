@@ -110,9 +110,10 @@ final class IdentityCalls {
 
     private Future<Reply> logIn(Request request) {
         Fields body = request.body();
-        String name = body.text("user", 64);
+        String given = body.text("user", 64);
         String password = body.text("password", 1_000);
-        User user = users.user(name).orElse(null);
+        User user = users.named(given).orElse(null);
+        String name = user == null ? given : user.name();
         String from = request.address().counted().toString();
         boolean known = user != null && user.credentials().addresses().contains(from);
         // Others at the same address must not use up the attempts of a regular, or its places for hashing.
@@ -225,7 +226,7 @@ final class IdentityCalls {
         if (!NAME.matcher(name).matches()) {
             throw body.invalid("user", "3 to 32 of a-z, 0-9, '.', '_' and '-', the first a letter or digit");
         }
-        if (users.user(name).isPresent()) {
+        if (users.named(name).isPresent()) {
             throw Problem.of(ErrorCode.USER_EXISTS, "The name " + name + " is taken")
                     .field("user");
         }
@@ -271,6 +272,7 @@ final class IdentityCalls {
                 .put("refreshToken", tokens.refreshToken())
                 .put("tokenType", "Bearer")
                 .put("expiresInSeconds", tokens.expiresInSeconds());
+        UserCalls.describeDemo(known, document);
         return users.mustEnrol(known) ? document.put("mustEnrol", true) : document;
     }
 }

@@ -82,13 +82,17 @@ final class UserCalls {
     private Future<User> create(Fields body, BiFunction<String, String, User> ofNameAndHash) {
         String name = IdentityCalls.newName(body, users);
         String password = IdentityCalls.newPassword(body, "password");
-        if (users.all().size() - users.registered() >= maxUsers) {
-            throw Problem.of(ErrorCode.TOO_MANY_USERS, "The maximum number of users is reached (gateway.max-users)");
-        }
+        requireRoom(users, maxUsers);
         return passwords
                 .hashNew("password", password, name)
                 .map(hash -> ofNameAndHash.apply(name, hash))
                 .compose(user -> changes.create(user).map(user));
+    }
+
+    static void requireRoom(Users users, int maxUsers) {
+        if (users.all().size() - users.registered() >= maxUsers) {
+            throw Problem.of(ErrorCode.TOO_MANY_USERS, "The maximum number of users is reached (gateway.max-users)");
+        }
     }
 
     private Future<Reply> list(Request request) {
@@ -104,6 +108,10 @@ final class UserCalls {
 
     private static boolean matches(User user, String search) {
         return user.name().contains(search)
+                || user.credentials()
+                        .signInName()
+                        .filter(name -> name.contains(search))
+                        .isPresent()
                 || user.role().word().equals(search)
                 || user.claim()
                         .filter(claim -> String.valueOf(claim.account()).equals(search))
@@ -207,6 +215,15 @@ final class UserCalls {
                 .put("keys", user.credentials().keys().size());
         user.claim().ifPresent(claim -> json.put("account", claim.account()));
         user.membership().ifPresent(member -> json.put("firm", member.firm()));
+        describeDemo(user, json);
         return json;
+    }
+
+    /** Adds what only a demo user has to its document or its tokens. */
+    static void describeDemo(User user, JsonObject json) {
+        if (user.isDemo()) {
+            json.put("demo", true);
+        }
+        user.credentials().signInName().ifPresent(name -> json.put("signInName", name));
     }
 }

@@ -100,10 +100,10 @@ public final class UsersFeature implements Feature {
         identity.addTo(calls);
         new SecondFactorCalls(users, changes, codes, factors, identity, clock).addTo(calls);
         userCalls.addTo(calls);
-        demo = new DemoCalls(gateway, calls, changes, passwords, identity, random);
+        demo = new DemoCalls(gateway, calls, changes, passwords, identity, random, options.maxUsers());
         demo.addTo();
         new KeyCalls(users, changes, signatures, random, clock, gateway.exchange()).addTo(calls);
-        new PreferenceCalls(stores.preferences(), users, clock).addTo(calls);
+        new PreferenceCalls(gateway.vertx(), stores.preferences(), users, clock).addTo(calls);
         gateway.vertx().setPeriodic(CLEANUP_INTERVAL_MILLIS, timer -> deleteUnverified());
         gateway.vertx().setPeriodic(EXPIRY_INTERVAL_MILLIS, timer -> factors.storeUnstored());
     }

@@ -92,6 +92,11 @@ public final class Password {
                 + "A".repeat(43);
     }
 
+    /** Returns true if a hash comes from {@link #unmatchable}. */
+    static boolean isUnmatchable(String phc) {
+        return phc.endsWith("$" + "A".repeat(43));
+    }
+
     /** Returns true if the password matches the hash, and false if the text is not a hash. */
     public static boolean matches(String password, String phc) {
         Matcher matcher = PHC.matcher(phc);

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * before its session is known here. The caller gives the time. Not thread-safe.
  */
 public final class Sessions {
+    /** Time after which the session of a demo user ends unless it is refreshed. It may be the only way to the account. */
+    public static final Duration DEMO_LIFETIME = Duration.ofDays(365);
+
     private static final int MAX_OF_USER = 20;
     private static final int CHECKS_PER_SECOND = 10;
     private static final int CHECK_BURST = 200;
@@ -102,8 +105,8 @@ public final class Sessions {
     public Tokens begin(String user, String id, long nowMillis) {
         makeRoom(user, nowMillis);
         long generation = users.user(user).orElseThrow().credentials().generation();
-        SessionState session = new SessionState(
-                id + "-" + generation, user, 0, nowMillis + terms.refresh().toMillis(), false);
+        SessionState session =
+                new SessionState(id + "-" + generation, user, 0, nowMillis + lifetimeMillis(user), false);
         sessions.put(session.id(), session);
         changes.accept(session);
         return tokens(session, nowMillis);
@@ -116,6 +119,7 @@ public final class Sessions {
     public SessionState refresh(String token, long nowMillis) {
         SessionState before = read(token)
                 .filter(read -> nowMillis < read.expiresMillis() && isLive(read.id(), read.user(), nowMillis))
+                .filter(read -> sessions.containsKey(read.id()) || isRecent(read, nowMillis))
                 .orElseThrow(() -> invalid("The refresh token is not valid, or its session has ended. Log in again"));
         SessionState known = sessions.getOrDefault(before.id(), before);
         if (before.refreshes() < known.refreshes() && !isReusable(token)) {
@@ -125,10 +129,23 @@ public final class Sessions {
                 before.id(),
                 before.user(),
                 Math.max(before.refreshes(), known.refreshes()) + 1,
-                nowMillis + terms.refresh().toMillis(),
+                nowMillis + lifetimeMillis(before.user()),
                 false);
         sessions.put(next.id(), next);
         return next;
+    }
+
+    private long lifetimeMillis(String user) {
+        return (users.user(user).filter(User::isDemo).isPresent() ? DEMO_LIFETIME : terms.refresh()).toMillis();
+    }
+
+    /**
+     * Whether the end of a token's session would still be known. Ends are kept for the usual lifetime only, so the
+     * session of an older token must be known to go on.
+     */
+    private boolean isRecent(SessionState token, long nowMillis) {
+        long issuedMillis = token.expiresMillis() - lifetimeMillis(token.user());
+        return nowMillis < issuedMillis + terms.refresh().toMillis();
     }
 
     /** The id of the session to which a genuine refresh token belongs. */

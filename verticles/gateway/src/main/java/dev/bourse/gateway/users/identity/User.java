@@ -28,10 +28,13 @@ public record User(
     /** Maximum number of keys of a user. */
     public static final int MAX_KEYS = 20;
 
+    /** Begins the names of demo users. */
+    public static final String DEMO_PREFIX = "demo-";
+
     /** A new user. */
     public static User created(String name, Role role, long createdMillis, String passwordHash, boolean registered) {
-        UserCredentials credentials =
-                new UserCredentials(passwordHash, createdMillis, List.of(), List.of(), Optional.empty());
+        UserCredentials credentials = new UserCredentials(
+                passwordHash, createdMillis, List.of(), List.of(), Optional.empty(), Optional.empty());
         return new User(name, role, 1, createdMillis, true, registered, credentials, Optional.empty());
     }
 
@@ -44,9 +47,24 @@ public record User(
 
     /** A new member of a firm. */
     public static User member(String name, long createdMillis, String passwordHash, FirmMembership membership) {
-        UserCredentials credentials =
-                new UserCredentials(passwordHash, createdMillis, List.of(), List.of(), Optional.empty());
+        UserCredentials credentials = new UserCredentials(
+                passwordHash, createdMillis, List.of(), List.of(), Optional.empty(), Optional.empty());
         return new User(name, Role.TRADER, 1, createdMillis, true, false, credentials, Optional.of(membership));
+    }
+
+    /** Whether the user began as a demo user, with play money. */
+    public boolean isDemo() {
+        return isUnnamedDemo() || credentials.signInName().isPresent();
+    }
+
+    /** Whether this is a demo user without a password, who has nothing but its session. */
+    public boolean isUnnamedDemo() {
+        return name.startsWith(DEMO_PREFIX) && Password.isUnmatchable(credentials.passwordHash());
+    }
+
+    /** Gives a demo user a name to sign in with, and its first password. Its session and its keys stay. */
+    public User withSignIn(String signInName, String passwordHash) {
+        return with(credentials.withSignIn(signInName, passwordHash));
     }
 
     /** Changes the password and ends all sessions. Also revokes the keys, unless they are to be kept. */

@@ -23,6 +23,7 @@ public final class Users {
     public static final String INTERNAL_PREFIX = "~";
 
     private final Map<String, User> users = new LinkedHashMap<>();
+    private final Map<String, User> bySignInName = new HashMap<>();
     private final Map<String, User> byKey = new HashMap<>();
     private final Map<Integer, User> byAccount = new HashMap<>();
     /** Users that have registered and are not verified yet, oldest first. */
@@ -66,12 +67,15 @@ public final class Users {
     }
 
     /**
-     * Returns true if a change can be stored: it is the next version of its user, and its keys and account belong to no
-     * other user.
+     * Returns true if a change can be stored: it is the next version of its user, and its names, keys and account
+     * belong to no other user.
      */
     public boolean admits(User changed) {
         User before = users.get(changed.name());
         return changed.version() == (before == null ? 1 : before.version() + 1)
+                && isFree(bySignInName.get(changed.name()), changed)
+                && isFree(
+                        changed.credentials().signInName().flatMap(this::named).orElse(null), changed)
                 && changed.credentials().keys().stream().allMatch(key -> isFree(byKey.get(key.id()), changed))
                 && changed.claim()
                         .map(claim -> isFree(byAccount.get(claim.account()), changed))
@@ -84,6 +88,7 @@ public final class Users {
         if (before != null) {
             removeFromIndexes(before);
         }
+        changed.credentials().signInName().ifPresent(name -> bySignInName.put(name, changed));
         changed.credentials().keys().forEach(key -> byKey.put(key.id(), changed));
         changed.claim().ifPresent(claim -> {
             byAccount.put(claim.account(), changed);
@@ -110,6 +115,11 @@ public final class Users {
     /** The user with the given name. */
     public Optional<User> user(String name) {
         return Optional.ofNullable(users.get(name));
+    }
+
+    /** The user who signs in with a name, which is its own or the one that it has chosen as a demo user. */
+    public Optional<User> named(String name) {
+        return user(name).or(() -> Optional.ofNullable(bySignInName.get(name)));
     }
 
     /** All users, oldest first. */
@@ -193,6 +203,7 @@ public final class Users {
     }
 
     private void removeFromIndexes(User before) {
+        before.credentials().signInName().ifPresent(bySignInName::remove);
         before.credentials().keys().forEach(key -> byKey.remove(key.id()));
         before.claim().ifPresent(claim -> byAccount.remove(claim.account()));
     }

@@ -41,6 +41,23 @@ class SessionsTest {
     }
 
     @Test
+    void theSessionOfADemoUserLastsForMonthsButNotBeyondItsEnd() {
+        users.put(User.created("demo-1", Role.TRADER, 0, Password.unmatchable(Password.Cost.DEFAULT), false));
+        String cookie = sessions.reusable(sessions.begin("demo-1", "s1", NOW).refreshToken());
+        long later = NOW + Duration.ofDays(90).toMillis();
+        Sessions restarted = new Sessions(SECRET, users, TERMS, change -> {});
+        restarted.apply(changes.getFirst(), 1);
+        restarted.expire(later);
+        SessionState resumed = restarted.refresh(cookie, later);
+
+        restarted.end(Principal.ofSession("demo-1", Role.TRADER, resumed.id()), later);
+        long endForgotten = later + Duration.ofDays(1).toMillis();
+        restarted.expire(endForgotten);
+
+        assertThatThrownBy(() -> restarted.refresh(cookie, endForgotten)).isInstanceOf(Problem.class);
+    }
+
+    @Test
     void aFullTableEndsASessionOfTheUserWithTheMost() {
         String oldest = sessions.begin(ann, "s1", NOW).accessToken();
         String eve = user("eve", Role.TRADER);
