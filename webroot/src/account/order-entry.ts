@@ -129,6 +129,40 @@ export class OrderEntry {
     });
   }
 
+  /**
+   * Puts an order in the place of an open one, with no other command in between, so that a position is never without
+   * its exit. If the exchange rejects it, `before` is placed again.
+   */
+  substitute(id: string, order: NewOrder, before: NewOrder, options: EntryOptions = {}): Promise<boolean> {
+    return this.attempt(options, async () => {
+      const warnings = warningsOf(order, this.page.marketPrice(order.symbol));
+      const question = {
+        title: 'Change the order',
+        text: describeOrder(order, ''),
+        warnings,
+        action: 'Change',
+        tone: order.side,
+      };
+      if (!(await this.askIfNeeded(question, options))) {
+        return false;
+      }
+      if (!this.account.orders.has(id)) {
+        refuse('The order is no longer open.');
+      }
+      const [cancelled, placed] = await this.bourse.batch([{ cancel: { id } }, { place: order }]);
+      if (placed?.problem === undefined) {
+        return this.done('The order was changed.');
+      }
+      const isLost =
+        cancelled?.problem === undefined &&
+        (await this.bourse.place(before).then(
+          () => false,
+          () => true,
+        ));
+      return refuse(placed.problem.detail + (isLost ? ' The order before it was cancelled. Check your position.' : ''));
+    });
+  }
+
   private held(symbol: string): Decimal {
     const held = decimal(this.account.position(symbol)?.quantity ?? '0');
     return held.units === 0n ? refuse(`You have no position in ${symbol}.`) : held;

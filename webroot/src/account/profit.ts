@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from 'lit';
 import type { Position } from '../../../clients/typescript/src/bourse.ts';
-import { abs, decimal, isZero, minus, text, times, trimmed } from '../format/decimal.ts';
+import { abs, average, decimal, isZero, minus, text, times, trimmed, ZERO } from '../format/decimal.ts';
 import { decimalsOf, formatDecimal, roundDecimal } from '../format/number.ts';
 
 /** A profit or a loss. Its sign says the same as its colour. */
@@ -27,4 +27,11 @@ export function positionText({ quantity }: Pick<Position, 'quantity'>): string {
 /** The average price with the decimals of a price, and up to two more. */
 export function averageText({ averagePrice }: Pick<Position, 'averagePrice'>, decimals: number): string | undefined {
   return averagePrice && formatDecimal(text(trimmed(decimal(roundDecimal(averagePrice, decimals + 2)), decimals)));
+}
+
+/** The part of {@link openProfit} that falls to a quantity. It includes the fees that were paid, and none for closing. */
+export function profitAt(position: Position, price: string, quantity: string): string {
+  const whole = decimal(openProfit(position, price));
+  const part = average(times(abs(whole), decimal(quantity)), abs(decimal(position.quantity)), whole.decimals) ?? ZERO;
+  return text(whole.units < 0n ? minus(ZERO, part) : part);
 }

@@ -19,7 +19,6 @@ export function chartOptions(colours: Palette): DeepPartial<ChartOptions> {
       // The notice is in the help dialog. The logo would need an inline style sheet.
       attributionLogo: false,
     },
-    localization: { locale: 'en-US' },
     grid: { vertLines: { color: colours.grid }, horzLines: { color: colours.grid } },
     rightPriceScale: { borderColor: colours.border, entireTextOnly: true },
     timeScale: { borderColor: colours.border },
@@ -27,13 +26,15 @@ export function chartOptions(colours: Palette): DeepPartial<ChartOptions> {
   };
 }
 
-/** Rising candles are hollow and falling ones filled, so that colour is not needed. */
-export function candleOptions(colours: Palette): CandlestickSeriesPartialOptions {
+/** Rising candles are hollow and falling ones filled, so that colour is not needed. Under a line, they only hold the scale. */
+export function candleOptions(colours: Palette, isLine: boolean): CandlestickSeriesPartialOptions {
   return {
-    upColor: colours.panel,
+    borderVisible: !isLine,
+    wickVisible: !isLine,
+    upColor: isLine ? 'transparent' : colours.panel,
     borderUpColor: colours.up,
     wickUpColor: colours.up,
-    downColor: colours.down,
+    downColor: isLine ? 'transparent' : colours.down,
     borderDownColor: colours.down,
     wickDownColor: colours.down,
     priceLineVisible: false,

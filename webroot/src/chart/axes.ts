@@ -1,8 +1,13 @@
+import { decimal } from '../format/decimal.ts';
 import { decimalsOf, scale } from '../format/number.ts';
+import { tickAt, type TickSizes } from '../format/tick-sizes.ts';
 import type { BarTuple } from '../frame/wire.ts';
 import { decimalText, unitsOf } from '../market/scaled.ts';
 
 /* The time axis counts bars, and leaves out times without trades. A place is the index of a bar, with a fraction. */
+
+/** A logarithmic axis that is zoomed out reaches any number. */
+const HIGHEST = 1e9;
 
 /** The index of the last bar that starts at or before a time, or -1. */
 export function barAt(bars: readonly BarTuple[], time: number): number {
@@ -31,6 +36,13 @@ export function snap(position: number, tick: string): string {
   const decimals = decimalsOf(tick);
   const step = unitsOf(tick, decimals);
   return decimalText(Math.round((position * scale(decimals)) / step) * step, decimals);
+}
+
+/** Returns the nearest price that an order can have. The tick can depend on the price. */
+export function allowedPrice(position: number, ticks: TickSizes): string {
+  const smallest = tickAt(ticks, undefined) ?? '1';
+  const near = snap(Math.min(HIGHEST, Math.max(position, Number(smallest))), smallest);
+  return snap(Number(near), tickAt(ticks, decimal(near)) ?? smallest);
 }
 
 function startOf(bars: readonly BarTuple[], index: number): number {

@@ -1,16 +1,19 @@
 import {
   CandlestickSeries,
-  createChart,
-  createSeriesMarkers,
+  createChartEx,
+  defaultHorzScaleBehavior,
   HistogramSeries,
   LineStyle,
   PriceScaleMode,
-  type ISeriesPrimitive,
+  type IChartApi,
+  type IHorzScaleBehavior,
   type Logical,
-  type SeriesMarker,
+  type Time,
   type UTCTimestamp,
 } from 'lightweight-charts';
+import { decimal, stepped } from '../format/decimal.ts';
 import { decimalsOf, formatPlain, scale } from '../format/number.ts';
+import { tickAt, type TickSizes } from '../format/tick-sizes.ts';
 import { dateOf } from '../format/time.ts';
 import type { BarChange } from '../frame/bars.ts';
 import type { BarTuple } from '../frame/wire.ts';
@@ -20,19 +23,23 @@ import { palette, translucent } from '../kit/theme.ts';
 import { Value } from '../kit/value.ts';
 import { decimalText } from '../market/scaled.ts';
 import { candleOptions, chartOptions } from './appearance.ts';
-import { barAt, placeOf, snap, timeAt } from './axes.ts';
+import { allowedPrice, barAt, placeOf, timeAt } from './axes.ts';
 import type { ChartData, Content } from './chart-data.ts';
 import type { Anchor } from './figure.ts';
 import { LineSet } from './line-set.ts';
-import type { Mark } from './markers.ts';
-import { hasSeconds, isIntraday } from '../frame/period.ts';
+import { Overlay, type Paint } from './overlay.ts';
+import type { Style } from './choices.ts';
+import { axisText, barTime, weightOf } from './time-axis.ts';
+import { isIntraday } from '../frame/period.ts';
 
 /** With more changed bars, it is faster to draw all of them again. */
 const MOST_UPDATES = 20;
 /** Older bars are loaded when fewer than these are left of the screen. */
 const RESERVE = 100;
 const FREE_BARS = 8;
-const SHAPES = { up: 'arrowUp', down: 'arrowDown', flat: 'circle' } as const;
+const USUAL_WIDTH = 8;
+/** Shares of the height that stay free above the candles: for marks, and at most for the legend too. */
+const [LEAST_MARGIN, MOST_MARGIN] = [0.08, 0.45];
 
 export interface Point {
   readonly x: number;
@@ -47,7 +54,12 @@ export class CandleChart {
   /** The newest bar is off the screen. */
   readonly isScrolled = new Value(false);
 
-  private readonly chart = createChart(this.element, { autoSize: true, ...chartOptions(palette.value) });
+  private hasDates = false;
+  private readonly chart = createChartEx<Time, IHorzScaleBehavior<Time>>(this.element, this.localTimeAxis(), {
+    autoSize: true,
+    ...chartOptions(palette.value),
+    localization: { timeFormatter: (time: number) => barTime(time * 1_000, this.content?.period ?? '1m') },
+  }) as IChartApi;
   private readonly axis = this.chart.timeScale();
   private readonly volumes = this.chart.addSeries(HistogramSeries, {
     priceScaleId: '',
@@ -56,17 +68,20 @@ export class CandleChart {
   });
   private readonly candles = this.chart.addSeries(CandlestickSeries);
   private readonly last = this.candles.createPriceLine({ price: 0, lineStyle: LineStyle.Dotted });
-  private readonly marks = createSeriesMarkers(this.candles, [], { autoScale: false });
   private readonly lines = new LineSet(this.chart, (start) => this.timeOf(start));
   private content: Content | undefined;
+  private tickSizes: TickSizes | undefined;
   private tick: string | undefined;
-  private hasDates = false;
+  private style: Style = { isLine: false, isLogarithmic: false };
+  /** The prices that have a label on the axis. */
+  private labelled: readonly number[] = [];
+  private laneWidth = 0;
+  private topMargin = 0;
   private drawnBars = 0;
 
   constructor(until: AbortSignal) {
     this.axis.applyOptions({ rightOffset: FREE_BARS, minBarSpacing: 1, maxBarSpacing: 60 });
-    this.axis.applyOptions({ barSpacing: 8 });
-    this.candles.priceScale().applyOptions({ scaleMargins: { top: 0.14, bottom: 0.22 } });
+    this.axis.applyOptions({ barSpacing: USUAL_WIDTH });
     this.volumes.priceScale().applyOptions({ scaleMargins: { top: 0.85, bottom: 0 } });
     this.chart.subscribeCrosshairMove(({ logical }) => this.pointed.set(logical));
     this.axis.subscribeVisibleLogicalRangeChange((range) => {
@@ -77,7 +92,7 @@ export class CandleChart {
     });
     palette.watch((colours) => {
       this.chart.applyOptions(chartOptions(colours));
-      this.candles.applyOptions(candleOptions(colours));
+      this.candles.applyOptions(candleOptions(colours, this.style.isLine));
       this.last.applyOptions({ color: colours.accent });
       if (this.content !== undefined) {
         this.drawAll(this.content);
@@ -91,8 +106,11 @@ export class CandleChart {
     return this.chart.paneSize();
   }
 
-  attach(overlay: ISeriesPrimitive): void {
+  /** Calls `paint` whenever the candles are drawn. Returns a function that has them drawn again. */
+  overlay(paint: Paint): () => void {
+    const overlay = new Overlay(paint);
     this.candles.attachPrimitive(overlay);
+    return () => overlay.redraw();
   }
 
   draw(content: Content, change: BarChange): void {
@@ -106,7 +124,7 @@ export class CandleChart {
       const isOlder = index < this.drawnBars - 1;
       this.candles.update(this.candleOf(bar, content.data), isOlder);
       this.volumes.update(this.volumeOf(bar, content.data), isOlder);
-      this.lines.update(bar, isOlder);
+      this.lines.update(bar, index, isOlder);
     }
     this.drawnBars = content.data.bars.length;
   }
@@ -116,11 +134,48 @@ export class CandleChart {
     return Math.min(this.content?.data.scale.price ?? 0, decimalsOf(this.step));
   }
 
-  /** Sets the step of prices at the exchange, if the instrument is listed. */
-  setTick(tick: string | undefined): void {
+  /** Sets the step of prices where the market is, and those of all prices, if the instrument is listed. */
+  setTicks(tick: string | undefined, tickSizes: TickSizes | undefined): void {
+    this.tickSizes = tick === undefined ? undefined : tickSizes;
     if (tick !== this.tick) {
       this.tick = tick;
       this.formatPrices();
+    }
+  }
+
+  setStyle(style: Style): void {
+    this.style = style;
+    this.candles.applyOptions(candleOptions(palette.value, style.isLine));
+    if (this.content !== undefined) {
+      this.drawAll(this.content);
+      this.candles.priceScale().setAutoScale(true);
+    }
+  }
+
+  /** Widens the price axis to make a lane for tags, which then replace its labels. A width of 0 ends that. */
+  setLane(width: number): void {
+    if (width !== this.laneWidth) {
+      this.laneWidth = width;
+      this.chart.applyOptions({
+        rightPriceScale: { minimumWidth: width },
+        crosshair: { horzLine: { labelVisible: width === 0 } },
+      });
+      this.last.applyOptions({ axisLabelVisible: width === 0 });
+      this.lines.showLabels(width === 0);
+    }
+  }
+
+  /** The places of the labels on the price axis. Those of an axis in percent are not known. */
+  get labels(): readonly number[] {
+    return this.content?.compared.length ? [] : this.labelled.map((price) => this.y(price));
+  }
+
+  /** Keeps the candles below a legend of this height. */
+  keepBelow(pixels: number): void {
+    const top = Math.min(MOST_MARGIN, Math.ceil((pixels / this.size.height + LEAST_MARGIN) * 50) / 50);
+    if (top !== this.topMargin && !Number.isNaN(top)) {
+      this.topMargin = top;
+      this.candles.priceScale().applyOptions({ scaleMargins: { top, bottom: 0.22 } });
     }
   }
 
@@ -132,10 +187,6 @@ export class CandleChart {
     if (!this.showsLast(price)) {
       this.last.applyOptions({ price: Number(price) });
     }
-  }
-
-  mark(marks: readonly Mark[]): void {
-    this.marks.setMarkers(marks.toSorted((left, right) => left.start - right.start).map((mark) => this.markerOf(mark)));
   }
 
   /** Shows the newest bars, and fits the price axis to them. */
@@ -158,7 +209,8 @@ export class CandleChart {
     this.axis.scrollToPosition(this.axis.scrollPosition() + (share * this.size.width) / this.barWidth, false);
   }
 
-  zoom(factor: number): void {
+  /** Without a factor, bars get their usual width. */
+  zoom(factor = USUAL_WIDTH / this.barWidth): void {
     this.axis.applyOptions({ barSpacing: this.barWidth * factor });
   }
 
@@ -168,22 +220,42 @@ export class CandleChart {
     return index < 0 ? 0 : this.x(index + 0.5);
   }
 
+  /** The highest and the lowest point of the candles, or of the line, between two places. */
+  readonly extent = (left: number, right: number): readonly [number, number] | undefined => {
+    const { isLine } = this.style;
+    const reach = isLine ? 1 : 0.5;
+    const first = Math.max(0, Math.ceil((left - 1 - this.x(0)) / this.barWidth - reach));
+    const last = Math.floor((right + 1 - this.x(0)) / this.barWidth + reach);
+    let [high, low] = [-Infinity, Infinity];
+    for (const bar of this.bars.slice(first, Math.max(first, last + 1))) {
+      high = Math.max(high, bar[isLine ? 4 : 2]);
+      low = Math.min(low, bar[isLine ? 4 : 3]);
+    }
+    const unit = scale(this.content?.data.scale.price ?? 0);
+    return high < low ? undefined : [this.y(high / unit), this.y(low / unit)];
+  };
+
   pointOf({ price, time }: Anchor): Point {
     return {
       x: time === undefined ? 0 : this.x(placeOf(this.bars, time)),
-      y: this.candles.priceToCoordinate(Number(price)) ?? -1,
+      y: this.y(Number(price)),
     };
   }
 
   /** The nearest tick and, if it is wanted, the nearest bar. */
   anchorAt({ x, y }: Point, hasTime: boolean): Anchor {
-    const price = snap(this.candles.coordinateToPrice(y) ?? 0, this.step);
+    const price = allowedPrice(this.candles.coordinateToPrice(y) ?? 0, this.ticks);
     return hasTime ? { price, time: timeAt(this.bars, Math.round((x - this.x(0)) / this.barWidth)) } : { price };
   }
 
   shift({ price, time }: Anchor, bars: number, ticks: number): Anchor {
+    const way = ticks < 0 ? -1 : 1;
+    let moved = price;
+    for (let count = 0; count < Math.abs(ticks); count++) {
+      moved = stepped(moved, tickAt(this.ticks, decimal(moved), way) ?? this.step, way);
+    }
     return {
-      price: snap(Number(price) + ticks * Number(this.step), this.step),
+      price: moved,
       ...(time !== undefined && { time: timeAt(this.bars, placeOf(this.bars, time) + bars) }),
     };
   }
@@ -196,6 +268,10 @@ export class CandleChart {
     return this.tick ?? decimalText(1, this.content?.data.scale.price ?? 0);
   }
 
+  private get ticks(): TickSizes {
+    return this.tickSizes ?? { tickSize: this.step };
+  }
+
   private get barWidth(): number {
     return this.axis.options().barSpacing;
   }
@@ -204,20 +280,48 @@ export class CandleChart {
     return (this.axis.logicalToCoordinate(0 as Logical) ?? 0) + place * this.barWidth;
   }
 
+  private y(price: number): number {
+    return this.candles.priceToCoordinate(price) ?? -1;
+  }
+
+  /** The library knows only UTC. Shifted times would run backwards when daylight saving ends, so it keeps the real ones. */
+  private localTimeAxis(): IHorzScaleBehavior<Time> {
+    const behaviour = new (defaultHorzScaleBehavior())();
+    const millis = (time: unknown): number => Math.round(Number(time) * 1_000);
+    behaviour.fillWeightsForPoints = (points, from) => {
+      for (let index = from; index < points.length; index++) {
+        const point = points[index] as { originalTime: unknown; timeWeight: number };
+        const time = millis(point.originalTime);
+        // The first bar is weighed as if the one before it were as far away as the next one.
+        const before =
+          index > 0
+            ? millis(points[index - 1]?.originalTime)
+            : 2 * time - millis(points[1]?.originalTime ?? time / 1_000 + 60);
+        point.timeWeight = weightOf(time, before, this.hasDates);
+      }
+    };
+    behaviour.formatTickmark = ({ originalTime, weight }) => axisText(millis(originalTime), weight, this.hasDates);
+    return behaviour;
+  }
+
   private drawAll(content: Content): void {
     const { data, period, compared } = content;
+    if (period !== this.content?.period) {
+      // The library keeps the weights of times that it knows, but they depend on the period.
+      this.lines.draw([], palette.value);
+      [this.candles, this.volumes].forEach((series) => series.setData([]));
+    }
     this.content = content;
     this.hasDates = !isIntraday(period);
     this.drawnBars = data.bars.length;
-    this.axis.applyOptions({ timeVisible: !this.hasDates, secondsVisible: hasSeconds(period) });
     this.formatPrices();
-    this.lines.prepare(content);
+    this.lines.prepare(content, this.style.isLine);
+    this.lines.showLabels(this.laneWidth === 0);
     this.candles.setData(data.bars.map((bar) => this.candleOf(bar, data)));
     this.volumes.setData(data.bars.map((bar) => this.volumeOf(bar, data)));
     this.lines.draw(data.bars, palette.value);
-    this.candles
-      .priceScale()
-      .applyOptions({ mode: compared.length > 0 ? PriceScaleMode.Percentage : PriceScaleMode.Normal });
+    const mode = this.style.isLogarithmic ? PriceScaleMode.Logarithmic : PriceScaleMode.Normal;
+    this.candles.priceScale().applyOptions({ mode: compared.length > 0 ? PriceScaleMode.Percentage : mode });
   }
 
   private formatPrices(): void {
@@ -227,6 +331,8 @@ export class CandleChart {
         type: 'custom',
         minMove: 1 / scale(decimals),
         formatter: (price: number) => formatPlain(price, decimals),
+        tickmarksFormatter: (prices: readonly number[]) =>
+          (this.labelled = prices).map((price) => formatPlain(price, decimals)),
       },
     });
   }
@@ -244,20 +350,5 @@ export class CandleChart {
   private volumeOf([start, open, , , close, volume]: BarTuple, data: ChartData) {
     const color = translucent(palette.value[close >= open ? 'up' : 'down'], 0.3);
     return { time: this.timeOf(start), value: volume / scale(data.scale.size), color };
-  }
-
-  /** A signal is a small arrow beside its bar. A fill is a larger one that points at its price. */
-  private markerOf({ start, direction, text, price }: Mark): SeriesMarker<UTCTimestamp> {
-    const colours = palette.value;
-    const isUp = direction === 'up';
-    const marker = { time: this.timeOf(start), shape: SHAPES[direction], text: direction === 'flat' ? '' : text };
-    return price === undefined
-      ? {
-          ...marker,
-          position: isUp ? 'belowBar' : 'aboveBar',
-          color: colours[direction === 'flat' ? 'signal' : direction],
-          size: 0.5,
-        }
-      : { ...marker, position: isUp ? 'atPriceBottom' : 'atPriceTop', color: colours.text, price };
   }
 }

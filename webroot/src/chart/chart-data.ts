@@ -149,4 +149,6 @@ export interface Content {
   readonly period: Period;
   readonly data: ChartData;
   readonly compared: readonly { readonly symbol: string; readonly data: ChartData }[];
+  /** The average price of the session at the end of a bar, if it is shown. */
+  readonly vwap: { at(index: number): number | undefined; isLast(index: number): boolean } | undefined;
 }

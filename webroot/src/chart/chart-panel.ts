@@ -4,12 +4,15 @@ import { applied } from '../actions/applied.ts';
 import { presentPrice } from '../actions/terms.ts';
 import { trading } from '../account/trading.ts';
 import { editAlert } from '../alerts/alert-dialog.ts';
+import { formatMinute } from '../format/time.ts';
 import type { BarChange } from '../frame/bars.ts';
 import type { Period, SignalPart } from '../frame/wire.ts';
 import { iconButton } from '../kit/controls.ts';
+import { make } from '../kit/dom.ts';
 import { closeOn, inTurn, onNextFrame, reserveTurn } from '../kit/schedule.ts';
 import { palette } from '../kit/theme.ts';
-import { during, type Value } from '../kit/value.ts';
+import { toast } from '../kit/toast.ts';
+import { during, Value } from '../kit/value.ts';
 import { marketTime } from '../market-time.ts';
 import { markets } from '../market/markets.ts';
 import { statusOf } from '../market/market-panel.ts';
@@ -17,17 +20,19 @@ import { decimalText } from '../market/scaled.ts';
 import { formatAddress, parseAddress } from '../shell/address.ts';
 import { showFeedStatus } from '../shell/services.ts';
 import { watchSignals } from '../signals/watch.ts';
-import type { Panel, Span } from '../workspace/panel.ts';
-import { CandleChart } from './candles.ts';
+import type { Panel, Span, SpanMark } from '../workspace/panel.ts';
+import { CandleChart, type Point } from './candles.ts';
 import type { Content } from './chart-data.ts';
-import { PERIODS, toggled, type Choices, type Choose } from './choices.ts';
+import { PERIODS, toggled, type Choices, type Choose, type Style } from './choices.ts';
 import { watchContent } from './content.ts';
 import { Handles } from './handles.ts';
 import { legend } from './legend.ts';
-import { marksOf, marksOfFills, marksOfSpan } from './markers.ts';
+import { MarkLayer } from './mark-layer.ts';
+import { marksOf, marksOfTrades } from './markers.ts';
 import { addDrawing, removeDrawings, watchFigures } from './own-figures.ts';
+import { PriceCursor } from './price-cursor.ts';
 import { fittingPeriod } from './span.ts';
-import { comparisonTool, menuButton, periodTools, studyTool } from './toolbar.ts';
+import { comparisonTool, menuButton, periodsFor, periodTools, studyTool, styleTool, tool } from './toolbar.ts';
 
 const ZOOM = 1.25;
 const BARS_BEFORE = 60;
@@ -46,8 +51,15 @@ class ChartPanel {
   private readonly showsSignals: Value<boolean>;
   private readonly hiddenEngines: Value<readonly string[]>;
   private readonly chart: CandleChart;
+  private readonly style: Value<Style>;
+  private readonly marks: MarkLayer;
   private readonly handles: Handles;
+  private readonly cursor: PriceCursor;
+  private readonly legend = make('div', 'chart-legend');
+  private readonly periods = new Value<readonly string[]>(PERIODS);
   private symbol = '';
+  /** Aborts when the chart no longer shows the instrument. */
+  private showing = AbortSignal.abort();
 
   private content: Content | undefined;
   /** Instrument and period on the canvas. Others start at their newest bars. */
@@ -78,7 +90,17 @@ class ChartPanel {
     this.showsSignals = panel.setting('signals', false);
     this.hiddenEngines = panel.setting<readonly string[]>('hiddenEngines', []);
     this.chart = new CandleChart(panel.closed);
-    this.handles = new Handles(this.chart);
+    this.style = panel.setting<Style>('style', { isLine: false, isLogarithmic: false });
+    this.marks = new MarkLayer(this.chart, panel.closed);
+    this.handles = new Handles(this.chart, () => this.last(), panel.closed);
+    this.cursor = new PriceCursor(
+      this.chart,
+      () => this.last(),
+      (price, at, isByTouch) => this.offer(price, at, isByTouch),
+    );
+    this.style.watch((style) => this.chart.setStyle(style));
+    this.periods.watch(this.refresh);
+    this.followSizes();
     this.chart.pointed.watch(this.refresh);
     this.chart.isScrolled.watch(this.refresh);
     panel.revealed.on((span) => panel.visible.value && this.startVisit(span), panel.closed);
@@ -90,8 +112,10 @@ class ChartPanel {
   follow(symbol: string, until: AbortSignal): void {
     if (symbol !== this.symbol) {
       this.endVisit();
+      this.cursor.hide();
     }
     this.symbol = symbol;
+    this.showing = until;
     during(this.choices, (choices, chosen) => this.load(choices, chosen), until);
     during(this.showsSignals, (isOn, switched) => this.followSignals(isOn, switched), until);
     watchFigures(
@@ -102,8 +126,9 @@ class ChartPanel {
     );
     [trading.account, applied, this.hiddenEngines, palette].forEach((source) => source.watch(() => this.mark(), until));
     const stop = markets.watch(symbol, (market) => {
-      this.chart.setTick(
+      this.chart.setTicks(
         market.isListed && market.state !== 'loading' ? decimalText(market.tick, market.scale.price) : undefined,
+        market.tickSizes,
       );
       if (!this.chart.showsLast(this.last())) {
         this.update();
@@ -116,8 +141,45 @@ class ChartPanel {
   private load(choices: Choices, until: AbortSignal): void {
     const content = watchContent(this.symbol, choices, (change) => this.take(content, change), until);
     this.content = content;
+    this.visit &&= { ...this.visit, isShown: false };
     this.changedBars.clear();
     this.refresh();
+  }
+
+  private async offer(price: string, at: Point, isByTouch: boolean): Promise<void> {
+    const { symbol, showing: until } = this;
+    const quantity = this.panel.setting('quantity', '10');
+    const { openPriceMenu } = await import('./price-menu.ts');
+    await openPriceMenu({
+      symbol,
+      price,
+      at,
+      isByTouch,
+      quantity,
+      chart: this.chart.element,
+      until,
+      last: () => this.last(),
+    });
+  }
+
+  /** The toolbar keeps to one row, and the candles stay below the legend. */
+  private followSizes(): void {
+    const { chart, legend, marks, panel } = this;
+    const measure = onNextFrame(() => {
+      if (panel.visible.value && panel.root.clientWidth > 0) {
+        this.periods.set(periodsFor(panel.root.clientWidth));
+        // The values of another bar can take another line. That must not move the candles under the pointer.
+        if (chart.pointed.value === undefined) {
+          marks.top = legend.offsetTop + legend.offsetHeight;
+          chart.keepBelow(marks.top);
+        }
+      }
+    });
+    chart.pointed.watch((index) => index === undefined && measure());
+    const observer = new ResizeObserver(measure);
+    [panel.root, legend].forEach((element) => observer.observe(element));
+    closeOn(panel.closed, () => observer.disconnect());
+    chart.overlay(() => (legend.style.width = `${chart.size.width - 8}px`));
   }
 
   private startVisit(span: Span): void {
@@ -136,6 +198,9 @@ class ChartPanel {
       queueMicrotask(() => this.choose({ period: '1m' }));
     } else if (data.isLoaded && (data.isComplete || data.reaches(visit.span.from, BARS_BEFORE))) {
       visit.isShown = true;
+      if (!data.reaches(visit.span.to, 0)) {
+        toast(`The candles of ${period} do not reach back to ${formatMinute(visit.span.from)}.`, 'warning');
+      }
       this.chart.showSpan(visit.span.from, visit.span.to);
     } else {
       void data.loadOlder();
@@ -144,6 +209,9 @@ class ChartPanel {
 
   private endVisit(): void {
     const { period = this.choices.value.period } = this.visit ?? {};
+    if (this.visit !== undefined) {
+      this.chart.zoom();
+    }
     this.visit = undefined;
     if (period !== this.choices.value.period) {
       this.choose({ period });
@@ -200,12 +268,22 @@ class ChartPanel {
   private mark(): void {
     const bars = this.content?.data.bars ?? [];
     const signals = this.signals.filter(({ engine }) => !this.hiddenEngines.value.includes(engine));
-    const fills = trading.account
-      .fillsOf(this.symbol)
-      .map((fill) => ({ ...fill, price: presentPrice(applied.value, fill.symbol, fill.time / 1_000, fill.price) }));
-    const marks = [...marksOf(signals, bars), ...marksOfFills(fills, bars), ...marksOfSpan(this.visit?.span, bars)];
+    const present = (mark: SpanMark): SpanMark => ({
+      ...mark,
+      price: mark.price && presentPrice(applied.value, this.symbol, mark.time, mark.price),
+    });
+    // A span has its own fills, and others would be taken for a part of it.
+    const trades =
+      this.visit?.span.marks ??
+      trading.account
+        .fillsOf(this.symbol)
+        .map(({ time, side, price, quantity }) => ({ time: time / 1_000, side, price, quantity }));
+    const marks = [
+      ...marksOfTrades(trades.map(present), bars, this.visit ? 'span' : 'fill'),
+      ...marksOf(signals, bars).toReversed(),
+    ];
     this.markedBars = bars.length;
-    this.chart.mark(marks);
+    this.marks.show(marks);
     this.chart.element.ariaDescription = `Marks of signals and fills: ${marks.length}`;
     this.refresh();
   }
@@ -242,7 +320,7 @@ class ChartPanel {
   }
 
   private addKeys(): void {
-    const { chart, panel } = this;
+    const { chart, cursor, panel } = this;
     const step = (by: number): void => {
       const { period } = this.choices.value;
       this.choose({ period: PERIODS[PERIODS.indexOf(period) + by] ?? period });
@@ -254,6 +332,11 @@ class ChartPanel {
     panel.hotkey({ key: 'ArrowLeft', label: 'Older bars', run: () => chart.scroll(-0.25) });
     panel.hotkey({ key: 'ArrowRight', label: 'Newer bars', run: () => chart.scroll(0.25) });
     panel.hotkey({ key: 'End', label: 'Newest bars', run: () => this.backToNow() });
+    panel.hotkey({ key: 'ArrowUp', label: 'Higher price for an order', run: () => cursor.step(1) });
+    panel.hotkey({ key: 'ArrowDown', label: 'Lower price for an order', run: () => cursor.step(-1) });
+    panel.hotkey({ key: 'Shift+ArrowUp', label: 'Ten ticks higher', run: () => cursor.step(10) });
+    panel.hotkey({ key: 'Shift+ArrowDown', label: 'Ten ticks lower', run: () => cursor.step(-10) });
+    panel.hotkey({ key: 'Enter', label: 'Order or alert at the price', run: () => void cursor.open() });
     Object.assign(chart.element, { tabIndex: 0, role: 'img', ariaLabel: 'Candles' });
     chart.element.dataset['autofocus'] = '';
   }
@@ -285,21 +368,23 @@ class ChartPanel {
       chart.element.focus();
     };
     const back = html`<button type="button" class="pill" @click=${reveal}>Back to now</button>`;
+    const { showsSignals } = this;
+    const pointed = chart.pointed.value ?? -1;
     render(
       html`<div class="toolbar chart-tools">
-          ${periodTools(choices, choose)} ${studyTool(choices, choose)} ${comparisonTool(choices, choose)}
-          ${this.drawingTool(bars.length === 0)}
+          ${periodTools(choices, choose, this.periods.value)} ${styleTool(this.style)} ${studyTool(choices, choose)}
+          ${comparisonTool(choices, choose)} ${this.drawingTool(bars.length === 0)}
+          ${tool('signal', 'Signals', () => showsSignals.set(!showsSignals.value), { isPressed: showsSignals.value })}
           ${iconButton('bell', 'Add an alert', () => editAlert({ symbol: this.symbol, price: this.last() }))}
-          ${this.signalSwitches()}
         </div>
         <div class="chart-stage" ?data-waiting=${bars.length === 0}>
-          ${chart.element} ${this.handles.element} ${chart.isScrolled.value || this.visit ? back : nothing}
-          <div class="chart-legend">
-            ${content && legend(content, bars[chart.pointed.value ?? -1] ?? bars.at(-1), choices, choose, chart.decimals)}
-          </div>
+          ${chart.element} ${this.marks.element} ${this.handles.element} ${this.cursor.element} ${this.handles.lane}
+          ${chart.isScrolled.value || this.visit ? back : nothing} ${this.legend}
         </div>`,
       this.panel.root,
     );
+    const index = pointed in bars ? pointed : bars.length - 1;
+    render([content && legend(content, index, choices, choose, chart.decimals), this.engineSwitches()], this.legend);
   }
 
   private drawingTool(isDisabled: boolean): unknown {
@@ -310,20 +395,23 @@ class ChartPanel {
       { label: 'Horizontal line', run: () => sketch(1) },
       { label: `Remove all of ${symbol}`, run: () => removeDrawings(symbol) },
     ];
-    return menuButton('Draw', () => ({ Lines: items }), isDisabled);
+    return menuButton('edit', 'Draw', () => ({ Lines: items }), isDisabled);
   }
 
-  private signalSwitches(): unknown {
-    const { showsSignals, hiddenEngines } = this;
+  private engineSwitches(): unknown {
+    const { hiddenEngines } = this;
     const engines = [...new Set(this.signals.map(({ engine }) => engine))].sort();
-    return html`<button
-        type="button"
-        class="button ghost"
-        aria-pressed=${showsSignals.value}
-        @click=${() => showsSignals.set(!showsSignals.value)}
-      >
-        Signals
-      </button>
-      ${engines.map((engine) => html`<label><input type="checkbox" role="switch" .checked=${!hiddenEngines.value.includes(engine)} @change=${() => hiddenEngines.set(toggled(hiddenEngines.value, engine))} />${engine}</label>`)}`;
+    const switches = engines.map(
+      (engine) =>
+        html`<label
+          ><input
+            type="checkbox"
+            role="switch"
+            .checked=${!hiddenEngines.value.includes(engine)}
+            @change=${() => hiddenEngines.set(toggled(hiddenEngines.value, engine))}
+          />${engine}</label
+        >`,
+    );
+    return engines.length === 0 ? nothing : html`<p>${switches}</p>`;
   }
 }

@@ -38,6 +38,13 @@ export interface Choices {
   readonly studies: readonly string[];
   /** Symbols of other instruments. */
   readonly compared: readonly string[];
+  readonly vwap?: boolean;
+}
+
+/** How the bars are drawn. */
+export interface Style {
+  readonly isLine: boolean;
+  readonly isLogarithmic: boolean;
 }
 
 export type Choose = (change: Partial<Choices>) => void;

@@ -1,25 +1,30 @@
 import { pathOf } from '../../../clients/typescript/src/bourse.ts';
 import type { BarChange } from '../frame/bars.ts';
+import { isIntraday } from '../frame/period.ts';
 import { closeOn } from '../kit/schedule.ts';
 import { server } from '../rest.ts';
 import { feed } from '../shell/services.ts';
 import { ChartData, type Candle, type Content } from './chart-data.ts';
 import type { Choices } from './choices.ts';
+import { SessionVwap } from './vwap.ts';
 
 /** Follows the bars of an instrument and of the compared ones. Changes refer to the bars of the first. */
 export function watchContent(
   symbol: string,
-  { period, studies, compared }: Choices,
+  { period, studies, compared, vwap: hasVwap }: Choices,
   changed: (change: BarChange) => void,
   until: AbortSignal,
 ): Content {
+  const candles = async (of: string, query: object): Promise<readonly Candle[]> => {
+    const path = pathOf('v1/analysis/candles', { symbol: of, ...query, simulated: 'true' });
+    return (await server.call('GET', path, undefined, { signal: until })).candles;
+  };
   const watch = (of: string, indicators: string, listener: (change: BarChange) => void): ChartData => {
     const query = { period, ...(indicators !== '' && { indicators }) };
-    const source = async (page: object): Promise<readonly Candle[]> => {
-      const path = pathOf('v1/analysis/candles', { symbol: of, ...query, ...page, simulated: 'true' });
-      return (await server.call('GET', path, undefined, { signal: until })).candles;
-    };
-    const bars = new ChartData(source, (change) => until.aborted || listener(change));
+    const bars = new ChartData(
+      (page) => candles(of, { ...query, ...page }),
+      (change) => until.aborted || listener(change),
+    );
     closeOn(
       until,
       feed.chart({ symbol: of, ...query }, (part) => bars.apply(part)),
@@ -31,7 +36,14 @@ export function watchContent(
       const oldest = data.bars[0]?.[0] ?? Infinity;
       others.filter((other) => (other.data.bars[0]?.[0] ?? 0) > oldest).forEach((other) => other.data.loadOlder());
     }
-    changed(change);
+    const from = change.kind === 'all' ? 0 : (change.indexes[0] ?? data.bars.length);
+    vwap?.update(from);
+    // A late trade changes the average of all later bars.
+    changed(
+      vwap && change.kind === 'some'
+        ? { kind: 'some', indexes: Array.from({ length: data.bars.length - from }, (_, at) => from + at) }
+        : change,
+    );
   };
   // The last change of a compared bar can arrive after the next candle has begun.
   const newest = (): BarChange => ({
@@ -43,5 +55,14 @@ export function watchContent(
     symbol: other,
     data: watch(other, '', (change) => report(change.kind === 'all' ? change : newest())),
   }));
-  return { period, data, compared: others };
+  // A bar of a week has several sessions. On an axis in percent, the line would have another base than its candles.
+  const vwap =
+    hasVwap && compared.length === 0 && (isIntraday(period) || period === '1d')
+      ? new SessionVwap(
+          data,
+          (query) => candles(symbol, query),
+          () => until.aborted || report({ kind: 'all' }),
+        )
+      : undefined;
+  return { period, data, compared: others, vwap };
 }

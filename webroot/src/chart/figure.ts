@@ -9,16 +9,24 @@ export interface Anchor {
   readonly time?: number;
 }
 
+/** If the lane is too short for all tags, the earlier kinds stay. */
+export const KINDS = ['position', 'exit', 'order', 'alert', 'drawing'] as const;
+
 /** A line over the candles: an order, the average price, an alert or a drawing. */
 export interface Figure {
   readonly key: string;
+  readonly kind: (typeof KINDS)[number];
   readonly label: string;
   readonly tone: 'up' | 'down' | 'warn' | 'accent' | 'quiet';
   readonly isDashed?: boolean;
   readonly anchors: readonly Anchor[];
+  /** The profit or loss that the tag shows while the line is at a price. */
+  result?(price: string): string;
   /** The line stays at the new place until the result is known. */
   move?(anchor: Anchor, index: number): Promise<unknown> | void;
   readonly removal?: { readonly verb: string; run(): unknown };
+  /** Lines that do not exist yet. The user drags them out of the tag, by a grip with these letters. */
+  readonly offers?: readonly (Figure & { readonly letters: string })[];
 }
 
 export interface OrderCommands {
@@ -30,6 +38,7 @@ export interface OrderCommands {
 export function figuresOfOrder(order: OpenOrder, commands: OrderCommands): Figure[] {
   const line = (field: 'price' | 'stopPrice', price: string): Figure => ({
     key: `${order.id}/${field}`,
+    kind: 'order',
     label: `${humanise(order.side)} ${field === 'price' ? '' : 'stop '}${formatDecimal(order.remainingQuantity)}`,
     tone: order.side === 'buy' ? 'up' : 'down',
     isDashed: field === 'stopPrice',
@@ -37,23 +46,11 @@ export function figuresOfOrder(order: OpenOrder, commands: OrderCommands): Figur
     move: (to) => commands.replace(order.id, field === 'price' ? { price: to.price } : movedStop(order, to.price)),
     removal: { verb: 'Cancel', run: () => commands.cancel(order.id) },
   });
+  const stop = order.triggered ? undefined : order.stopPrice;
+  // The price of a stop buy only bounds its cost.
+  const limit = stop !== undefined && order.orderType === 'stop' ? undefined : order.price;
   return [
-    ...(order.price === undefined ? [] : [line('price', order.price)]),
-    ...(order.stopPrice === undefined || order.triggered ? [] : [line('stopPrice', order.stopPrice)]),
+    ...(limit === undefined ? [] : [line('price', limit)]),
+    ...(stop === undefined ? [] : [line('stopPrice', stop)]),
   ];
-}
-
-/** Moves tags apart so that none covers another one, within `top` and `bottom` if they fit. Keeps their order. */
-export function spread(wanted: readonly number[], distance: number, top: number, bottom: number): number[] {
-  const placed = [...wanted];
-  let free = top;
-  [...wanted.entries()]
-    .sort(([, upper], [, lower]) => upper - lower)
-    .forEach(([index, y], rank) => {
-      const lowest = bottom - (wanted.length - 1 - rank) * distance;
-      const place = Math.max(free, Math.min(y, lowest));
-      placed[index] = place;
-      free = place + distance;
-    });
-  return placed;
 }

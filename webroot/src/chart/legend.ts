@@ -1,22 +1,22 @@
 import { html, nothing } from 'lit';
 import { formatCompact, formatPlain, formatScaled } from '../format/number.ts';
-import { formatClock, formatDate, formatMinute, formatTradingDate } from '../format/time.ts';
-import { FIRST_INDICATOR, type BarTuple, type Period } from '../frame/wire.ts';
+import { FIRST_INDICATOR, type BarTuple } from '../frame/wire.ts';
 import { iconButton } from '../kit/controls.ts';
 import type { Content } from './chart-data.ts';
 import { titleOf, toggled, type Choices, type Choose } from './choices.ts';
 import { closeAt } from './line-set.ts';
-import { colourOfComparison, decimalsOfLine, linesOf } from './lines.ts';
-import { hasSeconds, isIntraday } from '../frame/period.ts';
+import { colourOfComparison, decimalsOfLine, linesOf, VWAP_COLOUR } from './lines.ts';
+import { barTime } from './time-axis.ts';
 
 /** The values of one bar. Studies and compared instruments can be changed here. */
-export function legend(
-  content: Content,
-  bar: BarTuple | undefined,
-  choices: Choices,
-  choose: Choose,
-  decimals: number,
-): unknown {
+export function legend(content: Content, index: number, choices: Choices, choose: Choose, decimals: number): unknown {
+  const bar = content.data.bars[index];
+  const vwap = html`<p>
+    ${iconButton('close', 'Remove VWAP', () => choose({ vwap: false }))} VWAP
+    <b class="chart-line-${VWAP_COLOUR}" title="VWAP of the session"
+      >${formatPlain(content.vwap?.at(index), decimals + 2)}</b
+    >
+  </p>`;
   const comparisons = content.compared.map(
     ({ symbol, data }, index) =>
       html`<p>
@@ -29,6 +29,7 @@ export function legend(
   );
   return [
     bar && prices(content, bar, decimals),
+    choices.vwap ? vwap : nothing,
     choices.studies.map((name) => study(name, studyValues(name, content, bar), choices, choose)),
     comparisons,
   ];
@@ -46,13 +47,13 @@ function prices({ data, period }: Content, bar: BarTuple, decimals: number): unk
       > `,
   );
   return html`<p data-testid="legend">
-    <span>${timeText(start, period)}</span> ${ohlc}
+    <span>${barTime(start, period)}</span> ${ohlc}
     <span>Vol <b>${formatCompact(volume, size)}</b></span>
-    <span class="chart-wide">VWAP <b>${formatPlain(vwap, decimals)}</b></span>
+    <span class="chart-wide">Avg <b>${formatPlain(vwap, decimals)}</b></span>
     <span class="chart-wide" ?hidden=${bought + sold === 0}
       >Buy <b>${formatCompact(bought, size)}</b> Sell <b>${formatCompact(sold, size)}</b></span
     >
-    ${start <= data.simulatedUntil ? html`<b>Simulated</b>` : nothing}
+    ${start <= data.simulatedUntil ? html`<b class="chart-wide">Simulated</b>` : nothing}
   </p>`;
 }
 
@@ -91,11 +92,4 @@ function study(name: string, values: unknown, { studies }: Choices, choose: Choo
     ${iconButton('close', `Remove ${title}`, () => choose({ studies: toggled(studies, name) }))} ${title} ${inputs}
     ${values}
   </p>`;
-}
-
-function timeText(start: number, period: Period): string {
-  if (hasSeconds(period)) {
-    return `${formatDate(start)} ${formatClock(start)}`;
-  }
-  return isIntraday(period) ? formatMinute(start) : formatTradingDate(start);
 }

@@ -3,6 +3,9 @@ import type { IndicatorPart } from '../frame/wire.ts';
 /** The style sheet has the colours `--line-0` and so on. */
 const LINE_COLOURS = 5;
 
+/** The colours of the closes and of the VWAP. */
+export const [CLOSE_COLOUR, VWAP_COLOUR] = [0, 4];
+
 export function colourOfComparison(index: number): number {
   return 1 + index;
 }

@@ -1,20 +1,21 @@
-import type { Execution } from '../../../clients/typescript/src/bourse.ts';
+import { decimal, plus, text as textOfDecimal, ZERO } from '../format/decimal.ts';
 import { formatDecimal } from '../format/number.ts';
 import { directionOf, humanise, type Direction } from '../format/word.ts';
 import type { BarTuple, SignalPart } from '../frame/wire.ts';
-import type { Span } from '../workspace/panel.ts';
+import type { SpanMark } from '../workspace/panel.ts';
 import { barAt } from './axes.ts';
 
-/** A mark on the chart for all signals of one direction in one bar, or for a fill. */
+/** A mark on the chart for all signals of one direction in one bar, or for its fills on one side. */
 export interface Mark {
   readonly start: number;
   readonly direction: Direction;
   readonly text: string;
-  /** The position of a fill on the price axis. */
-  readonly price?: number;
+  /** A signal has no kind. */
+  readonly kind?: 'fill' | 'span';
+  readonly prices?: readonly string[];
 }
 
-/** With more marks, the texts are left out because they would cover the candles. */
+/** With more marks, the texts are left out because they would crowd the chart. */
 export const MOST_TEXTS = 12;
 
 /** Assigns signals to the bars that contain them. Signals before the first bar have no mark. Bars must be in order. */
@@ -40,19 +41,35 @@ export function marksOf(signals: readonly SignalPart[], bars: readonly BarTuple[
   }));
 }
 
-export function marksOfFills(fills: readonly Execution[], bars: readonly BarTuple[]): readonly Mark[] {
-  return fills.flatMap(({ time, side, price, quantity }) => {
-    const start = bars[barAt(bars, time / 1_000)]?.[0];
-    const text = fills.length > MOST_TEXTS ? '' : formatDecimal(quantity);
-    return start === undefined ? [] : { start, direction: side === 'buy' ? 'up' : 'down', text, price: Number(price) };
-  });
-}
-
-export function marksOfSpan(span: Span | undefined, bars: readonly BarTuple[]): readonly Mark[] {
-  return (span?.marks ?? []).flatMap(({ time, side, text, quantity = '' }) => {
-    const start = bars[barAt(bars, time)]?.[0];
-    const direction = side === undefined ? 'flat' : side === 'buy' ? 'up' : 'down';
-    return start === undefined ? [] : { start, direction, text: text ?? formatDecimal(quantity) };
+/** One mark for each bar and side, with the sum of the quantities. Those of a span also name side and price. */
+export function marksOfTrades(
+  trades: readonly SpanMark[],
+  bars: readonly BarTuple[],
+  kind: 'fill' | 'span',
+): readonly Mark[] {
+  const groups = new Map<string, { start: number; members: SpanMark[] }>();
+  for (const trade of trades) {
+    const start = bars[barAt(bars, trade.time)]?.[0];
+    if (start !== undefined) {
+      const group = groups.get(`${start}|${trade.side}`) ?? { start, members: [] };
+      group.members.push(trade);
+      groups.set(`${start}|${trade.side}`, group);
+    }
+  }
+  return Array.from(groups.values(), ({ start, members }) => {
+    const [{ side, text }] = members as [SpanMark];
+    const prices = [...new Set(members.flatMap(({ price }) => price ?? []))];
+    const total = members.reduce((sum, { quantity = '0' }) => plus(sum, decimal(quantity)), ZERO);
+    const size = total.units === 0n ? '' : formatDecimal(textOfDecimal(total));
+    const at = prices.length === 1 ? `at ${formatDecimal(prices[0] as string)}` : '';
+    const words = text ?? [humanise(side ?? ''), size, at].filter(Boolean).join(' ');
+    return {
+      start,
+      kind,
+      prices,
+      direction: side === undefined ? 'flat' : side === 'buy' ? 'up' : 'down',
+      text: kind === 'span' ? words : groups.size > MOST_TEXTS ? '' : size,
+    };
   });
 }
 

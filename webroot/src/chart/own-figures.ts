@@ -1,14 +1,14 @@
 import { keepConverted, pricingTime } from '../actions/applied.ts';
 import type { Priced } from '../actions/terms.ts';
-import { trading } from '../account/trading.ts';
+import { instrumentOf, trading } from '../account/trading.ts';
 import { directionTo, type Alert } from '../alerts/alert.ts';
 import { alerts, removeAlert, saveAlert } from '../alerts/service.ts';
 import { newClientId } from '../client-id.ts';
 import { isZero } from '../format/decimal.ts';
-import { decimalsOf, formatDecimal, roundDecimal, withoutPadding } from '../format/number.ts';
 import { toast } from '../kit/toast.ts';
 import { preference } from '../account/preferences.ts';
 import { figuresOfOrder, type Anchor, type Figure } from './figure.ts';
+import { figuresOfPosition, isWaitingExit, type ExitCommands } from './position-figures.ts';
 
 interface Drawing extends Priced {
   readonly id: string;
@@ -51,11 +51,7 @@ export function watchFigures(
       ...alerts.value
         .filter((alert) => alert.symbol === symbol && alert.firedAt === undefined)
         .map((alert) => ofAlert(alert, last)),
-      ...ofPosition(symbol),
-      ...trading.account
-        .ordersOf(symbol)
-        .slice(0, MOST_ORDERS)
-        .flatMap((order) => figuresOfOrder(order, trading.orders)),
+      ...ofAccount(symbol, last),
     ]);
   [drawings, alerts, trading.account].forEach((source) => source.watch(report, until));
 }
@@ -63,6 +59,7 @@ export function watchFigures(
 function ofDrawing({ id, anchors }: Drawing): Figure {
   return {
     key: id,
+    kind: 'drawing',
     label: anchors.length === 1 ? 'Line' : 'Trend line',
     tone: 'accent',
     anchors,
@@ -77,6 +74,7 @@ function ofDrawing({ id, anchors }: Drawing): Figure {
 function ofAlert(alert: Alert, last: () => string): Figure {
   return {
     key: alert.id,
+    kind: 'alert',
     label: 'Alert',
     tone: 'warn',
     isDashed: true,
@@ -86,19 +84,22 @@ function ofAlert(alert: Alert, last: () => string): Figure {
   };
 }
 
-function ofPosition(symbol: string): Figure[] {
-  const { quantity = '0', averagePrice } = trading.account.position(symbol) ?? {};
-  const tickSize = trading.account.instrument(symbol)?.tickSize ?? '';
-  const price = averagePrice && withoutPadding(roundDecimal(averagePrice, decimalsOf(tickSize) + 2));
-  return price === undefined || isZero(quantity)
-    ? []
-    : [
-        {
-          key: 'position',
-          label: `Position ${formatDecimal(quantity)}`,
-          tone: 'quiet',
-          isDashed: true,
-          anchors: [{ price }],
-        },
-      ];
+function ofAccount(symbol: string, last: () => string): Figure[] {
+  const { account, orders } = trading;
+  const commands: ExitCommands = {
+    place: (order) => orders.place(order),
+    replace: (id, change) => orders.replace(id, change),
+    substitute: (id, order, before) => orders.substitute(id, order, before),
+    cancel: (id) => orders.cancel(id),
+    refuse: (reason) => toast(reason, 'error'),
+  };
+  const position = account.position(symbol);
+  const isHeld = position !== undefined && !isZero(position.quantity);
+  const open = account.ordersOf(symbol);
+  const exits = isHeld ? open.filter(isWaitingExit) : [];
+  const others = open.filter((order) => !exits.includes(order)).slice(0, MOST_ORDERS);
+  return [
+    ...(isHeld ? figuresOfPosition({ position, exits, ticks: instrumentOf(symbol) ?? {}, last }, commands) : []),
+    ...others.flatMap((order) => figuresOfOrder(order, commands)),
+  ];
 }

@@ -1,14 +1,32 @@
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { ask } from '../kit/ask.ts';
-import { icon, iconButton, segments } from '../kit/controls.ts';
+import { icon, iconButton, segments, type Icon } from '../kit/controls.ts';
 import { openMenu, type MenuItem } from '../kit/menu.ts';
+import type { Value } from '../kit/value.ts';
 import { server } from '../rest.ts';
 import { pathOf } from '../../../clients/typescript/src/bourse.ts';
-import { MOST_COMPARED, MOST_STUDIES, PERIODS, STUDIES, toggled, type Choices, type Choose } from './choices.ts';
+import {
+  MOST_COMPARED,
+  MOST_STUDIES,
+  PERIODS,
+  STUDIES,
+  toggled,
+  type Choices,
+  type Choose,
+  type Style,
+} from './choices.ts';
 import { parsePeriod } from '../frame/period.ts';
 
-export function periodTools({ period }: Choices, choose: Choose): unknown {
-  const options = PERIODS.includes(period) ? PERIODS : [...PERIODS, period];
+const FEW_PERIODS = ['1m', '5m', '1h', '1d'];
+const SOME_PERIODS = PERIODS.slice(0, 6);
+
+/** The periods that have a button in a toolbar of this width. The others are in the menu. */
+export function periodsFor(width: number): readonly string[] {
+  return width < 440 ? FEW_PERIODS : width < 540 ? SOME_PERIODS : PERIODS;
+}
+
+export function periodTools({ period }: Choices, choose: Choose, offered: readonly string[]): unknown {
+  const options = [...new Set([...PERIODS, period])].filter((each) => each === period || offered.includes(each));
   const accept = (text: string): void => {
     const typed = parsePeriod(text);
     if (typed === undefined) {
@@ -23,21 +41,39 @@ export function periodTools({ period }: Choices, choose: Choose): unknown {
     action: 'Show',
     accept,
   };
+  const items = [
+    ...PERIODS.map((each) => ({ label: each, checked: each === period, run: () => choose({ period: each }) })),
+    { label: 'Other period…', run: () => ask(question) },
+  ];
   return [
     segments({ label: 'Period', options, value: period, change: (value) => choose({ period: value }) }),
-    iconButton('more', 'Other period', () => ask(question)),
+    iconButton('down', 'All periods', (event) => openMenu(event, { Period: items })),
   ];
 }
 
-export function studyTool({ studies }: Choices, choose: Choose): unknown {
+export function styleTool(style: Value<Style>): unknown {
+  const item = (label: string, field: keyof Style, value: boolean): MenuItem => ({
+    label,
+    checked: style.value[field] === value,
+    run: () => style.set({ ...style.value, [field]: value }),
+  });
+  return menuButton('candles', 'Style', () => ({
+    Style: [item('Candles', 'isLine', false), item('Line', 'isLine', true)],
+    Scale: [item('Linear', 'isLogarithmic', false), item('Logarithmic', 'isLogarithmic', true)],
+  }));
+}
+
+export function studyTool({ studies, vwap = false }: Choices, choose: Choose): unknown {
   const item = ([name, label]: [string, string]): MenuItem => ({
     label,
     checked: studies.includes(name),
     run: () => choose({ studies: toggled(studies, name) }),
   });
-  const groups = (): Record<string, MenuItem[]> =>
-    Object.fromEntries(Object.entries(STUDIES).map(([place, group]) => [place, Object.entries(group).map(item)]));
-  return menuButton('Studies', groups, studies.length >= MOST_STUDIES);
+  const groups = (): Record<string, MenuItem[]> => ({
+    'Of the session': [{ label: 'VWAP', checked: vwap, run: () => choose({ vwap: !vwap }) }],
+    ...Object.fromEntries(Object.entries(STUDIES).map(([place, group]) => [place, Object.entries(group).map(item)])),
+  });
+  return menuButton('study', 'Studies', groups, studies.length >= MOST_STUDIES);
 }
 
 export function comparisonTool({ compared }: Choices, choose: Choose): unknown {
@@ -57,24 +93,35 @@ export function comparisonTool({ compared }: Choices, choose: Choose): unknown {
   };
   const hint = 'The axis then shows the change since the first visible bar.';
   const question = { title: 'Compare with', label: 'Symbol', hint, action: 'Add', accept };
-  return html`<button
-    type="button"
-    class="button ghost"
-    ?disabled=${compared.length >= MOST_COMPARED}
-    @click=${() => ask(question)}
-  >
-    Compare
-  </button>`;
+  return tool('compare', 'Compare', () => ask(question), { isDisabled: compared.length >= MOST_COMPARED });
 }
 
-export function menuButton(label: string, groups: () => Record<string, MenuItem[]>, isDisabled = false): unknown {
+export function menuButton(
+  name: Icon,
+  label: string,
+  groups: () => Record<string, MenuItem[]>,
+  isDisabled = false,
+): unknown {
+  return tool(name, label, (event) => openMenu(event, groups()), { isDisabled, hasMenu: true });
+}
+
+/** A button with an icon, and with its word where the toolbar has room. */
+export function tool(
+  name: Icon,
+  label: string,
+  click: (event: Event) => void,
+  { isDisabled = false, hasMenu, isPressed }: { isDisabled?: boolean; hasMenu?: true; isPressed?: boolean } = {},
+): unknown {
   return html`<button
     type="button"
     class="button ghost"
-    aria-haspopup="menu"
+    title=${label}
+    aria-label=${label}
+    aria-haspopup=${hasMenu ? 'menu' : nothing}
+    aria-pressed=${isPressed ?? nothing}
     ?disabled=${isDisabled}
-    @click=${(event: Event) => openMenu(event, groups())}
+    @click=${click}
   >
-    ${label}${icon('down')}
+    ${icon(name)}<span class="chart-wide">${label}</span>
   </button>`;
 }

@@ -3,9 +3,11 @@ import { html, nothing, type TemplateResult } from 'lit';
 /** Strokes on a grid of 16 by 16. */
 const ICONS = {
   bell: 'M4 11V7a4 4 0 0 1 8 0v4l1 1H3zM7 14h2',
+  candles: 'M5 2v3M5 11v3M3.5 5h3v6h-3zM11 3v3M11 10v2M9.5 6h3v4h-3z',
   centre: 'M2 8h12M6 3l2 2 2-2M6 13l2-2 2 2',
   check: 'M3 8.5l3.2 3.2L13 4.5',
   close: 'M4 4l8 8M12 4l-8 8',
+  compare: 'M2 9l4-5 3 2.5L14 2M2 14l4-3 3 1.5L14 9',
   down: 'M4.5 6.5L8 10l3.5-3.5',
   download: 'M8 2v8M5 7l3 3 3-3M3 13h10',
   edit: 'M3 13l1-3.5L11 2.5 13.5 5l-7 7z',
@@ -20,6 +22,8 @@ const ICONS = {
   restore: 'M13 6.5H9.5V3M3 9.5h3.5V13',
   search: 'M11 7a4 4 0 1 1-8 0 4 4 0 0 1 8 0M10 10l3.5 3.5',
   settings: 'M2 5h12M2 11h12M5.5 3v4M10.5 9v4',
+  signal: 'M9 2L4 9h4l-1 5 5-7H8z',
+  study: 'M2 8c2-7 4-7 6 0s4 7 6 0',
   trash: 'M3 4.5h10M6.5 2.5h3M4.5 4.5l.5 9h6l.5-9',
 };
 export type Icon = keyof typeof ICONS;

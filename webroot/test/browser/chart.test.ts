@@ -1,13 +1,81 @@
 import { describe, it } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
-import { clipped, expect, newStock, newTrader, open, violations } from './harness/index.ts';
+import {
+  expect,
+  expectSound,
+  LAPTOP,
+  NARROW,
+  newStock,
+  newTrader,
+  open,
+  violations,
+  type Trader,
+} from './harness/index.ts';
 
 const CHART = '[data-panel=chart]';
 const candles = (page: Page): Locator => page.locator(CHART).getByRole('img');
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 
-async function answer(page: Page, tool: string, text: string): Promise<void> {
-  await button(page, tool).press('Enter');
+const slider = (page: Page, name: string): Locator => page.getByRole('slider', { name });
+const choice = (page: Page, name: string): Locator => page.getByRole('menuitemradio', { name, exact: true });
+
+/** The open orders as `side type price/stop`. */
+async function ordersOf({ api }: Trader): Promise<string[]> {
+  return (await api.orders())
+    .map((order) => `${order.side} ${order.orderType} ${order.price ?? ''}/${order.stopPrice ?? ''}`)
+    .sort();
+}
+
+/** Finds tags and marks that cover each other or a pixel of a candle, or leave the chart. */
+function covered(page: Page): Promise<string[]> {
+  return page.locator('.chart-stage').evaluate((stage) => {
+    const canvas = stage.querySelector('canvas') as HTMLCanvasElement;
+    const [pane, whole] = [canvas.getBoundingClientRect(), stage.getBoundingClientRect()];
+    const { data, width } = (canvas.getContext('2d') as CanvasRenderingContext2D).getImageData(
+      0,
+      0,
+      canvas.width,
+      canvas.height,
+    );
+    const colours = ['--up', '--down'].map((name) =>
+      parseInt(getComputedStyle(stage).getPropertyValue(name).slice(1), 16),
+    );
+    const pixels = new DataView(data.buffer);
+    const isColoured = (x: number, y: number): boolean => colours.includes(pixels.getUint32(4 * (y * width + x)) >>> 8);
+    // The lines of orders have the colours of candles. They cross the pane, and bend in its last pixels.
+    const columns = Array.from({ length: width - 13 }, (_, x) => x);
+    const isLine = (y: number): boolean => columns.filter((x) => isColoured(x, y)).length > 0.9 * columns.length;
+    const boxes = [...stage.querySelectorAll('.chart-lane > :not(i), .chart-marks > *, .pill')].map(
+      (tag) => [`${tag.className} ${tag.textContent.trim()}`, tag.getBoundingClientRect()] as const,
+    );
+    return boxes.flatMap(([name, box], index) => {
+      const faults = boxes
+        .slice(index + 1)
+        .filter(
+          ([, other]) =>
+            other.left < box.right && box.left < other.right && other.top < box.bottom && box.top < other.bottom,
+        )
+        .map(([other]) => `${name} covers ${other}`);
+      for (let y = Math.ceil(box.top - pane.top); y < Math.min(pane.height, box.bottom - pane.top); y++) {
+        if (
+          columns.some((x) => x >= box.left - pane.left && x < box.right - pane.left && isColoured(x, y)) &&
+          !isLine(y)
+        ) {
+          faults.push(`${name} covers a candle`);
+        }
+      }
+      const isAstray =
+        box.right > whole.right ||
+        box.top < whole.top ||
+        box.bottom > whole.bottom ||
+        (name.startsWith('chart-tag') && box.left < pane.right);
+      return isAstray ? [...faults, `${name} is out of its place`] : faults;
+    });
+  });
+}
+
+async function answer(page: Page, tool: string | Locator, text: string): Promise<void> {
+  await (typeof tool === 'string' ? button(page, tool) : tool).press('Enter');
   await page.getByRole('dialog').getByRole('textbox').fill(text);
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -24,6 +92,19 @@ describe('the chart', () => {
     };
     await expect.poll(scrolled, { intervals: [20] }).toMatch(/\d{4} bars/);
     await button(page, 'Back to now').press('Enter');
+    // A panel in a window of its own asks for a span that lies beyond the first page of bars.
+    await page.evaluate(() => {
+      const time = Date.now() - 3 * 86_400_000;
+      const marks = [{ time, side: 'buy', quantity: '10', price: '22.25' }];
+      new BroadcastChannel(`bourse.${window.name}.blue`).postMessage({
+        span: { symbol: 'AERO01', from: time, to: time + 6 * 3_600_000, marks },
+      });
+    });
+    await expect(page.locator('.chart-mark')).toHaveText('Buy 10 at 22.25');
+    await expect(candles(page)).toHaveAccessibleName(/of 5m/);
+    await button(page, 'Back to now').press('Enter');
+    await expect(page.locator('.chart-mark')).toHaveCount(0);
+    await expect(candles(page)).toHaveAccessibleName(/of 1m/);
     await candles(page).press(']');
     await expect(candles(page)).toHaveAccessibleName(/of 5m/);
     for (const period of ['1s', '1mo', '1h']) {
@@ -41,11 +122,12 @@ describe('the chart', () => {
     await expect(page.locator(CHART).getByTitle('AERO02', { exact: true })).toHaveText(/\d\.\d\d$/);
     await candles(page).hover({ position: { x: 1_100, y: 200 } });
     await expect(page.getByTestId('legend')).toContainText('Simulated');
-    expect([...(await violations(page, CHART)), ...(await clipped(page, CHART))]).toEqual([]);
+    await expectSound(page, CHART);
 
     await button(page, 'Remove RSI').press('Enter');
     await expect(page.getByTitle('rsi_7')).toHaveCount(0);
-    await answer(page, 'Other period', '7t');
+    await button(page, 'All periods').press('Enter');
+    await answer(page, page.getByRole('menuitem', { name: 'Other period' }), '7t');
     await expect(page.locator(CHART)).toContainText('state.bars');
   });
 
@@ -58,7 +140,7 @@ describe('the chart', () => {
     const bid = async (): Promise<string | undefined> => (await user.api.orders())[0]?.price;
     const { page } = await open({ path: `?panels=chart#${symbol}`, user });
     const order = page.getByRole('slider', { name: 'Buy 5' });
-    await expect(page.locator(CHART)).toContainText('Position 3 at 101');
+    await expect(page.locator(CHART)).toContainText(/Long 3\s+101/);
     await expect(page.getByTestId('legend')).toContainText('C 101.00');
     await expect(candles(page)).toHaveAccessibleDescription(/: 1$/);
 
@@ -76,6 +158,152 @@ describe('the chart', () => {
 
     await order.press('Delete');
     await expect(order).toHaveCount(0);
+  });
+
+  it('starts orders at a price, by mouse, keyboard and touch, in the language and zone of the user', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    await Promise.all([stock.give(user, 20), stock.trade('102.00', 3)]);
+    await stock.trade('101.00', 4);
+    const device = { locale: 'de-DE', timezoneId: 'Asia/Kolkata', hasTouch: true };
+    const { page } = await open({ path: `?panels=chart#${stock.symbol}/1h`, user, device });
+    const menu = page.getByRole('dialog', { name: 'at a price' });
+    const send = async (count: number): Promise<void> => {
+      await page.getByTestId('confirm-send').press('Enter');
+      await expect(page.locator('[data-kind=order]')).toHaveCount(count);
+    };
+    await expect(page.getByTestId('legend')).toContainText(/^\s*\d\d\.\d\d\.\d{4} \d\d:30.*C\s+101,00/s);
+
+    await button(page, 'Studies').press('Enter');
+    await choice(page, 'VWAP').press('Enter');
+    const { session } = await user.api.call('GET', `/v1/analysis/states/${stock.symbol}`);
+    await expect(page.getByTitle('VWAP of the session')).toHaveText(Number(session?.vwap).toFixed(4).replace('.', ','));
+
+    for (const key of ['Shift+ArrowDown', 'ArrowDown', 'Enter']) {
+      await candles(page).press(key);
+    }
+    await expect(menu.getByLabel('Quantity')).toBeFocused();
+    await page.keyboard.type('7');
+    await expect(menu.getByRole('button')).toContainText([
+      'Buy 7 limit at 100,89',
+      'Sell 7 stop at 100,89',
+      'Add an alert at 100,89',
+    ]);
+    expect(await violations(page, '.chart-menu')).toEqual([]);
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('Enter');
+    await send(1);
+
+    await candles(page).click({ button: 'right', position: { x: 300, y: 60 } });
+    await menu.getByLabel('Price').fill('101,5');
+    await menu.getByRole('button', { name: 'Buy 7 stop at 101,5' }).click();
+    await send(2);
+    expect(await ordersOf(user)).toEqual(['buy limit 100.89/', 'buy stop 103.54/101.50']);
+
+    await candles(page).hover({ position: { x: 300, y: 60 } });
+    await button(
+      page,
+      (await page.getByRole('button', { name: 'Order or alert' }).getAttribute('aria-label')) ?? '',
+    ).click();
+    await menu.getByRole('button', { name: 'Draw a line' }).click();
+    await expect(slider(page, 'Line')).toBeVisible();
+
+    await page.setViewportSize(NARROW);
+    await expect(page.getByRole('radio', { name: '1s' })).toHaveCount(0);
+    await candles(page).tap({ position: { x: 100, y: 130 } });
+    await page.getByRole('button', { name: 'Order or alert' }).tap();
+    await menu.getByRole('button', { name: 'Sell 7 limit' }).tap();
+    await send(3);
+  });
+
+  it('drags exits out of a position with their results, on a logarithmic scale', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    const { symbol } = stock;
+    await stock.trade('104.00', 1);
+    await stock.trade('96.00', 1);
+    await stock.offer('100.00', 10);
+    await user.api.buy(symbol, 10, { price: '100.00' });
+    const { page } = await open({ path: `?panels=chart#${symbol}/1mo`, user });
+    const cost = Number((await user.api.call('GET', '/v1/positions')).positions[0]?.cost);
+    const result = (price: number): string =>
+      (10 * price - cost)
+        .toFixed(2)
+        .replace(/^(?!-)/, '+')
+        .replace('-', '−');
+    const tag = (label: string): Locator => page.locator('.chart-tag', { hasText: label });
+    const confirm = (): Promise<void> => page.getByTestId('confirm-send').press('Enter');
+    for (const name of ['Logarithmic', 'Line', 'Candles']) {
+      await button(page, 'Style').press('Enter');
+      await choice(page, name).press('Enter');
+    }
+    await stock.trade('100.50', 1);
+    await expect(tag('Long 10')).toContainText(result(100.5));
+
+    await slider(page, 'Add take profit').hover();
+    await page.mouse.down();
+    await page.mouse.move(700, 300, { steps: 3 });
+    await expect(tag('Take profit 10')).toBeVisible();
+    const price = Number(await slider(page, 'Add take profit').getAttribute('aria-valuenow'));
+    await expect(tag('Take profit 10')).toContainText(result(price));
+    await page.mouse.up();
+    await confirm();
+    await expect.poll(() => ordersOf(user)).toEqual([`sell limit ${price.toFixed(2)}/`]);
+    await expect(slider(page, 'Add take profit')).toHaveCount(0);
+    // The line lies where the pointer was, within half a tick and the rounding to pixels.
+    const middle = async (): Promise<number> => ((await tag('Take profit 10').boundingBox())?.y ?? 0) + 15;
+    await expect.poll(async () => Math.abs((await middle()) - 300)).toBeLessThan(2);
+
+    for (const key of ['Shift+ArrowDown', 'Shift+ArrowDown', 'Enter']) {
+      await slider(page, 'Add stop loss').press(key);
+    }
+    await confirm();
+    await expect.poll(() => ordersOf(user)).toEqual([`sell oco ${price.toFixed(2)}/100.30`]);
+    await expect(slider(page, 'Add stop loss')).toHaveCount(0);
+    for (const key of ['Shift+ArrowDown', 'Enter']) {
+      await slider(page, 'Stop loss 10').press(key);
+    }
+    await confirm();
+    await expect(page.locator('[data-moved]')).toHaveCount(0);
+    await expect(tag('Stop loss 10')).toContainText(`100.20 ${result(100.2)}`);
+    await expectSound(page, CHART);
+
+    await button(page, 'Cancel take profit 10').press('Enter');
+    await confirm();
+    await expect.poll(() => ordersOf(user)).toEqual(['sell stop /100.20']);
+    await expect(slider(page, 'Add take profit')).toBeVisible();
+    await slider(page, 'Stop loss 10').press('Delete');
+    await expect.poll(() => ordersOf(user)).toEqual([]);
+  });
+
+  it('has no tag on a candle or on another tag, at each size, zoom and place', async () => {
+    const [user, symbol] = [await newTrader(), 'AERO03'];
+    const { averagePrice } = await user.api.buy(symbol, 5);
+    const near = (index: number): string => (Number(averagePrice) * 0.97 - index / 100).toFixed(2);
+    await user.api.sell(symbol, 2);
+    await user.api.batch(
+      Array.from({ length: 20 }, (_, index) => ({ place: { symbol, side: 'buy', quantity: 1, price: near(index) } })),
+    );
+    const { page } = await open({ path: `?panels=chart#${symbol}/1d`, user, viewport: LAPTOP });
+    await expect(page.locator('.chart-mark')).toHaveCount(2);
+    await expect(page.locator('.chart-note')).toHaveText('Simulated history');
+
+    await page.getByRole('button', { name: /^\d+ more$/ }).press('Enter');
+    const hidden = page.getByRole('menuitem').last();
+    const price = (await hidden.innerText()).replace(/.* at /, '');
+    await hidden.press('Enter');
+    await expect(page.locator(':focus')).toHaveAttribute('aria-valuenow', price);
+
+    for (const size of [LAPTOP, { width: 450, height: 657 }, NARROW]) {
+      await page.setViewportSize(size);
+      await expect.poll(async () => (await page.locator('.chart-tools').boundingBox())?.height).toBeLessThan(45);
+      for (const keys of ['End', '- - -', 'ArrowLeft', '+ + + + + +', 'End - - -']) {
+        await candles(page).focus();
+        for (const key of keys.split(' ')) {
+          await page.keyboard.press(key);
+        }
+        await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+        await expect.poll(() => covered(page), { message: `${keys} at ${size.width} pixels` }).toEqual([]);
+      }
+    }
   });
 
   it('keeps lines and alerts for the user, and an alert fires without its chart', async () => {
