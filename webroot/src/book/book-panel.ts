@@ -1,9 +1,10 @@
-import { formatBrief, formatPercent } from '../format/number.ts';
+import { formatPercent } from '../format/number.ts';
 import { CheckLine } from '../market/check-line.ts';
 import type { InstrumentMarket, Level } from '../market/instrument-market.ts';
 import { cumulative, middleOf, spreadOf } from '../market/levels.ts';
 import { followMarket } from '../market/market-panel.ts';
 import { PriceGrid, type Cell } from '../market/price-grid.ts';
+import { priceText, type PriceText } from '../market/price-text.ts';
 import { decimalText, sizeText } from '../market/scaled.ts';
 import type { Panel } from '../workspace/panel.ts';
 import './book.css';
@@ -45,11 +46,13 @@ function rowsOf(market: InstrumentMarket, depth: number): readonly Row[] {
   const { scale } = market;
   const [bids, asks] = [market.bids.slice(0, depth), market.asks.slice(0, depth)];
   const most = Math.max(...[bids, asks].map((levels) => cumulative(levels).at(-1)?.[1] ?? 0));
+  const prices = [...bids, ...asks].map(([price]) => price);
+  const text = priceText(market, [...prices, market.last ?? 0]);
   const side = (levels: readonly Level[], tone: string, bar: string): Row[] =>
     cumulative(levels).map(([price, total], index) => ({
       price,
       cells: [
-        [formatBrief(price, scale.price), tone],
+        [text(price), tone],
         [sizeText((levels[index] as Level)[1], scale.size)],
         [sizeText(total, scale.size), bar, total / most],
       ],
@@ -57,17 +60,17 @@ function rowsOf(market: InstrumentMarket, depth: number): readonly Row[] {
   const blanks = new Array<Row>(depth - asks.length).fill({ price: undefined, cells: [] });
   return most === 0
     ? []
-    : [...blanks, ...side(asks, 'down', 'ask-bar').reverse(), middleRow(market), ...side(bids, 'up', 'bid-bar')];
+    : [...blanks, ...side(asks, 'down', 'ask-bar').reverse(), middleRow(market, text), ...side(bids, 'up', 'bid-bar')];
 }
 
-function middleRow({ bids, asks, last, scale }: InstrumentMarket): Row {
+function middleRow({ bids, asks, last }: InstrumentMarket, text: PriceText): Row {
   const [spread, middle] = [spreadOf(bids, asks), middleOf(bids, asks)];
   const isOpen = spread !== undefined && spread > 0;
   return {
     price: last,
     cells: [
-      [last === undefined ? '–' : formatBrief(last, scale.price), 'book-middle book-last'],
-      [isOpen ? `Spread ${formatBrief(spread, scale.price)}` : '', 'book-middle book-spread'],
+      [last === undefined ? '–' : text(last), 'book-middle book-last'],
+      [isOpen ? `Spread ${text(spread)}` : '', 'book-middle book-spread'],
       [isOpen && middle ? formatPercent(spread / middle).replace('+', '') : '', 'book-middle'],
     ],
   };

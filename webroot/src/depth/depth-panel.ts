@@ -1,8 +1,8 @@
-import { formatBrief } from '../format/number.ts';
 import { Surface } from '../kit/canvas.ts';
 import { make, setText } from '../kit/dom.ts';
-import type { InstrumentMarket, Level, Scale } from '../market/instrument-market.ts';
+import type { InstrumentMarket, Level } from '../market/instrument-market.ts';
 import { followMarket } from '../market/market-panel.ts';
+import { priceText } from '../market/price-text.ts';
 import { decimalText, sizeText } from '../market/scaled.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { curveOf, levelNear, type DepthCurve } from './depth-curve.ts';
@@ -19,9 +19,9 @@ export function mount(panel: Panel): void {
     'Depth chart. The left and right arrows read its levels.',
     (context, width, height, colours) => {
       curve = market && curveOf(market.bids, market.asks, market.tick);
-      setText(legend, market && curve ? describe(curve, market.scale, marked()) : '–');
+      setText(legend, market && curve ? describe(curve, market, marked()) : '–');
       if (market && curve) {
-        new DepthPicture(context, { width, height }, colours, curve).draw(market.scale, marked());
+        new DepthPicture(context, { width, height }, colours, curve).draw(market, marked());
       }
     },
     panel.closed,
@@ -37,7 +37,7 @@ export function mount(panel: Panel): void {
     if (market && curve) {
       const best = (steps < 0 ? curve.bids : curve.asks)[0];
       point((pointed === undefined ? best : levelNear(curve, pointed, steps))?.[0]);
-      setText(announcement, describe(curve, market.scale, marked()));
+      setText(announcement, describe(curve, market, marked()));
     }
   };
   const pick = (): void => {
@@ -66,11 +66,11 @@ export function mount(panel: Panel): void {
   });
 }
 
-function describe({ bids, asks }: DepthCurve, scale: Scale, marked: Level | undefined): string {
-  const total = (level: Level | undefined): string => sizeText(level?.[1] ?? 0, scale.size);
+function describe({ bids, asks }: DepthCurve, market: InstrumentMarket, marked: Level | undefined): string {
+  const total = (level: Level | undefined): string => sizeText(level?.[1] ?? 0, market.scale.size);
   if (marked === undefined) {
     return `Bids ${total(bids.at(-1))} · Asks ${total(asks.at(-1))}`;
   }
-  const price = formatBrief(marked[0], scale.price);
+  const price = priceText(market, [marked[0]])(marked[0]);
   return bids.includes(marked) ? `Bids ${total(marked)} down to ${price}` : `Asks ${total(marked)} up to ${price}`;
 }

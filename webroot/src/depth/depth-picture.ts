@@ -1,7 +1,8 @@
-import { formatBrief, formatCompact } from '../format/number.ts';
+import { formatCompact } from '../format/number.ts';
 import { translucent, type Palette } from '../kit/theme.ts';
-import type { Level, Scale } from '../market/instrument-market.ts';
+import type { InstrumentMarket, Level } from '../market/instrument-market.ts';
 import { roundStep } from '../market/levels.ts';
+import { priceText } from '../market/price-text.ts';
 import type { DepthCurve } from './depth-curve.ts';
 
 /* Sizes in pixels. */
@@ -26,9 +27,9 @@ export class DepthPicture {
     this.bottom = Math.max(1, height - PRICE_AXIS);
   }
 
-  draw(scale: Scale, marked: Level | undefined): void {
+  draw(market: InstrumentMarket, marked: Level | undefined): void {
     const { context, colours, curve } = this;
-    this.drawAxes(scale);
+    this.drawAxes(market);
     this.drawSide(curve.bids, colours.up, 0);
     this.drawSide(curve.asks, colours.down, this.right);
     if (marked !== undefined) {
@@ -40,7 +41,7 @@ export class DepthPicture {
     }
   }
 
-  private drawAxes(scale: Scale): void {
+  private drawAxes(market: InstrumentMarket): void {
     const { context, colours, right, bottom } = this;
     const { low, high, most } = this.curve;
     context.textBaseline = 'middle';
@@ -48,11 +49,13 @@ export class DepthPicture {
       context.fillStyle = colours.grid;
       context.fillRect(0, this.y(size), right, 1);
       context.fillStyle = colours.quiet;
-      context.fillText(formatCompact(size, scale.size), right + 6, this.y(size));
+      context.fillText(formatCompact(size, market.scale.size), right + 6, this.y(size));
     }
     context.textAlign = 'center';
-    for (const price of multiples(low, high, roundStep(((high - low) * PRICE_GAP) / right))) {
-      const text = formatBrief(price, scale.price);
+    const prices = multiples(low, high, roundStep(((high - low) * PRICE_GAP) / right));
+    const textOf = priceText(market, prices);
+    for (const price of prices) {
+      const text = textOf(price);
       context.fillStyle = colours.grid;
       context.fillRect(this.x(price), 0, 1, bottom);
       context.fillStyle = colours.quiet;

@@ -6,53 +6,78 @@ import { ARROWS, segments } from '../kit/controls.ts';
 import type { Value } from '../kit/value.ts';
 import { poll } from '../kit/schedule.ts';
 import type { InstrumentMarket, Print } from '../market/instrument-market.ts';
+import { followProfile } from '../market/follow-profile.ts';
 import { followMarket } from '../market/market-panel.ts';
 import { decimalText } from '../market/scaled.ts';
+import type { VolumeProfile } from '../market/volume-profile.ts';
 import { feed } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
-import { Picture, SHORTEST_SPAN, type Look } from './picture.ts';
+import { ownFills, ownLines, type OwnLine } from './own-lines.ts';
+import { ownTags } from './own-tags.ts';
+import { LONGEST_SPAN, Picture, SHORTEST_SPAN, type Extras, type Look } from './picture.ts';
 import { Recording } from './recording.ts';
-import { KEPT_SECONDS, secondOf } from './trail.ts';
+import { secondOf } from './trail.ts';
 
 const SPANS = [1, 3, 10, 30].map((minutes) => ({ value: minutes * 60, label: `${minutes}m` }));
 /** Milliseconds between two drawings. A column is a second, so more drawings would show little more. */
 const REDRAW = 250;
 const ZOOM = 1.2;
+const FIRST_LOOK: Look = { span: 180, candles: false, trades: true, delta: true, profile: true, brightness: 0 };
+const LAYERS = [
+  ['trades', 'Trades', 'Trades as bubbles'],
+  ['candles', 'Candles', 'Candles'],
+  ['delta', 'Delta', 'Cumulative delta: bought minus sold since the left edge'],
+  ['profile', 'Profile', 'Volume of the day at each price'],
+] as const;
+/** The panel Orders has the others. */
+const MOST_LINES = 30;
 
 export function mount(panel: Panel): void {
   const heatmap = new HeatmapPanel(panel);
-  panel.whileShowing((_symbol, until) => heatmap.start(until));
+  panel.whileShowing((symbol, until) => heatmap.start(symbol, until));
   followMarket(panel, (market, fresh) => heatmap.add(market, fresh));
 }
 
-/** The resting orders of the last minutes as colours, with candles and trades over them. */
+/** The resting orders of the last minutes as colours, with the trades and the user's own orders over them. */
 class HeatmapPanel {
-  private readonly look: Value<Look>;
+  /** A layout of an earlier release lacks the newer layers. */
+  private readonly saved: Value<Partial<Look>>;
   private readonly surface: Surface;
   private shown = AbortSignal.abort();
   private recording: Recording | undefined;
   private picture: Picture | undefined;
+  private profile: VolumeProfile | undefined;
+  private lines: readonly OwnLine[] = [];
   /** The place and the right edge at the start of a drag. */
   private grip: { readonly x: number; readonly end: number } | undefined;
 
   constructor(private readonly panel: Panel) {
-    this.look = panel.setting<Look>('look', { span: 180, candles: true, trades: true, brightness: 0 });
+    this.saved = panel.setting<Partial<Look>>('look', FIRST_LOOK);
     this.surface = new Surface(
-      'Heat map of the order book. Arrow keys move the cursor, and Enter picks its price.',
+      'Heat map of the order book. Arrow keys move the cursor, Enter picks its price, and Page Up goes back in time.',
       (...canvas) => {
-        this.picture?.draw(...canvas, this.look.value);
+        this.picture?.draw(...canvas, this.look, this.extras(this.picture.market));
         this.render();
       },
       panel.closed,
     );
-    this.look.watch(this.surface.invalidate, panel.closed);
+    this.saved.watch(this.surface.invalidate, panel.closed);
     this.listen(this.surface.canvas);
     panel.hotkey({ key: '+', label: 'Zoom in', run: () => this.zoom(1 / ZOOM) });
     panel.hotkey({ key: '-', label: 'Zoom out', run: () => this.zoom(ZOOM) });
+    panel.hotkey({ key: 'PageUp', label: 'Earlier', run: () => this.scroll(-0.5) });
+    panel.hotkey({ key: 'PageDown', label: 'Later', run: () => this.scroll(0.5) });
+    panel.hotkey({ key: 'Home', label: 'Oldest books', run: () => this.scroll(-Infinity) });
+    panel.hotkey({ key: 'End', label: 'Back to now', run: () => this.scroll(Infinity) });
     this.render();
   }
 
-  start(until: AbortSignal): void {
+  private get look(): Look {
+    return { ...FIRST_LOOK, ...this.saved.value };
+  }
+
+  start(symbol: string, until: AbortSignal): void {
+    this.profile = followProfile(symbol, this.surface.invalidate, until);
     this.shown = until;
     this.recording = this.picture = undefined;
     const redraw = (): void => {
@@ -79,6 +104,22 @@ class HeatmapPanel {
     }
   }
 
+  private extras(market: InstrumentMarket): Extras {
+    const { account } = trading;
+    const { symbol } = market;
+    this.lines = ownLines(market, account.position(symbol), account.ordersOf(symbol)).slice(0, MOST_LINES);
+    return {
+      volumes: this.profile?.volumes ?? new Map(),
+      lines: this.lines,
+      fills: ownFills(market, account.fillsOf(symbol)),
+    };
+  }
+
+  private scroll(widths: number): void {
+    this.picture?.scrollBy(widths);
+    this.surface.invalidate();
+  }
+
   private listen(canvas: HTMLCanvasElement): void {
     canvas.tabIndex = 0;
     canvas.dataset['autofocus'] = '';
@@ -100,7 +141,12 @@ class HeatmapPanel {
     canvas.addEventListener('keydown', (event) => this.pressed(event));
     const wheeled = (event: WheelEvent): void => {
       event.preventDefault();
-      this.zoom(ZOOM ** (event.deltaY / 100));
+      const { deltaX, deltaY, shiftKey } = event;
+      if (shiftKey || Math.abs(deltaX) > Math.abs(deltaY)) {
+        this.scroll((deltaX || deltaY) / this.surface.width);
+      } else {
+        this.zoom(ZOOM ** (deltaY / 100));
+      }
     };
     canvas.addEventListener('wheel', wheeled, { passive: false });
   }
@@ -138,21 +184,21 @@ class HeatmapPanel {
   }
 
   private zoom(factor: number): void {
-    const shown = this.picture?.view?.columns ?? this.look.value.span;
-    this.change({ span: Math.max(SHORTEST_SPAN, Math.min(KEPT_SECONDS, Math.round(shown * factor))) });
+    const shown = this.picture?.view?.columns ?? this.look.span;
+    this.change({ span: Math.max(SHORTEST_SPAN, Math.min(LONGEST_SPAN, Math.round(shown * factor))) });
   }
 
   private change(part: Partial<Look>): void {
-    this.look.set({ ...this.look.value, ...part });
+    this.saved.set({ ...this.look, ...part });
   }
 
   private render(): void {
-    const { picture } = this;
-    const look = this.look.value;
-    const toggle = (layer: 'candles' | 'trades', label: string): unknown =>
+    const { picture, look } = this;
+    const toggle = ([layer, label, title]: (typeof LAYERS)[number]): unknown =>
       html`<button
         type="button"
         class="button ghost"
+        title=${title}
         aria-pressed=${look[layer]}
         @click=${() => this.change({ [layer]: !look[layer] })}
       >
@@ -160,29 +206,36 @@ class HeatmapPanel {
       </button>`;
     const slid = (event: Event): void => this.change({ brightness: (event.target as HTMLInputElement).valueAsNumber });
     const readout = picture?.readout();
-    const back = html`<button type="button" class="pill" @click=${() => picture?.scrollTo(Infinity)}>
-      Back to now
-    </button>`;
+    const [few, many] = picture?.view === undefined ? [] : picture.legend();
+    const goBack = (): void => {
+      this.scroll(Infinity);
+      this.surface.canvas.focus();
+    };
+    const past = html`<div class="heatmap-past">
+      ${picture?.isAtStart ? html`<span role="status">The recording begins here</span>` : nothing}
+      <button type="button" class="pill" title="Back to now (End)" @click=${goBack}>Back to now</button>
+    </div>`;
     render(
       html`<div class="toolbar">
           ${segments({ label: 'Time across the map', options: SPANS, value: look.span, change: (span) => this.change({ span }) })}
-          ${toggle('candles', 'Candles')} ${toggle('trades', 'Trades')}
-          <span class="gap"></span>
-          <input
-            class="heatmap-brightness"
-            type="range"
-            min="-4"
-            max="4"
-            title="Brightness"
-            aria-label="Brightness"
-            .value=${String(look.brightness)}
-            @input=${slid}
-          />
+          ${LAYERS.map(toggle)}
+          <span class="heatmap-legend number" title="Size of the resting orders"
+            ><span>${few}</span><i></i><span>${many}</span>
+            <input
+              class="heatmap-brightness"
+              type="range"
+              min="-4"
+              max="4"
+              title="Brightness"
+              aria-label="Brightness"
+              .value=${String(look.brightness)}
+              @input=${slid}
+          /></span>
         </div>
         <div class="heatmap-stage">
-          ${picture?.backdrop.element} ${this.surface.element}
+          ${picture?.backdrop.element} ${this.surface.element} ${picture?.view && ownTags(this.lines, picture.view)}
           <output class="heatmap-readout number" data-testid="readout" ?hidden=${!readout}>${readout}</output>
-          ${picture?.end === undefined ? nothing : back}
+          ${picture?.end === undefined ? nothing : past}
         </div>`,
       this.panel.root,
     );

@@ -1,14 +1,12 @@
 import { colourOf, translucent, type Palette } from '../kit/theme.ts';
 import { SHADES } from './heat.ts';
 
-/** Places of the colours `--heat-0` and so on in the scale. */
+/** Places of the colours `--heat-0` and so on in the scale, as in the legend of `heatmap.css`. */
 const STOPS = [0, 0.17, 0.35, 0.52, 0.66, 0.78, 0.95];
 const SPRITE = 64;
 
 /** Pictures that are drawn once for a theme, and copied in each frame. */
 export class Inks {
-  /** The scale, with a pixel for each shade. */
-  readonly scale: OffscreenCanvas;
   readonly shades: Uint32Array;
   readonly bubbles: Readonly<Record<'buy' | 'sell' | 'auction', OffscreenCanvas>>;
 
@@ -18,7 +16,6 @@ export class Inks {
     STOPS.forEach((stop, index) => gradient.addColorStop(stop, colourOf(`heat-${index}`)));
     context.fillStyle = gradient;
     context.fillRect(0, 0, SHADES, 1);
-    this.scale = context.canvas;
     this.shades = new Uint32Array(context.getImageData(0, 0, SHADES, 1).data.buffer);
     this.bubbles = { buy: bubble(colours.up), sell: bubble(colours.down), auction: bubble(colours.quiet) };
   }

@@ -1,11 +1,13 @@
-import { formatCompact, formatScaled } from '../format/number.ts';
+import { formatCompact } from '../format/number.ts';
 import { formatClock } from '../format/time.ts';
 import { translucent, type Palette } from '../kit/theme.ts';
 import type { InstrumentMarket } from '../market/instrument-market.ts';
+import { priceText } from '../market/price-text.ts';
 import { Backdrop } from './backdrop.ts';
 import { Heat } from './heat.ts';
 import { Inks } from './inks.ts';
 import * as layers from './layers.ts';
+import type { OwnFill, OwnLine } from './own-lines.ts';
 import type { Trail } from './trail.ts';
 import { rangeOf, steady, TIME_AXIS, Viewport, type PriceRange } from './viewport.ts';
 
@@ -14,11 +16,22 @@ export interface Look {
   readonly span: number;
   readonly candles: boolean;
   readonly trades: boolean;
+  readonly delta: boolean;
+  readonly profile: boolean;
   /** From -4 to 4. Two steps double it. */
   readonly brightness: number;
 }
 
+/** What the picture shows beside its trail. */
+export interface Extras {
+  /** The volume of the day by price. */
+  readonly volumes: ReadonlyMap<number, number>;
+  readonly lines: readonly OwnLine[];
+  readonly fills: readonly OwnFill[];
+}
+
 export const SHORTEST_SPAN = 30;
+export const LONGEST_SPAN = 1_800;
 
 /** Lays out and draws the heat map of one trail. */
 export class Picture {
@@ -32,6 +45,8 @@ export class Picture {
   private readonly heat = new Heat();
   private inks: Inks | undefined;
   private range: PriceRange | undefined;
+  private delta: readonly number[] = [];
+  private volumes: Extras['volumes'] = new Map();
 
   constructor(
     private readonly trail: Trail,
@@ -44,52 +59,115 @@ export class Picture {
     this.end = end > this.trail.now ? undefined : end;
   }
 
+  /** Moves the map by a part of its width. A negative one goes into the past. */
+  scrollBy(widths: number): void {
+    const seconds = widths * (this.view?.columns ?? 0);
+    this.scrollTo((this.end ?? this.trail.now + 1) + Math.sign(seconds) * Math.max(1, Math.abs(seconds)));
+  }
+
+  /** Whether the map shows the oldest data that there is, after the user has scrolled. */
+  get isAtStart(): boolean {
+    return this.end !== undefined && (this.view?.seconds.from ?? Infinity) <= this.trail.first;
+  }
+
+  /** The sizes at a low and at a high place of the scale of colours, to two digits. */
+  legend(): readonly string[] {
+    return [0.15, 0.85].map((share) =>
+      formatCompact(Math.round(Number(this.heat.sizeAt(share).toPrecision(2))), this.market.scale.size),
+    );
+  }
+
   /** Describes the cell under the cursor. */
   readout(): string {
-    const { view, cursor } = this;
+    const { view, cursor, market } = this;
     if (view === undefined || cursor === undefined) {
       return '';
     }
-    const { scale } = this.market;
     const [second, price] = [view.secondAt(cursor.x), view.priceAt(cursor.y)];
+    const column = second - view.seconds.from;
     const trades = this.trail.trading(second, second + 1, 1).get(second);
-    const size = (units = 0): string => formatCompact(units, scale.size);
-    const resting = size(this.heat.size(second - view.seconds.from, view.rowOf(price)));
-    const traded = `bought ${size(trades?.buy.size)} · sold ${size(trades?.sell.size)}`;
-    return `${formatClock(second * 1_000)} · ${resting} at ${formatScaled(price, scale.price)} · ${traded}`;
+    const size = (units = 0): string => formatCompact(units, market.scale.size);
+    const volume = [...this.volumes].reduce(
+      (sum, [at, units]) => sum + (view.rowOf(at) === view.rowOf(price) ? units : 0),
+      0,
+    );
+    return [
+      formatClock(second * 1_000),
+      `${size(this.heat.size(column, view.rowOf(price)))} at ${priceText(market, [price])(price)}`,
+      `bought ${size(trades?.buy.size)}`,
+      `sold ${size(trades?.sell.size)}`,
+      this.delta.length > 0 && `delta ${layers.deltaText(this.delta[column] ?? 0, market.scale)}`,
+      this.volumes.size > 0 && `day's volume here ${size(volume)}`,
+    ]
+      .filter(Boolean)
+      .join(' · ');
   }
 
-  draw(context: CanvasRenderingContext2D, width: number, height: number, colours: Palette, look: Look): void {
-    const { trail, heat } = this;
-    const { scale, tick } = this.market;
-    const to = this.end !== undefined && this.end > trail.first ? this.end : trail.now + 1;
-    const from = to - Math.max(SHORTEST_SPAN, Math.min(look.span, to - trail.first));
-    const wanted = rangeOf(trail, from, to, tick) ?? this.range;
+  draw(
+    context: CanvasRenderingContext2D,
+    width: number,
+    height: number,
+    colours: Palette,
+    look: Look,
+    extras: Extras,
+  ): void {
+    const { trail, heat, market } = this;
+    const { first } = trail;
+    const to = this.end !== undefined && this.end > first ? this.end : trail.now + 1;
+    const from = to - Math.max(SHORTEST_SPAN, Math.min(look.span, to - first));
+    const wanted = rangeOf(trail, from, to, market.tick) ?? this.range;
     if (wanted === undefined) {
       return;
     }
     this.range = steady(this.range, wanted);
-    const axis = width - 12 - 7 * formatScaled(Math.round(this.range.high), scale.price).length;
-    const mapWidth = Math.max(1, axis - Math.round(Math.min(84, width / 11)));
-    const mapHeight = Math.max(1, height - TIME_AXIS - Math.round(Math.max(30, Math.min(64, height / 10))));
-    const view = new Viewport({ from, to }, this.range, tick, mapWidth, mapHeight);
+    this.delta = look.delta ? trail.cumulativeDelta(from, to) : [];
+    this.volumes = look.profile ? extras.volumes : new Map();
+    const text = priceText(market, [market.last ?? 0, market.tick]);
+    const axis = width - 12 - 7 * text(Math.round(this.range.high)).length;
+    const column = Math.round(Math.min(72, width / 12));
+    const profile = look.profile && market.isListed ? axis - column : axis;
+    const pane = Math.round(Math.max(32, Math.min(96, height / 11)));
+    const mapHeight = Math.max(1, height - TIME_AXIS - (look.delta ? 2 : 1) * pane);
+    const view = new Viewport({ from, to }, this.range, market.tick, Math.max(1, profile - column), mapHeight);
     this.view = view;
     this.inks = this.inks?.colours === colours ? this.inks : new Inks(colours);
     heat.fill(trail, view, 2 ** (look.brightness / 2));
     context.textBaseline = 'middle';
-    const scene = { context, colours, inks: this.inks, view, trail, heat, scale, axis, width, height };
-    this.drawMap(scene, look);
+    const { scale } = market;
+    const scene = {
+      context,
+      colours,
+      inks: this.inks,
+      view,
+      trail,
+      heat,
+      scale,
+      priceText: text,
+      profile,
+      axis,
+      width,
+      height,
+    };
+    this.drawMap(scene, look, extras);
+    layers.drawVolume(scene, { top: mapHeight, height: pane });
+    if (look.delta) {
+      layers.drawDelta(scene, { top: mapHeight + pane, height: pane }, this.delta);
+    }
     this.drawFrame(scene);
   }
 
-  private drawMap(scene: layers.Scene, look: Look): void {
+  private drawMap(scene: layers.Scene, look: Look, { lines, fills }: Extras): void {
     const { context, view, inks } = scene;
     this.backdrop.paint(this.heat, inks.shades, view);
     context.save();
     context.rect(0, 0, scene.axis, view.height);
     context.clip();
     context.imageSmoothingQuality = 'medium';
-    layers.drawProfile(scene);
+    layers.drawBook(scene);
+    if (this.volumes.size > 0) {
+      layers.drawProfile(scene, this.volumes);
+    }
+    layers.drawOwnLines(scene, lines);
     layers.drawQuotes(scene);
     if (look.candles) {
       layers.drawCandles(scene);
@@ -97,13 +175,13 @@ export class Picture {
     if (look.trades) {
       layers.drawBubbles(scene);
     }
+    layers.drawFills(scene, fills);
     context.restore();
   }
 
   private drawFrame(scene: layers.Scene): void {
     const { context, colours, view, height } = scene;
     const { last } = this.market;
-    layers.drawVolume(scene);
     layers.drawAxes(scene, last);
     if (last !== undefined) {
       layers.drawPrice(scene, last, colours.accent);
@@ -113,6 +191,5 @@ export class Picture {
       context.fillStyle = translucent(colours.text, 0.4);
       context.fillRect(Math.round(Math.min(this.cursor.x, view.width)), 0, 1, height - TIME_AXIS);
     }
-    layers.drawScale(scene);
   }
 }

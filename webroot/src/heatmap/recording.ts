@@ -41,7 +41,7 @@ export class Recording {
     this.trail.advance(secondOf(now));
     this.add(market, []);
     this.startSecond = secondOf(market.time);
-    this.trail.setBook(pack(market.bids, market.asks), this.startSecond, this.trail.now);
+    this.trail.setBook(pack(market.bids, market.asks), this.startSecond);
   }
 
   /** False if the decimals, the user's entitlement or the past have changed. */

@@ -1,7 +1,8 @@
 import type { Level, Print } from '../market/instrument-market.ts';
 
-/** Seconds that a trail keeps. */
-export const KEPT_SECONDS = 1_800;
+/** Both are at least what market data keeps, so a trail loses nothing of the past that it loads. */
+export const KEPT_BOOKS = 1_800;
+const KEPT_TRADING_SECONDS = 4_096;
 
 /** A book in one array: price and size of each level, as scaled integers. */
 export interface PackedBook {
@@ -39,14 +40,17 @@ export function pack(bids: readonly Level[], asks: readonly Level[]): PackedBook
   return { levels, bid: bids[0]?.[0], ask: asks[0]?.[0] };
 }
 
-/** The book and the trades of each recent second. Its size does not depend on the rate of either. */
+/**
+ * The book and the trades of each recent second. Only seconds with a change count, so its size does not depend on the
+ * rate of either, and it reaches further back in a quiet market.
+ */
 export class Trail {
   /** The newest second. */
   now: number;
-  /** The oldest second with orders or trades. */
-  first = Infinity;
 
-  private readonly books = new Map<number, PackedBook>();
+  /** Oldest first. Each is in force until the next one. */
+  private readonly books: { readonly from: number; readonly book: PackedBook }[] = [];
+  /** Oldest first. */
   private readonly trades = new Map<number, Trading>();
 
   /** The trail takes nothing from before the second `start`. */
@@ -54,28 +58,25 @@ export class Trail {
     this.now = start;
   }
 
-  /** Moves to a later second, and forgets the oldest ones. The newest book stays in force. */
-  advance(second: number): void {
-    if (second <= this.now) {
-      return;
-    }
-    const [book, from] = [this.books.get(this.now), this.now];
-    this.now = second;
-    for (let old = Math.max(this.start, from - KEPT_SECONDS + 1); old < this.oldest && old <= from; old++) {
-      this.books.delete(old);
-      this.trades.delete(old);
-    }
-    this.first = Math.max(this.first, this.oldest);
-    if (book !== undefined) {
-      this.setBook(book, from, second + 1);
-    }
+  /** The oldest second with orders or trades. */
+  get first(): number {
+    const [traded = Infinity] = this.trades.keys();
+    return Math.min(traded, this.books.find(({ book }) => book.levels.length > 0)?.from ?? Infinity);
   }
 
-  /** Sets the book of the seconds from `from` up to, but without, `to`. */
-  setBook(book: PackedBook, from = this.now, to = from + 1): void {
-    for (let second = Math.max(from, this.oldest); second < to && second <= this.now; second++) {
-      this.books.set(second, book);
-      this.first = book.levels.length === 0 ? this.first : Math.min(this.first, second);
+  /** Moves to a later second. The newest book stays in force. */
+  advance(second: number): void {
+    this.now = Math.max(this.now, second);
+  }
+
+  /** Sets the book from a second on. `to` is the second of the next book, if that is known. */
+  setBook(book: PackedBook, second = this.now, to = Infinity): void {
+    const from = Math.max(second, this.start);
+    if (from < to) {
+      const at = this.indexAt(from);
+      const isSameSecond = this.books[at]?.from === from;
+      this.books.splice(isSameSecond ? at : at + 1, isSameSecond ? 1 : 0, { from, book });
+      this.books.splice(0, this.books.length - KEPT_BOOKS);
     }
   }
 
@@ -84,16 +85,27 @@ export class Trail {
     for (const { time, price, size, aggressor = 'auction' } of prints) {
       const second = secondOf(time);
       this.advance(second);
-      if (second >= this.oldest) {
-        this.first = Math.min(this.first, second);
+      if (second >= this.start) {
         const trade = { ...openAt(price), [aggressor]: { size, value: price * size } };
         this.trades.set(second, join(this.trades.get(second), trade));
+      }
+      if (this.trades.size > KEPT_TRADING_SECONDS) {
+        this.trades.delete(this.trades.keys().next().value as number);
       }
     }
   }
 
   book(second: number): PackedBook | undefined {
-    return this.books.get(second);
+    return second > this.now ? undefined : this.books[this.indexAt(second)]?.book;
+  }
+
+  /** Bought minus sold from the second `from` on, at the end of each second before `to`. Auctions have no side. */
+  cumulativeDelta(from: number, to: number): readonly number[] {
+    let sum = 0;
+    return Array.from({ length: to - from }, (_, column) => {
+      const trades = this.trades.get(from + column);
+      return (sum += trades === undefined ? 0 : trades.buy.size - trades.sell.size);
+    });
   }
 
   /** Joins the trades of a range into intervals of `step` seconds, by the start of each. */
@@ -109,8 +121,14 @@ export class Trail {
     return joined;
   }
 
-  private get oldest(): number {
-    return Math.max(this.start, this.now - KEPT_SECONDS + 1);
+  /** The place of the book that is in force in a second, or -1. */
+  private indexAt(second: number): number {
+    let [low, high] = [0, this.books.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      [low, high] = (this.books[middle]?.from as number) <= second ? [middle + 1, high] : [low, middle];
+    }
+    return low - 1;
   }
 }
 

@@ -1,25 +1,35 @@
 import type { Side } from '../../../clients/typescript/src/bourse.ts';
 import { openSignIn } from '../account/sign-in-dialog.ts';
 import { trading } from '../account/trading.ts';
-import { formatBrief } from '../format/number.ts';
 import { confirm } from '../kit/dialog.ts';
+import { poll } from '../kit/schedule.ts';
+import { density } from '../kit/theme.ts';
+import { toast } from '../kit/toast.ts';
 import { CheckLine } from '../market/check-line.ts';
+import { followProfile } from '../market/follow-profile.ts';
 import type { InstrumentMarket } from '../market/instrument-market.ts';
 import { emptyBookText, followMarket } from '../market/market-panel.ts';
 import { PriceGrid, type Cell, type Place } from '../market/price-grid.ts';
-import { decimalText, sizeText } from '../market/scaled.ts';
+import { priceText } from '../market/price-text.ts';
+import { decimalText, sizeText, unitsOf } from '../market/scaled.ts';
+import type { VolumeProfile } from '../market/volume-profile.ts';
 import type { Panel } from '../workspace/panel.ts';
+import { ASK, BID, BUYS, COLUMNS, fitOf, PRICE, QUEUE, SELLS, VOLUME, type Fit } from './columns.ts';
 import { LadderTools } from './ladder-tools.ts';
-import { changeOf, marksOf, type OwnOrderMark } from './own-orders.ts';
+import { changeOf, marksOf, stopAt, type OwnOrderMark } from './own-orders.ts';
+import { PositionBar } from './position-bar.ts';
 import { PriceAxis } from './price-axis.ts';
+import { QueuePlaces } from './queue-places.ts';
 import './ladder.css';
 
-const COLUMNS = ['Buys', 'Bid', 'Price', 'Ask', 'Sells'];
-const PRICE_COLUMN = 2;
-/** Characters that fit into a cell. */
-const ROOM = 7;
+/** Milliseconds between two looks at the queues of the own orders. */
+const QUEUE_PAUSE = 500;
+const PART_OF_THE_DAY = 'Volume of a part of the day';
 
-/** The book on a fixed price axis, with the user's orders in the outer columns. */
+/** Formats a size for a cell in which other text takes some characters. */
+type SizeText = (units: number, taken?: number) => string;
+
+/** The book on a fixed price axis, with the user's orders beside it and the position below it. */
 export function mount(panel: Panel): void {
   new Ladder(panel).start();
 }
@@ -27,6 +37,12 @@ export function mount(panel: Panel): void {
 class Ladder {
   private readonly tools: LadderTools;
   private readonly grid: PriceGrid;
+  private readonly check = new CheckLine();
+  private readonly position = new PositionBar();
+  private readonly queue = new QueuePlaces(trading.bourse);
+  private profile: VolumeProfile | undefined;
+  /** The widths and titles that the columns have. */
+  private fitted = '';
   private market: InstrumentMarket | undefined;
   /** Undefined until the next frame centres it. */
   private axis: PriceAxis | undefined;
@@ -36,26 +52,30 @@ class Ladder {
   private carried: readonly OwnOrderMark[] = [];
 
   constructor(private readonly panel: Panel) {
-    this.tools = new LadderTools(panel, () => this.centre());
+    this.tools = new LadderTools(panel, () => this.centre(), this.check.element);
     this.grid = new PriceGrid(panel, {
       label: 'Price ladder',
       className: 'ladder-grid',
       columns: COLUMNS,
       rows: (count) => this.rows(count),
-      activate: (place) => this.activate(place),
+      activate: (place, hasShift) => this.activate(place, hasShift),
       scroll: (rows) => (this.axis = this.axis?.scrolled(rows)),
     });
   }
 
   start(): void {
-    const { panel, tools, grid } = this;
-    const check = new CheckLine();
+    const { panel, tools, grid, check } = this;
     let units = '';
-    panel.root.append(tools.element, grid.element, check.element);
+    panel.root.append(tools.element, grid.element, this.position.element);
+    grid.describe(QUEUE, 'Queue', 'Size that trades before your order');
     // Otherwise the next Space would work the control again, and could switch one-click trading on.
-    tools.element.addEventListener('click', ({ detail, target }) => {
-      if (detail > 0 && (target as Element).closest('label, button') !== null) {
-        setTimeout(() => grid.element.focus());
+    panel.root.addEventListener('click', ({ detail, target }) => {
+      const control = (target as Element).closest('label, button');
+      if (detail > 0 && control !== null) {
+        // A menu or a dialog that the control has opened keeps the focus.
+        setTimeout(
+          () => control.ownerDocument.querySelector('.menu:popover-open, dialog[open]') ?? grid.element.focus(),
+        );
       }
     });
     tools.ticks.watch(() => this.centre(), panel.closed);
@@ -63,6 +83,10 @@ class Ladder {
     panel.whileVisible((until) => {
       this.centre();
       trading.account.watch(grid.invalidate, until);
+    });
+    panel.whileShowing((symbol, until) => {
+      this.profile = followProfile(symbol, grid.invalidate, until);
+      poll(QUEUE_PAUSE, () => this.readQueue(until), until);
     });
     const changed = (market: InstrumentMarket): void => {
       const before = units;
@@ -83,7 +107,13 @@ class Ladder {
 
   private listenToKeys(): void {
     const { panel, grid } = this;
-    const atCursor = (): readonly OwnOrderMark[] => (grid.element.matches(':focus') ? this.marksAt(grid.cursor) : []);
+    const atCursor = (): readonly OwnOrderMark[] => {
+      const marks = grid.element.matches(':focus') ? this.marksAt(grid.cursor) : [];
+      if (marks.length === 0) {
+        toast('You have no order at the cursor of the ladder.', 'warning');
+      }
+      return marks;
+    };
     const move = (rows: number): void => {
       this.carry(this.carried.length > 0 ? this.carried : atCursor());
       grid.step(this.carried.length > 0 ? rows : 0);
@@ -96,7 +126,7 @@ class Ladder {
     });
     panel.hotkey({
       key: 'Shift+C',
-      label: 'Close the position',
+      label: 'Flatten: cancel the orders and close the position',
       run: () => void trading.orders.close(panel.symbol.value ?? ''),
     });
     panel.hotkey({ key: 'Delete', label: 'Cancel the orders at the cursor', run: () => void this.cancel(atCursor()) });
@@ -155,42 +185,104 @@ class Ladder {
 
   private rows(count: number): readonly (readonly Cell[])[] {
     const { market, tools } = this;
+    if (market !== undefined) {
+      this.position.show(market);
+    }
     if (market === undefined || market.state === 'loading' || (!market.isListed && market.venue === undefined)) {
       this.axis = undefined;
       return [];
     }
     if (this.axis === undefined) {
       this.axis = PriceAxis.around(market, count, tools.ticks.value);
-      this.grid.moveCursor({ row: count >> 1, column: PRICE_COLUMN });
+      this.grid.moveCursor({ row: count >> 1, column: PRICE });
     }
     this.marks = marksOf(trading.account.ordersOf(market.symbol), market.scale);
     return this.axis === undefined ? [] : this.cells(market, this.axis, count);
   }
 
-  private cells({ bids, asks, last, scale }: InstrumentMarket, axis: PriceAxis, count: number): Cell[][] {
+  private cells(market: InstrumentMarket, axis: PriceAxis, count: number): Cell[][] {
+    const { bids, asks, last, scale } = market;
+    const rows = Array.from({ length: count }, (_, row) => row);
+    const prices = rows.map((row) => axis.priceOf(row));
+    const text = priceText(market, prices);
+    const { hasVolume, room } = this.fit(text(prices[0] ?? 0).length);
+    const size = (units: number, taken = 0): string => sizeText(units, scale.size, room - taken);
+
     const isCumulative = this.tools.isCumulative.value;
     const [bid, ask] = [axis.sizes(bids, 'buy', isCumulative), axis.sizes(asks, 'sell', isCumulative)];
-    const rows = Array.from({ length: count }, (_, row) => row);
     const most = Math.max(...rows.flatMap((row) => [bid.get(row) ?? 0, ask.get(row) ?? 0]));
-    const level = (size: number | undefined, bar: string): Cell =>
-      size === undefined ? [''] : [sizeText(size, scale.size, ROOM), bar, size / most];
-    const own = (row: number, side: Side): Cell => {
-      const isTarget = this.carried[0]?.order.side === side && row === this.grid.cursor.row;
-      const marks = isTarget ? this.carried : this.marksIn(row, side);
-      const size = marks.reduce((sum, mark) => sum + mark.size, 0);
-      const prefix = marks.some(({ isStop }) => isStop) ? 'S ' : '';
-      return size === 0
-        ? ['']
-        : [prefix + sizeText(size, scale.size, ROOM - 2), isTarget ? 'ladder-target' : `ladder-${side}`];
-    };
+    const level = (units: number | undefined, bar: string): Cell =>
+      units === undefined ? [''] : [size(units), bar, units / most];
+
+    const volumes = axis.sizes(this.profile?.volumes ?? [], 'buy', false);
+    const busiest = Math.max(1, ...volumes.values());
     const lastRow = last === undefined ? undefined : axis.rowOf(last, 'buy');
-    return rows.map((row) => [
-      own(row, 'buy'),
-      level(bid.get(row), 'bid-bar'),
-      [formatBrief(axis.priceOf(row), scale.price), row === lastRow ? 'ladder-last' : ''],
-      level(ask.get(row), 'ask-bar'),
-      own(row, 'sell'),
-    ]);
+    const averageRow = averageRowOf(market, axis);
+    return rows.map((row) => {
+      const volume = volumes.get(row) ?? 0;
+      const marked = `${row === lastRow ? 'ladder-last' : ''} ${row === averageRow ? 'ladder-average' : ''}`;
+      const price = text(prices[row] as number);
+      return [
+        this.queueCell(row, size),
+        this.ownCell(row, 'buy', size),
+        level(bid.get(row), 'bid-bar'),
+        hasVolume ? [price, marked] : [price, `ladder-volume ${marked}`, volume / busiest],
+        level(ask.get(row), 'ask-bar'),
+        this.ownCell(row, 'sell', size),
+        hasVolume && volume > 0
+          ? [size(volume), `ladder-volume ${volume === busiest ? 'ladder-busiest' : ''}`, volume / busiest]
+          : [''],
+      ];
+    });
+  }
+
+  private fit(priceLength: number): Fit {
+    const { grid } = this;
+    const fit = fitOf(grid.width, priceLength, density.value === 'comfortable' ? 13 : 12);
+    const titles = this.profile?.isComplete === false ? PART_OF_THE_DAY : 'Volume of the day';
+    if (JSON.stringify([fit, titles]) !== this.fitted) {
+      this.fitted = JSON.stringify([fit, titles]);
+      grid.reach = fit.hasVolume ? COLUMNS.length : VOLUME;
+      grid.moveCursor(grid.cursor);
+      grid.element.classList.toggle('ladder-narrow', !fit.hasVolume);
+      grid.element.style.setProperty('--ladder-price', `${fit.priceWidth}px`);
+      grid.describe(VOLUME, titles === PART_OF_THE_DAY ? 'Vol.*' : 'Volume', titles);
+    }
+    return fit;
+  }
+
+  private ownCell(row: number, side: Side, size: SizeText): Cell {
+    const isTarget = this.carried[0]?.order.side === side && row === this.grid.cursor.row;
+    const marks = isTarget ? this.carried : this.marksIn(row, side);
+    const units = marks.reduce((sum, mark) => sum + mark.size, 0);
+    const tone = isTarget ? 'ladder-target' : `ladder-${side}`;
+    if (units === 0) {
+      return [''];
+    }
+    return marks.some(({ isStop }) => isStop) ? [`S ${size(units, 1)}`, `${tone} ladder-stop`] : [size(units), tone];
+  }
+
+  /** Of several orders in a row, it has the place of the one that trades first. */
+  private queueCell(row: number, size: SizeText): Cell {
+    const rank = ({ order, price }: OwnOrderMark): number => (order.side === 'buy' ? -price : price);
+    const [first] = [...this.marksIn(row, 'buy'), ...this.marksIn(row, 'sell')]
+      .flatMap((mark) => {
+        const ahead = this.queue.ahead(mark);
+        return ahead === undefined ? [] : [{ rank: rank(mark), ahead }];
+      })
+      .sort((one, other) => one.rank - other.rank || one.ahead - other.ahead);
+    return first === undefined ? [''] : first.ahead === 0 ? ['First', 'ladder-first'] : [size(first.ahead)];
+  }
+
+  private async readQueue(until: AbortSignal): Promise<void> {
+    const { market } = this;
+    const instrument =
+      market && this.marks.length > 0 ? await trading.account.findInstrument(market.symbol) : undefined;
+    // Under the other policies, a later order can trade first.
+    const hasQueue = instrument?.matchingPolicy === 'price-time';
+    if (market && (await this.queue.refresh(market, hasQueue ? this.marks : [], until))) {
+      this.grid.invalidate();
+    }
   }
 
   private marksAt(place: Place): readonly OwnOrderMark[] {
@@ -201,17 +293,23 @@ class Ladder {
     return this.marks.filter(({ order, price }) => order.side === side && this.axis?.rowOf(price, side) === row);
   }
 
-  private activate(place: Place): void {
+  private activate(place: Place, hasShift: boolean): void {
     if (this.carried.length > 0) {
       this.drop();
     } else if (isOwnColumn(place)) {
       void this.cancel(this.marksAt(place));
     } else if (this.market !== undefined && this.axis !== undefined) {
-      this.order(this.market, sideOf(place), decimalText(this.axis.priceOf(place.row), this.market.scale.price));
+      const price = decimalText(this.axis.priceOf(place.row), this.market.scale.price);
+      this.order(this.market, sideOf(place), price, hasShift || this.tools.orderType.value === 'stop');
     }
   }
 
-  private order({ symbol, isListed }: InstrumentMarket, side: Side | undefined, price: string): void {
+  private order(
+    { symbol, isListed, tickSizes = {} }: InstrumentMarket,
+    side: Side | undefined,
+    price: string,
+    isStop: boolean,
+  ): void {
     if (side === undefined || !isListed) {
       this.panel.pick({ price });
     } else if (trading.session.state !== 'in') {
@@ -219,10 +317,8 @@ class Ladder {
     } else {
       const quantity = this.tools.quantity();
       if (quantity !== undefined) {
-        void trading.orders.place(
-          { symbol, side, orderType: 'limit', price, quantity },
-          { confirm: !this.tools.isOneClick.value },
-        );
+        const terms = isStop ? stopAt(side, price, tickSizes) : ({ orderType: 'limit', price } as const);
+        void trading.orders.place({ symbol, side, quantity, ...terms });
       }
     }
   }
@@ -236,7 +332,7 @@ class Ladder {
       action: `Cancel ${what}`,
       danger: true,
     };
-    if (ids.size > 0 && (this.tools.isOneClick.value || (await confirm(question)))) {
+    if (ids.size > 0 && (!trading.orders.asksFirst.value || (await confirm(question)))) {
       ids.forEach((id) => void trading.orders.cancel(id));
     }
   }
@@ -248,16 +344,24 @@ class Ladder {
     for (const mark of carried) {
       if (market !== undefined && axis !== undefined && axis.rowOf(mark.price, mark.order.side) !== row) {
         const change = changeOf(mark, axis.priceOf(row), market.scale);
-        void trading.orders.replace(mark.order.id, change, { confirm: !this.tools.isOneClick.value });
+        void trading.orders.replace(mark.order.id, change);
       }
     }
   }
 }
 
 function sideOf({ column }: Place): Side | undefined {
-  return column === PRICE_COLUMN ? undefined : column < PRICE_COLUMN ? 'buy' : 'sell';
+  return column === BUYS || column === BID ? 'buy' : column === ASK || column === SELLS ? 'sell' : undefined;
 }
 
 function isOwnColumn({ column }: Place): boolean {
-  return column === 0 || column === COLUMNS.length - 1;
+  return column === BUYS || column === SELLS;
+}
+
+/** The row of the average price. Between two rows, it is the one at which the position has no loss. */
+function averageRowOf({ symbol, scale }: InstrumentMarket, axis: PriceAxis): number | undefined {
+  const { quantity = '0', averagePrice } = trading.account.position(symbol) ?? {};
+  return averagePrice === undefined
+    ? undefined
+    : axis.rowOf(unitsOf(averagePrice, scale.price + 2) / 100, quantity.startsWith('-') ? 'buy' : 'sell');
 }

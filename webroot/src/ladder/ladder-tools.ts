@@ -4,32 +4,38 @@ import { trading } from '../account/trading.ts';
 import { text } from '../format/decimal.ts';
 import { iconButton, segments } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
+import { openMenu } from '../kit/menu.ts';
 import { toast } from '../kit/toast.ts';
 import { Value } from '../kit/value.ts';
 import type { Panel } from '../workspace/panel.ts';
 
 const PRESETS = ['1', '10', '100', '500'];
-const TICKS = [1, 2, 5, 10, 20, 50, 100];
+const TICKS = [0, 1, 2, 5, 10, 20, 50, 100];
+const ORDER_TYPES = [
+  { value: 'limit', label: 'Limit' },
+  { value: 'stop', label: 'Stop' },
+] as const;
 
 /** The controls above the ladder. */
 export class LadderTools {
   readonly element = make('div', 'toolbar ladder-tools');
-  /** It is never saved, and it ends with the session. */
-  readonly isOneClick = new Value(false);
+  /** It stays until the user changes it: a limit order at the price of a stop would trade at once. */
+  readonly orderType = new Value<'limit' | 'stop'>('limit');
   readonly isCumulative: Value<boolean>;
   /** Ticks in a row, 0 for automatic. */
   readonly ticks: Value<number>;
   private readonly size: Value<string>;
 
+  /** @param check the result of the check of the book */
   constructor(
     panel: Panel,
     private readonly centre: () => void,
+    private readonly check: HTMLElement,
   ) {
     this.isCumulative = panel.setting('cumulative', false);
     this.ticks = panel.setting('ticks', 0);
     this.size = panel.setting('size', '10');
-    trading.session.watch(() => this.isOneClick.set(false), panel.closed);
-    for (const source of [this.isOneClick, this.isCumulative, this.size, trading.session]) {
+    for (const source of [trading.orders.asksFirst, this.orderType, this.size, trading.session]) {
       source.watch(() => render(this.content(), this.element), panel.closed);
     }
     PRESETS.forEach((size, index) =>
@@ -49,21 +55,8 @@ export class LadderTools {
   }
 
   private content(): unknown {
-    const { size, ticks, isCumulative, isOneClick } = this;
-    const entered = (event: Event): string => (event.target as HTMLInputElement).value;
-    const toggle = (label: string, value: Value<boolean>, isDisabled = false): unknown =>
-      html`<label
-        ><input
-          type="checkbox"
-          .checked=${value.value}
-          ?disabled=${isDisabled}
-          @change=${() => value.set(!value.value)}
-        />${label}</label
-      >`;
-    const option = (count: number): unknown =>
-      html`<option value=${count} ?selected=${count === ticks.value}>
-        ${count} ${count === 1 ? 'tick' : 'ticks'}
-      </option>`;
+    const { size, orderType } = this;
+    const { asksFirst } = trading.orders;
     return html`<div>
         <input
           class="ladder-size"
@@ -72,24 +65,41 @@ export class LadderTools {
           title="Order size"
           aria-invalid=${faultOf(size.value) !== undefined}
           .value=${size.value}
-          @input=${(event: Event) => size.set(entered(event))}
+          @input=${(event: Event) => size.set((event.target as HTMLInputElement).value)}
         />
         ${segments({ label: 'Size presets', options: PRESETS, value: size.value, change: (preset) => size.set(preset) })}
         ${iconButton('centre', 'Centre (Space)', this.centre)}
+        ${iconButton('settings', 'Rows of the ladder', (event) => this.openSettings(event))}
       </div>
       <div>
-        <span class=${isOneClick.value ? 'warn' : ''}
-          >${toggle('One-click', isOneClick, trading.session.role !== 'trader')}</span
+        <span title="Type of the orders. A click or Enter with Shift also places a stop.">
+          ${segments({ label: 'Order type', options: ORDER_TYPES, value: orderType.value, change: (type) => orderType.set(type) })}
+        </span>
+        <label class=${asksFirst.value ? '' : 'warn'} title="Sends orders without a question, in all panels"
+          ><input
+            type="checkbox"
+            .checked=${!asksFirst.value}
+            ?disabled=${trading.session.role !== 'trader'}
+            @change=${() => asksFirst.set(!asksFirst.value)}
+          />One-click</label
         >
-        ${toggle('Cumulative', isCumulative)}
-        <select
-          aria-label="Ticks in a row"
-          title="Ticks in a row"
-          @change=${(event: Event) => ticks.set(Number(entered(event)))}
-        >
-          <option value="0">Auto</option>
-          ${TICKS.map(option)}
-        </select>
+        ${this.check}
       </div>`;
+  }
+
+  private openSettings(event: Event): void {
+    const { ticks, isCumulative } = this;
+    openMenu(event, {
+      Sizes: [false, true].map((sums) => ({
+        label: sums ? 'Cumulative' : 'Of each price',
+        checked: sums === isCumulative.value,
+        run: () => isCumulative.set(sums),
+      })),
+      'Ticks in a row': TICKS.map((count) => ({
+        label: count === 0 ? 'Auto' : `${count} ${count === 1 ? 'tick' : 'ticks'}`,
+        checked: count === ticks.value,
+        run: () => ticks.set(count),
+      })),
+    });
   }
 }

@@ -1,5 +1,7 @@
-import type { OpenOrder, OrderChange } from '../../../clients/typescript/src/bourse.ts';
+import type { NewOrder, OpenOrder, OrderChange, Side } from '../../../clients/typescript/src/bourse.ts';
 import { movedStop } from '../account/moved-stop.ts';
+import { highestPrice } from '../chart/orders-at.ts';
+import type { TickSizes } from '../format/tick-sizes.ts';
 import type { Scale } from '../market/instrument-market.ts';
 import { decimalText, unitsOf } from '../market/scaled.ts';
 
@@ -26,4 +28,9 @@ export function marksOf(orders: readonly OpenOrder[], scale: Scale): readonly Ow
 export function changeOf({ order, isStop }: OwnOrderMark, target: number, scale: Scale): OrderChange {
   const text = decimalText(target, scale.price);
   return isStop ? movedStop(order, text) : { price: text };
+}
+
+/** The terms of a new stop. A buy holds its money in advance, so it also needs a highest price. */
+export function stopAt(side: Side, stopPrice: string, ticks: TickSizes): Partial<NewOrder> {
+  return { orderType: 'stop', stopPrice, ...(side === 'buy' && { price: highestPrice(stopPrice, ticks) }) };
 }

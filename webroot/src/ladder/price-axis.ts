@@ -1,6 +1,6 @@
 import type { Side } from '../../../clients/typescript/src/bourse.ts';
 import type { InstrumentMarket, Level } from '../market/instrument-market.ts';
-import { cumulative, middleOf, roundStep } from '../market/levels.ts';
+import { middleOf, roundStep } from '../market/levels.ts';
 import { unitsOf } from '../market/scaled.ts';
 
 type Book = Pick<InstrumentMarket, 'bids' | 'asks' | 'tick' | 'last'> &
@@ -52,12 +52,18 @@ export class PriceAxis {
     return new PriceAxis(this.top - rows * this.step, this.step, this.ranges);
   }
 
-  /** Returns the sizes of a side by row. */
-  sizes(levels: readonly Level[], side: Side, isCumulative: boolean): ReadonlyMap<number, number> {
+  /** Returns sizes by row. Cumulative ones add all that come before them. */
+  sizes(
+    levels: Iterable<readonly [price: number, size: number, ...unknown[]]>,
+    side: Side,
+    isCumulative: boolean,
+  ): ReadonlyMap<number, number> {
     const sizes = new Map<number, number>();
-    for (const [price, size] of isCumulative ? cumulative(levels) : levels) {
+    let sum = 0;
+    for (const [price, size] of levels) {
       const row = this.rowOf(price, side);
-      sizes.set(row, size + (isCumulative ? 0 : (sizes.get(row) ?? 0)));
+      sum += size;
+      sizes.set(row, isCumulative ? sum : size + (sizes.get(row) ?? 0));
     }
     return sizes;
   }
@@ -73,7 +79,7 @@ function rangesOf({ tickSizes, scale }: Book): readonly Range[] {
 }
 
 function placeOf(price: number, ranges: readonly Range[]): number {
-  const [from, step, first] = ranges.filter((range) => range[0] <= price).at(-1) ?? [0, 1, 0];
+  const [from, step, first] = ranges.findLast((range) => range[0] <= price) ?? [0, 1, 0];
   return first + (price - from) / step;
 }
 

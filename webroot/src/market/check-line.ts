@@ -1,34 +1,62 @@
+import { html, nothing, render } from 'lit';
+import { formatScaled } from '../format/number.ts';
 import { humanise } from '../format/word.ts';
-import { make, setText } from '../kit/dom.ts';
-import type { InstrumentMarket } from './instrument-market.ts';
+import { openDialog } from '../kit/dialog.ts';
+import { make } from '../kit/dom.ts';
+import type { BookCheck, InstrumentMarket } from './instrument-market.ts';
 
-/** The line below a book. It says whether the book equals that of the exchange's core, or which venue it is from. */
+const VERDICTS = {
+  pending: { word: 'Verifying…', text: 'This book has not been compared with that of the exchange yet.' },
+  equal: { word: '✓ Verified', text: 'This book was equal to that of the exchange at the last comparison.' },
+  mismatch: { word: '⚠ Mismatch', text: 'This book differs from that of the exchange, and is being loaded again.' },
+  repaired: { word: '⚠ Repaired', text: 'This book differed from that of the exchange. It is right again.' },
+};
+
+/** Says in a word whether a book equals that of the exchange, or which venue it is from. A click shows the proof. */
 export class CheckLine {
-  readonly element = make('p', 'book-check');
+  readonly element = make('div', 'book-check');
+  private check: BookCheck | undefined;
+  private shown: string | undefined;
 
-  show(market: InstrumentMarket): void {
-    const [text, tone] = describe(market);
-    if (text !== this.element.textContent) {
-      const { hash, sequence } = market.check;
-      setText(this.element, text);
-      this.element.className = `book-check number ${tone}`;
-      this.element.title = hash && `The core's book had the hash ${hash} at sequence ${sequence}.`;
+  show({ isListed, venue, check }: InstrumentMarket): void {
+    const verdict = verdictOf(check);
+    const state = isListed ? verdict : `venue ${venue}`;
+    this.check = check;
+    if (state !== this.shown) {
+      this.shown = state;
+      const { word, text } = VERDICTS[verdict];
+      const button = html`<button type="button" class=${verdict} title=${text} @click=${() => this.explain()}>
+          ${word}
+        </button>
+        ${verdict === 'mismatch' ? html`<span class="unseen" role="alert">${text}</span>` : nothing}`;
+      render(isListed ? button : venue && html`<span>Book of ${humanise(venue)}</span>`, this.element);
+    }
+  }
+
+  private explain(): void {
+    const { check } = this;
+    if (check !== undefined) {
+      const facts = html`<dl class="facts">
+        <dt>Hash of the exchange's book</dt>
+        <dd>${check.hash}</dd>
+        <dt>At sequence</dt>
+        <dd>${formatScaled(check.sequence, 0)}</dd>
+        <dt>Repairs</dt>
+        <dd>${formatScaled(check.mismatches, 0)}</dd>
+      </dl>`;
+      void openDialog(
+        'Check of the order book',
+        () =>
+          html`<p>${VERDICTS[verdictOf(check)].text}</p>
+            <p class="quiet">
+              Every few seconds, the exchange and this page each hash their book, and compare the results.
+            </p>
+            ${check.result === 'pending' ? nothing : facts}`,
+      );
     }
   }
 }
 
-function describe({ isListed, venue, check }: InstrumentMarket): readonly [text: string, tone: string] {
-  if (!isListed) {
-    return [venue === undefined ? '' : `Book of ${humanise(venue)}`, 'quiet'];
-  }
-  switch (check.result) {
-    case 'pending':
-      return ['Not yet compared with the core', 'quiet'];
-    case 'mismatch':
-      return ['Differed from the core, reloaded', 'error'];
-    case 'equal':
-      return check.mismatches === 0
-        ? [`✓ Matches the core · ${check.hash}`, 'quiet']
-        : [`✓ Matches the core · ${check.mismatches} repaired`, 'warn'];
-  }
+function verdictOf({ result, mismatches }: BookCheck): keyof typeof VERDICTS {
+  return result === 'equal' && mismatches > 0 ? 'repaired' : result;
 }

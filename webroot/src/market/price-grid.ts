@@ -15,8 +15,8 @@ export interface GridOptions {
   readonly columns: readonly string[];
   /** Returns the content of the rows that fit. */
   rows(count: number): readonly (readonly Cell[])[];
-  /** The user clicked a cell or pressed `Enter` on it. */
-  activate(place: Place): void;
+  /** The user clicked a cell or pressed `Enter` on it, with or without `Shift`. */
+  activate(place: Place, hasShift: boolean): void;
   /** The user wants to see rows further down, or further up if the number is negative. */
   scroll?(rows: number): void;
 }
@@ -32,6 +32,10 @@ export class PriceGrid {
   readonly element: HTMLElement;
   /** Asks for the rows in a coming animation frame. */
   readonly invalidate = inTurn(() => this.paint());
+  /** Pixels. */
+  width = 0;
+  /** The cursor stays within this many columns. Lower it if a style hides the last ones. */
+  reach: number;
   private readonly body = make('div', 'price-grid-body');
   private readonly cells: CellView[][] = [];
   private current: Place = { row: 0, column: 0 };
@@ -42,6 +46,7 @@ export class PriceGrid {
     panel: Panel,
     private readonly options: GridOptions,
   ) {
+    this.reach = options.columns.length;
     const titles = options.columns.map((title) => withRole('columnheader', make('div', 'quiet', title)));
     const head = withRole('row', make('div', '', ...titles));
     this.element = make('div', `price-grid ${options.className}`, head, withRole('rowgroup', this.body));
@@ -66,10 +71,16 @@ export class PriceGrid {
 
   moveCursor({ row, column }: Place): void {
     this.body.querySelector('[aria-selected]')?.removeAttribute('aria-selected');
-    this.current = { row: within(row, this.cells.length), column: within(column, this.options.columns.length) };
+    this.current = { row: within(row, this.cells.length), column: within(column, this.reach) };
     const cell = this.cells[this.current.row]?.[this.current.column]?.element;
     cell?.setAttribute('aria-selected', 'true');
     this.element.setAttribute('aria-activedescendant', cell?.id ?? '');
+  }
+
+  /** Gives a column another title, and a text that explains it. */
+  describe(column: number, title: string, explanation: string): void {
+    const header = this.element.firstElementChild?.children[column] ?? {};
+    Object.assign(header, { textContent: title, title: explanation });
   }
 
   /** Moves the cursor by rows, and scrolls at the ends. */
@@ -116,7 +127,7 @@ export class PriceGrid {
         !event.defaultPrevented
       ) {
         this.moveCursor(pressed);
-        this.options.activate(pressed);
+        this.options.activate(pressed, event.shiftKey);
       }
     });
   }
@@ -130,10 +141,11 @@ export class PriceGrid {
       PageDown: () => this.step(this.cells.length),
       ArrowLeft: () => this.moveCursor({ row, column: column - 1 }),
       ArrowRight: () => this.moveCursor({ row, column: column + 1 }),
-      Enter: () => event.repeat || this.options.activate(this.current),
+      Enter: () => event.repeat || this.options.activate(this.current, event.shiftKey),
     };
     const action = actions[event.key];
-    if (action !== undefined && !(event.shiftKey || event.altKey || event.ctrlKey || event.metaKey)) {
+    const isModified = (event.shiftKey && event.key !== 'Enter') || event.altKey || event.ctrlKey || event.metaKey;
+    if (action !== undefined && !isModified) {
       event.preventDefault();
       action();
       this.invalidate();
@@ -158,6 +170,7 @@ export class PriceGrid {
     if (count === 0) {
       return; // The panel is hidden.
     }
+    this.width = this.body.clientWidth;
     this.cells.splice(count).forEach(() => this.body.lastElementChild?.remove());
     for (let row = this.cells.length; row < count; row++) {
       const cells = this.options.columns.map(() => new CellView());

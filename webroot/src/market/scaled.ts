@@ -1,4 +1,4 @@
-import { formatCompact, formatScaled, formatTrimmed, parseDecimal, plainNumber } from '../format/number.ts';
+import { formatCompact, formatScaled, parseDecimal, plainNumber } from '../format/number.ts';
 
 /** Converts a scaled integer to a decimal text of the API. */
 export function decimalText(units: number, decimals: number): string {
@@ -10,8 +10,11 @@ export function unitsOf(text: string, decimals: number): number {
   return parseDecimal(text, decimals) ?? Math.round(Number(`${text}e${decimals}`));
 }
 
-/** Formats a size for a narrow column: exactly if it has at most `room` characters, and else as `1.20M`. */
+/** Formats a size for a column of `room` characters. It loses zeros at its end only to fit, and else becomes `1.20M`. */
 export function sizeText(units: number, decimals: number, room = 10): string {
-  const exact = formatTrimmed(units, decimals);
-  return exact.length <= room ? exact : formatCompact(units, decimals);
+  const exact = formatScaled(units, decimals);
+  if (exact.length <= room) {
+    return exact;
+  }
+  return decimals > 0 && units % 10 === 0 ? sizeText(units / 10, decimals - 1, room) : formatCompact(units, decimals);
 }

@@ -1,11 +1,12 @@
 import { html, render } from 'lit';
-import { formatBrief } from '../format/number.ts';
+import { readNumber } from '../account/entered-number.ts';
 import { formatClock } from '../format/time.ts';
 import { icon } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
-import type { Print, Scale } from '../market/instrument-market.ts';
+import type { InstrumentMarket, Print, Scale } from '../market/instrument-market.ts';
 import { followMarket } from '../market/market-panel.ts';
 import { PriceGrid, type Cell } from '../market/price-grid.ts';
+import { priceText, type PriceText } from '../market/price-text.ts';
 import { decimalText, sizeText } from '../market/scaled.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { Tape } from './tape.ts';
@@ -23,6 +24,7 @@ export function mount(panel: Panel): void {
   const tape = new Tape();
   const minimum = panel.setting('minimum', '');
   const toolbar = make('div', 'toolbar tape-tools');
+  let market: InstrumentMarket | undefined;
   let shown: readonly Print[] = [];
   const grid: PriceGrid = new PriceGrid(panel, {
     label: 'Time and sales',
@@ -34,7 +36,9 @@ export function mount(panel: Panel): void {
       shown = tape.page(count);
       grid.pushDown(shown.indexOf(top));
       const most = Math.max(1, ...shown.map(({ size }) => size));
-      return shown.map((print) => cellsOf(print, tape.scale, most));
+      const prices = shown.map(({ price }) => price);
+      const text = market && priceText({ ...market, scale: tape.scale }, prices);
+      return text ? shown.map((print) => cellsOf(print, text, tape.scale, most)) : [];
     },
     activate: ({ row }) => shown[row] && panel.pick({ price: decimalText(shown[row].price, tape.scale.price) }),
     scroll: (rows) => tape.scroll(rows),
@@ -49,9 +53,7 @@ export function mount(panel: Panel): void {
   };
   const tools = (): unknown =>
     html` <input
-        type="number"
-        min="0"
-        step="any"
+        inputmode="decimal"
         aria-label="Minimum size"
         placeholder="Min. size"
         value=${minimum.value}
@@ -65,24 +67,31 @@ export function mount(panel: Panel): void {
   panel.root.append(toolbar, grid.element);
   panel.hotkey({ key: 'Space', label: 'Pause or resume', run: toggle });
   minimum.watch((text) => {
-    tape.minimum = Number(text);
+    const number = readNumber(text);
+    tape.minimum = number === undefined ? 0 : Number(number.units) / 10 ** number.decimals;
     grid.invalidate();
   }, panel.closed);
   followMarket(
     panel,
-    (market, fresh) => {
-      tape.update(market, fresh);
+    (changed, fresh) => {
+      market = changed;
+      tape.update(changed, fresh);
       grid.invalidate();
     },
     ({ symbol, trades }) => (trades.length === 0 ? `${symbol} has no trades yet.` : undefined),
   );
 }
 
-function cellsOf({ time, price, size, aggressor }: Print, scale: Scale, most: number): readonly Cell[] {
+function cellsOf(
+  { time, price, size, aggressor }: Print,
+  text: PriceText,
+  scale: Scale,
+  most: number,
+): readonly Cell[] {
   const { word, tone, bar } = SIDES[aggressor ?? 'unknown'];
   return [
     [formatClock(time), 'quiet'],
-    [formatBrief(price, scale.price), tone],
+    [text(price), tone],
     [sizeText(size, scale.size), bar, size / most],
     [word, tone],
   ];

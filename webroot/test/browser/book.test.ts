@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
-import { clipped, expect, newStock, newTrader, open, violations } from './harness/index.ts';
+import { clipped, expect, expectSound, newStock, newTrader, open, violations } from './harness/index.ts';
 
 const PANELS = ['book', 'ladder', 'trades', 'depth'];
 const STREAM = /marketdata\/stream/;
-const [BUYS, BID, PRICE, ASK, SELLS] = [0, 1, 2, 3, 4];
+const [QUEUE, BUYS, BID, PRICE, ASK, SELLS, VOLUME] = [0, 1, 2, 3, 4, 5, 6];
 
 const panel = (page: Page, id: string): Locator => page.locator(`[data-panel=${id}]`);
 const rows = (page: Page, id: string): Locator => panel(page, id).locator('[role=row]', { hasText: /\d/ });
@@ -28,7 +28,9 @@ describe('the panels of the order book', () => {
     await expect(panel(page, 'book').locator('.bid-bar').nth(9)).toBeVisible();
     await expect(panel(page, 'book').locator('.ask-bar').nth(9)).toBeVisible();
     await expect(rows(page, 'trades').first()).toContainText(/Buy|Sell/);
-    await expect(panel(page, 'book')).toContainText(/Matches the core · [0-9a-f]{8}/);
+    await panel(page, 'book').getByRole('button', { name: 'Verified' }).press('Enter');
+    await expect(page.getByRole('dialog')).toContainText(/Hash of the exchange's book\s*[0-9a-f]{8}/);
+    await expect(panel(page, 'book')).not.toContainText(/hash/i);
 
     const invented = async (query: string): Promise<number> => {
       const answer = await fetch(new URL(`v1/analysis/candles?symbol=AERO01&period=1d&limit=50${query}`, network.url));
@@ -68,9 +70,9 @@ describe('the panels of the order book', () => {
 
     network.rewrite(STREAM, (text) => text.replace('["99.96","777"', '["99.96","778"'));
     await stock.bid('99.96', 777);
-    await expect(book).toContainText('Differed from the core');
+    await expect(book).toContainText('Mismatch');
     network.restore();
-    await expect(book).toContainText(/Matches the core · \d+ repaired/);
+    await expect(book).toContainText('Repaired');
     await expect(cell(page, '99.96', BID)).toHaveText('777');
 
     await stock.phase('closing-auction');
@@ -127,7 +129,8 @@ describe('the ladder', () => {
     await expect(cell(page, '100.03', SELLS)).toHaveText('');
     await hasOrders('sell 100 100.05');
     await stock.offer('100.07', 11);
-    await page.getByLabel('Cumulative').check();
+    await page.getByRole('button', { name: 'Rows of the ladder' }).click();
+    await page.getByRole('menuitemradio', { name: 'Cumulative' }).click();
     await expect(cell(page, '100.07', ASK)).toHaveText('111');
     await press('Delete');
     await hasOrders();
@@ -135,5 +138,59 @@ describe('the ladder', () => {
     await expect(top).toHaveText(highest);
     await press('Space');
     await expect(top).not.toHaveText(highest);
+  });
+
+  it('shows the position, the volume of the day, the place in the queue and stops, and gets out of them', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    await stock.offer('100.00', 30);
+    await user.api.buy(stock.symbol, 30, { price: '100.00' });
+    await stock.bid('99.98', 70);
+    const { page } = await open({ path: `?panels=ladder#${stock.symbol}`, user });
+    const grid = page.getByRole('grid');
+    const position = page.getByRole('group', { name: 'Position' });
+    const hasOrders = (...expected: string[]): Promise<void> =>
+      expect
+        .poll(async () =>
+          (await user.api.orders()).map(
+            (order) => `${order.side} ${order.stopPrice ? `stop ${order.stopPrice}` : order.price}`,
+          ),
+        )
+        .toEqual(expected);
+
+    await expect(cell(page, '100.00', VOLUME), 'traded before the page was opened').toHaveText('31');
+    await stock.trade('100.05', 4);
+    await expect(cell(page, '100.05', VOLUME)).toHaveText('4');
+    await expect(position.locator('dd')).toHaveText(['Long 30', '100.00', '+1.50', '+1.50']);
+    await expect(page.locator('.ladder-average')).toHaveText('100.00');
+
+    await page.getByLabel('One-click').check();
+    await cell(page, '99.98', BID).click();
+    await expect(cell(page, '99.98', QUEUE)).toHaveText('70');
+    await stock.bid('99.98', 500);
+    await stock.offer('99.98', 25);
+    await expect(cell(page, '99.98', QUEUE), 'later orders do not count').toHaveText('45');
+    await stock.offer('99.98', 45);
+    await expect(cell(page, '99.98', QUEUE)).toHaveText('First');
+
+    await page.getByRole('radio', { name: 'Stop' }).click();
+    await cell(page, '100.04', BID).click();
+    await expect(cell(page, '100.04', BUYS)).toHaveText('S 10');
+    await cell(page, '100.04', BUYS).dragTo(cell(page, '100.06', BUYS));
+    await page.getByRole('radio', { name: 'Limit' }).click();
+    await cell(page, '99.95', PRICE).click();
+    await grid.press('ArrowRight');
+    await grid.press('Shift+Enter');
+    await expect(cell(page, '99.95', SELLS)).toHaveText('S 10');
+    await grid.press('Shift+ArrowDown');
+    await grid.press('Enter');
+    await hasOrders('buy 99.98', 'buy stop 100.06', 'sell stop 99.94');
+    await expectSound(page, '[data-panel=ladder]');
+
+    await position.getByRole('button', { name: 'Cancel buys' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Cancel all' }).click();
+    await hasOrders('sell stop 99.94');
+    await position.getByRole('button', { name: 'Flatten' }).press('Enter');
+    await expect(position.locator('dd').first()).toHaveText('Flat');
+    await hasOrders();
   });
 });

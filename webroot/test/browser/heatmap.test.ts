@@ -1,5 +1,5 @@
 import { describe, it } from 'node:test';
-import { expect, newStock, open, violations } from './harness/index.ts';
+import { expect, expectSound, newStock, newTrader, open, violations } from './harness/index.ts';
 
 describe('the heat map and the chart beside it', () => {
   it('follow a market from its first order, through phases and a lost connection', async () => {
@@ -39,6 +39,58 @@ describe('the heat map and the chart beside it', () => {
     await stock.bid('99.99', 55);
     network.restore();
     await read('ArrowDown', '55 at 99.99');
+  });
+});
+
+describe('the heat map', () => {
+  it('shows the own position and orders, the cumulative delta and the volume of the day', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    await stock.offer('100.00', 30);
+    await user.api.buy(stock.symbol, 30, { price: '100.00' });
+    await user.api.buy(stock.symbol, 5, { price: '99.97' });
+    await user.api.place({ symbol: stock.symbol, side: 'sell', orderType: 'stop', stopPrice: '98.00', quantity: '30' });
+    const { page } = await open({ path: `?panels=heatmap#${stock.symbol}`, user });
+    const map = page.locator('[data-panel=heatmap]').getByRole('img');
+    await stock.trade('100.01', 9, 'sell');
+
+    await expect(page.getByRole('list', { name: 'Your position and orders' }).getByRole('listitem')).toHaveText([
+      'Long 30 at 100.00 +0.30',
+      'Buy 5 at 99.97',
+      '↓ Sell stop 30 at 98.00',
+    ]);
+    await map.press('ArrowDown');
+    await expect(page.getByTestId('readout')).toContainText(/at 100\.00 .* delta \+22 · day's volume here 31$/);
+    await expectSound(page, '[data-panel=heatmap]');
+  });
+
+  it('scrolls back by keys, wheel and drag, as far as the recording goes', async () => {
+    const stock = await newStock();
+    await stock.bid('99.99', 55);
+    const { page } = await open({ path: `?panels=heatmap#${stock.symbol}`, spoils: true });
+    const map = page.locator('[data-panel=heatmap]').getByRole('img');
+    const back = page.getByRole('button', { name: 'Back to now' });
+    // A quiet market whose oldest book is older than the longest span.
+    const books = [{ time: (Date.now() - 7_200_000) * 1_000, bids: [{ price: '99.99', quantity: '808' }], asks: [] }];
+    await page.route(/orderBook\/L2.*endTime/, (route) => route.fulfill({ json: { books } }));
+    await page.reload();
+
+    await expect(async () => {
+      await map.press('Home');
+      await expect(page.getByText('The recording begins here')).toBeVisible({ timeout: 500 });
+    }).toPass({ timeout: 20_000 });
+    await map.press('ArrowDown');
+    await expect(page.getByTestId('readout')).toContainText('808 at 99.99');
+    await map.press('End');
+    await expect(back).toBeHidden();
+
+    await map.hover();
+    await page.mouse.wheel(-300, 0);
+    await back.click();
+    await expect(back).toBeHidden();
+    await map.dragTo(map, { sourcePosition: { x: 200, y: 100 }, targetPosition: { x: 500, y: 100 } });
+    await expect(back).toBeVisible();
+    await map.press('PageDown');
+    await expect(back).toBeHidden();
   });
 });
 

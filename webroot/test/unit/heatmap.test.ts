@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import type { OpenOrder, Position } from '../../../clients/typescript/src/bourse.ts';
 import type { Action } from '../../src/actions/terms.ts';
 import { Heat } from '../../src/heatmap/heat.ts';
+import { ownLines } from '../../src/heatmap/own-lines.ts';
 import { Recording } from '../../src/heatmap/recording.ts';
-import { KEPT_SECONDS, pack, Trail, type PackedBook } from '../../src/heatmap/trail.ts';
+import { KEPT_BOOKS, pack, Trail, type PackedBook } from '../../src/heatmap/trail.ts';
 import { rangeOf, steady, Viewport } from '../../src/heatmap/viewport.ts';
 import type { InstrumentMarket, Print } from '../../src/market/instrument-market.ts';
 import { MarketRecord } from '../../src/market/market-record.ts';
@@ -29,17 +31,45 @@ function trailWith(book: PackedBook): Trail {
 }
 
 describe('the heat map', () => {
-  it('keeps a book in force until the next one, and forgets old seconds', () => {
+  it('keeps a book in force until the next one, however long that takes, and forgets the oldest of too many', () => {
     const trail = trailWith(bids(100));
-    trail.addTrades([buy(1, 10, 100)]);
 
-    trail.advance(10 + KEPT_SECONDS);
+    trail.advance(100_000);
+    assert.deepEqual(
+      [trail.first, ...[9, 10, trail.now].map((second) => trail.book(second)?.bid)],
+      [10, undefined, 100, 100],
+    );
+
+    for (let count = 0; count < KEPT_BOOKS; count++) {
+      trail.advance(trail.now + 1);
+      trail.setBook(bids(101));
+    }
+    assert.deepEqual([trail.first, trail.book(10)], [100_001, undefined]);
+  });
+
+  it('sums up bought minus sold from the left edge on, without auctions', () => {
+    const trail = new Trail();
+    const sale = { ...buy(3, 12, 99), size: 7, aggressor: 'sell' } as const;
+    trail.addTrades([buy(1, 9, 100), buy(2, 10, 100), sale, { ...buy(4, 13, 99), aggressor: 'auction' }]);
+
+    assert.deepEqual(trail.cumulativeDelta(10, 14), [2, 2, -5, -5]);
+  });
+
+  it('has a line for a short position, and one for the orders of a kind at a price', () => {
+    const market = { isListed: true, scale: { price: 2, size: 0 }, tick: 1, last: 990 } as InstrumentMarket;
+    const position = { quantity: '-10', cost: '-100.05', averagePrice: '10.00500000' } as Position;
+    const orders = [{ price: '9.50' }, { price: '9.50' }, { stopPrice: '10.10' }].map(
+      (terms) => ({ side: 'buy', remainingQuantity: '3', ...terms }) as unknown as OpenOrder,
+    );
 
     assert.deepEqual(
-      [10, 11, trail.now].map((second) => trail.book(second)?.bid),
-      [undefined, 100, 100],
+      ownLines(market, position, orders).map(({ price, label, profit }) => [price, label, profit]),
+      [
+        [1000.5, 'Short 10 at 10.005', '1.05'],
+        [1010, 'Buy stop 3 at 10.10', undefined],
+        [950, 'Buy 6 at 9.50', undefined],
+      ],
     );
-    assert.deepEqual([trail.first, trail.trading(0, 20, 1).size], [11, 0]);
   });
 
   it('joins trades to candles with the volume of each aggressor', () => {

@@ -2,9 +2,15 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 import { curveOf, levelNear, type DepthCurve } from '../../src/depth/depth-curve.ts';
+import { fitOf } from '../../src/ladder/columns.ts';
 import { changeOf, marksOf } from '../../src/ladder/own-orders.ts';
 import { PriceAxis } from '../../src/ladder/price-axis.ts';
-import type { Level, Print } from '../../src/market/instrument-market.ts';
+import { QueuePlaces } from '../../src/ladder/queue-places.ts';
+import type { InstrumentMarket, Level, Print } from '../../src/market/instrument-market.ts';
+import { MarketRecord } from '../../src/market/market-record.ts';
+import { priceText } from '../../src/market/price-text.ts';
+import { sizeText } from '../../src/market/scaled.ts';
+import { VolumeProfile } from '../../src/market/volume-profile.ts';
 import { Tape } from '../../src/tape/tape.ts';
 
 const SCALE = { price: 2, size: 0 };
@@ -44,6 +50,110 @@ describe('an own order that is moved to 9.50', () => {
 
   it('changes one leg of a one-cancels-other order', () => {
     assert.deepEqual(moved({ ...stop, orderType: 'oco', price: '11.00' }), [{ price: '9.50' }, { stopPrice: '9.50' }]);
+  });
+});
+
+describe('numbers in a column', () => {
+  const texts = (market: Partial<InstrumentMarket>, ...prices: number[]): string[] =>
+    prices.map(priceText({ isListed: true, tick: 1, ...market } as InstrumentMarket, prices));
+
+  it('keep the zeros that the tick gives them', () => {
+    assert.deepEqual(texts({ scale: { price: 5, size: 0 } }, 123_401, 123_400), ['1.23401', '1.23400']);
+    assert.deepEqual(texts({ scale: { price: 8, size: 0 }, tick: 100_000 }, 250_000_000), ['2.500']);
+    assert.deepEqual(texts({ scale: SCALE, tick: 50 }, 10_000), ['100.00']);
+  });
+
+  it('have the same decimals on both sides of a step in the tick table', () => {
+    assert.deepEqual(texts({ scale: { price: 4, size: 0 }, tick: 100 }, 10_100, 9_999), ['1.0100', '0.9999']);
+  });
+
+  it('have eight digits at most if they come from a feed without a book', () => {
+    const feed = { isListed: false, scale: { price: 8, size: 0 } };
+    assert.deepEqual(texts(feed, 6_500_012_345_678, 6_500_010_000_000), ['65,000.123', '65,000.100']);
+  });
+
+  it('lose the zeros of a size only if it does not fit', () => {
+    assert.deepEqual(
+      [sizeText(1_500, 3), sizeText(120_500, 3, 5), sizeText(12_345, 0, 5)],
+      ['1.500', '120.5', '12.3K'],
+    );
+  });
+
+  it('leave the volume out of a ladder that is too narrow for it', () => {
+    assert.deepEqual(
+      [fitOf(300, 6, 12).hasVolume, fitOf(260, 6, 12).hasVolume, fitOf(300, 12, 12).hasVolume],
+      [true, false, false],
+    );
+  });
+});
+
+describe('the place in the queue', () => {
+  const market = {
+    symbol: 'A',
+    scale: SCALE,
+    time: 0,
+    depth: 50,
+    bids: levels(101, 100),
+    asks: [] as Level[],
+  } as unknown as InstrumentMarket;
+  const own = (remainingQuantity: string): ReturnType<typeof marksOf> =>
+    marksOf([{ id: '4', side: 'buy', price: '1.00', remainingQuantity } as OpenOrder], SCALE);
+  const bids = [
+    ['1.01', '9'],
+    ['1.00', '20'],
+    ['1.00', '30'],
+    ['1.00', '5'],
+    ['1.00', '70'],
+  ].map(([price, quantity], index) => ({ id: String(index + 1), price, quantity }));
+  const { signal } = new AbortController();
+  const client = { call: async <T>(): Promise<T> => ({ bids, asks: [] }) as T };
+
+  it('is the size of the older orders at the price, and is read again only after a change', async () => {
+    const queue = new QueuePlaces(client);
+    const reads = [await queue.refresh(market, own('5'), signal), await queue.refresh(market, own('5'), signal)];
+    assert.deepEqual([reads, own('5').map((mark) => queue.ahead(mark))], [[true, false], [50]]);
+  });
+
+  it('is unknown while the book still has the order as it was before an increase', async () => {
+    const queue = new QueuePlaces(client);
+    await queue.refresh(market, own('8'), signal);
+    assert.deepEqual(
+      own('8').map((mark) => queue.ahead(mark)),
+      [undefined],
+    );
+  });
+});
+
+describe('the volume profile', () => {
+  it('counts each trade once, whether it comes before or after the answer, and loads again after a cancellation', async () => {
+    const market = new MarketRecord('A');
+    const trade = (id: number): unknown =>
+      market.addTrades([{ id: String(id), time: id * 1_000, price: '1.00', quantity: '2' }]);
+    let answer = { lastTradeId: '9', complete: true, levels: [{ price: '1.00', volume: '50' }] };
+    let loaded = (): void => undefined;
+    const profile = new VolumeProfile(
+      { call: async <T>(): Promise<T> => answer as T },
+      () => loaded(),
+      new AbortController().signal,
+    );
+    const load = (): Promise<void> =>
+      new Promise((resolve) => {
+        loaded = resolve;
+        profile.update(market, 0);
+      });
+    market.state = 'live';
+
+    [9, 10].forEach(trade);
+    await load();
+    [11, 12].forEach(trade);
+    profile.update(market, 0);
+    profile.update(market, 0);
+    assert.deepEqual([...profile.volumes], [[100, 56]]);
+
+    market.amendTrade('12', undefined);
+    answer = { lastTradeId: '12', complete: true, levels: [{ price: '1.00', volume: '54' }] };
+    await load();
+    assert.deepEqual([...profile.volumes], [[100, 54]]);
   });
 });
 

@@ -1,0 +1,70 @@
+import { html, render } from 'lit';
+import { averageText, openProfit, positionText, profit } from '../account/profit.ts';
+import { trading } from '../account/trading.ts';
+import { isZero } from '../format/decimal.ts';
+import { icon } from '../kit/controls.ts';
+import { make } from '../kit/dom.ts';
+import type { InstrumentMarket } from '../market/instrument-market.ts';
+import { decimalText } from '../market/scaled.ts';
+
+const CANCELS = [
+  ['Buys', 'buy'],
+  ['Sells', 'sell'],
+  ['All', undefined],
+] as const;
+
+/** The position below the ladder, with the two ways out: cancel the orders, or also close the position. */
+export class PositionBar {
+  readonly element = Object.assign(make('div', 'ladder-position'), { role: 'group', ariaLabel: 'Position' });
+
+  show({ symbol, isListed, last, scale }: InstrumentMarket): void {
+    const { account, orders } = trading;
+    const isHidden = !isListed || account.details === undefined;
+    if (isHidden !== this.element.hidden) {
+      this.element.hidden = isHidden;
+    }
+    const position = account.position(symbol);
+    const held = position !== undefined && !isZero(position.quantity) ? position : undefined;
+    const working = account.ordersOf(symbol);
+    const average = held && averageText(held, scale.price);
+    const open = held && openProfit(held, last === undefined ? undefined : decimalText(last, scale.price));
+    const figure = (label: string, title: string, value: unknown): unknown =>
+      html`<div title=${title}>
+        <dt>${label}</dt>
+        <dd>${value ?? '–'}</dd>
+      </div>`;
+    render(
+      html`<dl class="number">
+          ${figure('Position', 'What you hold', held ? html`<b>${positionText(held)}</b>` : 'Flat')}
+          ${figure('Average', 'Average price, with fees', average)}
+          ${figure('Profit', `Open profit at the last price${held ? `, in ${held.asset}` : ''}`, open && profit(open))}
+          ${figure('Day', 'Profit of the day in this instrument', position && profit(position.dayProfit))}
+        </dl>
+        <div>
+          ${CANCELS.map(
+            ([word, side]) =>
+              html`<button
+                type="button"
+                class="button"
+                aria-label="Cancel ${word.toLowerCase()}"
+                title="Cancel ${word.toLowerCase()}${side ? '' : ' (Shift+X)'}"
+                ?disabled=${!working.some((order) => order.side === (side ?? order.side))}
+                @click=${() => void orders.cancelAll(symbol, side)}
+              >
+                ${icon('close')}${word}
+              </button>`,
+          )}
+          <button
+            type="button"
+            class="button ladder-flatten"
+            title="Cancel the orders, and close the position at the market (Shift+C)"
+            ?disabled=${held === undefined}
+            @click=${() => void orders.close(symbol)}
+          >
+            Flatten
+          </button>
+        </div>`,
+      this.element,
+    );
+  }
+}
