@@ -66,15 +66,20 @@ function figuresOfExit(exit: OpenOrder, holding: Holding, commands: ExitCommands
     }));
 }
 
-/** A new leg joins an exit that lacks it, so that one cancels the other. Else it is for the shares without an exit. */
+/** A new leg joins an exit that lacks it, so that one cancels the other. Else it is for the shares without one. */
 function offerOf(leg: Leg, holding: Holding, commands: ExitCommands): NonNullable<Figure['offers']> {
   const { position, exits, last } = holding;
   const held = decimal(position.quantity);
-  const single = exits.find((exit) => legsOf(exit)[leg] === undefined && !isTrailing(exit));
-  const free = exits.reduce((rest, { remainingQuantity }) => minus(rest, decimal(remainingQuantity)), abs(held));
-  if (single === undefined && free.units <= 0n) {
+  const free = exits
+    .filter((exit) => legsOf(exit)[leg] !== undefined)
+    .reduce((rest, { remainingQuantity }) => minus(rest, decimal(remainingQuantity)), abs(held));
+  if (free.units <= 0n) {
     return [];
   }
+  const single = exits.find(
+    (exit) =>
+      legsOf(exit)[leg] === undefined && !isTrailing(exit) && compare(decimal(exit.remainingQuantity), free) <= 0,
+  );
   const quantity = single?.remainingQuantity ?? text(free);
   const way = (leg === 'takeProfit') === held.units > 0n ? 1 : -1;
   const { name, letters } = LEGS[leg];

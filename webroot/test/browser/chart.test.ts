@@ -11,6 +11,7 @@ import {
   violations,
   type Trader,
 } from './harness/index.ts';
+import { operate } from './harness/system.ts';
 
 const CHART = '[data-panel=chart]';
 const candles = (page: Page): Locator => page.locator(CHART).getByRole('img');
@@ -272,6 +273,26 @@ describe('the chart', () => {
     await expect(slider(page, 'Add take profit')).toBeVisible();
     await slider(page, 'Stop loss 10').press('Delete');
     await expect.poll(() => ordersOf(user)).toEqual([]);
+
+    await operate('PUT', `/v1/accounts/${user.account}/shortLimit`, { asset: 'USD', maxShortValue: '5000' });
+    await stock.bid('100.00', 14);
+    await user.api.sell(symbol, 14, { price: '100.00', sellShort: true });
+    await expect(tag('Short 4')).toBeVisible();
+    await expect(page.locator('.chart-last')).toHaveText('100.00');
+    await slider(page, 'Add stop loss').press('ArrowDown');
+    await page.keyboard.press('Enter');
+    await expect(page.getByTestId('toast').filter({ hasText: 'must be above the last price, 100.00' })).toBeVisible();
+    for (const [leg, key, orders] of [
+      ['stop loss', 'Shift+ArrowUp', ['buy stop-limit 102.11/100.10']],
+      ['take profit', 'Shift+ArrowDown', ['buy oco 99.90/100.10']],
+    ] as const) {
+      await slider(page, `Add ${leg}`).press(key);
+      await page.keyboard.press('Enter');
+      await confirm();
+      await expect.poll(() => ordersOf(user)).toEqual(orders);
+      await expect(slider(page, `Add ${leg}`)).toHaveCount(0);
+    }
+    await expect(tag('Stop loss 4')).toContainText('100.10 −');
   });
 
   it('has no tag on a candle or on another tag, at each size, zoom and place', async () => {

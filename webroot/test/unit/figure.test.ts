@@ -167,6 +167,14 @@ describe('a position on the chart', () => {
     ]);
   });
 
+  it('offers no leg that another order has, and leaves a trailing stop as it is', () => {
+    const trailing = { orderType: 'stop', stopPrice: '98.00', trailingBps: 300 };
+    const { figures, sent } = shown(LONG, trailing);
+    figures[0]?.offers?.[0]?.move?.({ price: '104.00' }, 0);
+    assert.deepEqual(sent, [[{ ...SELL, orderType: 'limit', price: '104.00' }]]);
+    assert.deepEqual(shown(LONG, trailing, { orderType: 'limit', price: '104.00' }).figures[0]?.offers, []);
+  });
+
   it('keeps one leg when the other is removed, and offers exits for shares that have none', () => {
     const { figures, sent } = shown(LONG, {
       orderType: 'oco',

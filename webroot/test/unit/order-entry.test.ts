@@ -57,6 +57,14 @@ describe('order entry', () => {
     );
   });
 
+  it('swaps an exit in one batch, and places the old one again if the new one is rejected', async () => {
+    const { orders, log, account } = entry(() => true, { results: [{}, { problem: { detail: 'Too far.' } }] });
+    Object.assign(account, { orders: new Map([['7', {}]]) });
+    const before = { symbol: 'ACME', side: 'sell', quantity: '10', price: '101.00' } as const;
+    await orders.substitute('7', { ...before, orderType: 'oco', stopPrice: '99.00' }, before);
+    assert.deepEqual(log, ['Change the order', 'POST /v1/orders/batch', 'POST /v1/order', 'Too far.']);
+  });
+
   it('sends nothing if the user changes while it asks', async () => {
     const { orders, log } = entry(({ session }) => {
       session.forget();
