@@ -1,3 +1,4 @@
+import { ORDER_KEYS } from './ticket/keys.ts';
 import type { PanelType } from './workspace/panel.ts';
 
 /** All panels, in the order of the menu. The code of a panel is loaded when it first becomes visible. */
@@ -34,7 +35,14 @@ export const PANELS: readonly PanelType[] = [
   { id: 'depth', title: 'Depth', group: 'Market', linked: true, load: () => import('./depth/depth-panel.ts') },
 
   // Charts and signals
-  { id: 'chart', title: 'Chart', group: 'Analysis', linked: true, load: () => import('./chart/chart-panel.ts') },
+  {
+    id: 'chart',
+    title: 'Chart',
+    group: 'Analysis',
+    linked: true,
+    globalKeys: { '[': 'Shorter bars', ']': 'Longer bars' },
+    load: () => import('./chart/chart-panel.ts'),
+  },
   {
     id: 'heatmap',
     title: 'Heat map',
@@ -59,6 +67,7 @@ export const PANELS: readonly PanelType[] = [
     needs: 'trading',
     linked: true,
     key: 'o',
+    globalKeys: ORDER_KEYS,
     load: () => import('./ticket/ticket-panel.ts'),
   },
   {

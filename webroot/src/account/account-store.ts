@@ -19,6 +19,7 @@ import {
 } from '../../../clients/typescript/src/bourse.ts';
 import { Emitter, type Value } from '../kit/value.ts';
 import { marketTime } from '../market-time.ts';
+import { Algorithms, parentOf } from './algorithms.ts';
 import { Blotter, MOST_EXECUTIONS, MOST_ORDERS } from './blotter.ts';
 import { withFees, type TradedInstrument } from './fees.ts';
 import type { SessionStore } from './session-store.ts';
@@ -44,10 +45,12 @@ export class AccountStore extends Store {
   /** Each event, with its order as it was before. */
   readonly events = new Emitter<{ readonly event: AccountEvent; readonly order: OpenOrder | undefined }>();
   readonly stream: EventStream;
+  readonly algorithms: Algorithms;
+  /** The positions and totals, with the sequence up to which they include all events. */
+  portfolio: Portfolio | undefined;
 
   private readonly blotter = new Blotter();
   private readonly streamed = new StreamedBalances();
-  private portfolio: Portfolio | undefined;
   private instruments = new Map<string, Instrument>();
   private loadedSequence = 0;
   private isRefreshPlanned = false;
@@ -60,6 +63,7 @@ export class AccountStore extends Store {
     private readonly lastChosen: Value<number>,
   ) {
     super();
+    this.algorithms = new Algorithms(bourse, () => this.changed());
     // Other roles have no events, but their connection shows at once that a session has ended.
     this.stream = bourse.eventStream({
       entered: (role) => role === 'trader',
@@ -150,6 +154,7 @@ export class AccountStore extends Store {
     }
     this.stream.stop();
     this.blotter.clear();
+    this.algorithms.clear();
     this.streamed.clear();
     this.details = this.portfolio = undefined;
     this.isStale = false;
@@ -162,6 +167,7 @@ export class AccountStore extends Store {
   /** Loads balances and positions again. No event reports new prices or a verification. */
   async refresh(): Promise<void> {
     if (this.details !== undefined) {
+      void this.algorithms.refresh();
       this.isStale = await this.loadHoldings().then(
         () => false,
         () => true,
@@ -201,6 +207,8 @@ export class AccountStore extends Store {
     const path = pathOf('/v1/orders', { limit: MOST_ORDERS });
     const { orders, next } = await this.bourse.call('GET', path);
     this.blotter.load(orders, next !== undefined, executions);
+    this.algorithms.expect();
+    void this.algorithms.refresh();
     return sequence;
   }
 
@@ -236,6 +244,9 @@ export class AccountStore extends Store {
   private received(event: AccountEvent): void {
     const order = this.orders.get(event.orderId);
     this.blotter.apply(event);
+    if (parentOf(event) !== undefined) {
+      this.algorithms.expect();
+    }
     if (this.hasMoreOrders && this.orders.size < MOST_ORDERS / 2) {
       // Loads the orders that were left out before.
       this.stream.stop();

@@ -5,13 +5,15 @@ import {
   type Instrument,
   type NewOrder,
   type OrderChange,
+  type Schema,
   type Side,
 } from '../../../clients/typescript/src/bourse.ts';
-import { abs, compare, decimal, plus, text, type Decimal } from '../format/decimal.ts';
+import { abs, compare, decimal, isZero, plus, text, type Decimal } from '../format/decimal.ts';
 import { Value } from '../kit/value.ts';
 import type { AccountStore } from './account-store.ts';
-import { factsOf, warningsOf, type DryRun, type Fact } from './order-review.ts';
-import { describeAnswer, describeOrder, SIDES } from './order-text.ts';
+import type { ParentOrder } from './algorithms.ts';
+import { algorithmFacts, factsOf, warningsOf, type DryRun, type Fact } from './order-review.ts';
+import { describeAlgorithm, describeAnswer, describeOrder, SIDES, type EnteredOrder } from './order-text.ts';
 import { messageOf } from './problem-text.ts';
 
 export interface OrderQuestion {
@@ -32,9 +34,6 @@ export interface Surroundings {
   notify(text: string, tone: 'success' | 'warning' | 'error'): void;
   marketPrice(symbol: string): string | undefined;
 }
-
-/** An order that ends with the connection is sent by WebSocket. */
-type EnteredOrder = NewOrder & { readonly cancelOnDisconnect?: boolean };
 
 export interface EntryOptions {
   /** False sends without a question, whatever `asksFirst` says. A warning needs a confirmation nevertheless. */
@@ -60,7 +59,8 @@ export class OrderEntry {
     private readonly page: Surroundings,
   ) {}
 
-  place(order: NewOrder, options: EntryOptions = {}): Promise<boolean> {
+  /** Places an order, or starts its algorithm. */
+  place(order: EnteredOrder, options: EntryOptions = {}): Promise<boolean> {
     return this.attempt(options, () => this.enter(order, options));
   }
 
@@ -99,7 +99,25 @@ export class OrderEntry {
     });
   }
 
-  /** Cancels the orders of one instrument or of all, on one side or both. It always asks. */
+  /** Changes, pauses or resumes an algorithm. Only a price far from the market needs a confirmation. */
+  changeAlgorithm(id: string, change: Schema<'ParentOrderChange'>, options: EntryOptions = {}): Promise<boolean> {
+    return this.attempt(options, async () => {
+      const { symbol, side, quantity } = this.account.algorithms.get(id) ?? refuse('The order is no longer open.');
+      const order = { symbol, side, quantity, ...change };
+      const warnings = warningsOf(order, this.page.marketPrice(symbol));
+      const question = { title: 'Change the order', text: describeOrder(order, ''), action: 'Change', tone: side };
+      return (
+        (await this.askIfNeeded({ ...question, warnings }, { confirm: false })) &&
+        this.report(await this.bourse.call('PUT', `/v1/routing/orders/${id}`, change))
+      );
+    });
+  }
+
+  cancelAlgorithm(id: string): Promise<boolean> {
+    return this.attempt({}, async () => this.report(await this.bourse.call('DELETE', `/v1/routing/orders/${id}`)));
+  }
+
+  /** Cancels the orders and algorithms of one instrument or of all, on one side or both. It always asks. */
   cancelAll(symbol: string | undefined, side?: Side, options: EntryOptions = {}): Promise<boolean> {
     return this.attempt(options, async () => {
       const orders = side === undefined ? 'orders' : `orders to ${side}`;
@@ -107,7 +125,7 @@ export class OrderEntry {
       if (!(await this.ask({ title: 'Cancel all orders', text, action: 'Cancel all', tone: 'danger' }))) {
         return false;
       }
-      const count = await this.bourse.cancelAll(symbol, side);
+      const count = await this.cancelOpen(symbol, side);
       return this.done(count === 1 ? '1 order was cancelled.' : `${count} orders were cancelled.`);
     });
   }
@@ -163,6 +181,25 @@ export class OrderEntry {
     });
   }
 
+  /** A mass cancel stops algorithms too, but their state would follow only after seconds. */
+  private async cancelOpen(symbol: string | undefined, side?: Side): Promise<number> {
+    const { algorithms } = this.account;
+    const running = algorithms.of(symbol, side);
+    const count = await this.bourse.cancelAll(symbol, side);
+    for (const { id } of running) {
+      this.bourse.call('DELETE', `/v1/routing/orders/${id}`).then((order) => algorithms.take(order), console.warn);
+    }
+    // The exchange has counted the resting slice of an iceberg.
+    return count + running.filter(({ algorithm, working }) => algorithm !== 'iceberg' || !working).length;
+  }
+
+  private report(order: ParentOrder): true {
+    this.account.algorithms.take(order);
+    const isTrouble = order.status !== 'running' && order.reason !== undefined;
+    this.page.notify(describeAlgorithm(order), isTrouble ? 'warning' : 'success');
+    return true;
+  }
+
   private held(symbol: string): Decimal {
     const held = decimal(this.account.position(symbol)?.quantity ?? '0');
     return held.units === 0n ? refuse(`You have no position in ${symbol}.`) : held;
@@ -177,7 +214,7 @@ export class OrderEntry {
         return orderOf();
       };
       const order = await currentOrder();
-      if (this.account.ordersOf(symbol).length === 0) {
+      if (this.account.ordersOf(symbol).length + this.account.algorithms.of(symbol).length === 0) {
         return this.enter(order, options);
       }
       // Open orders hold shares, money or collateral. They stay if the order would be rejected for another reason.
@@ -194,7 +231,7 @@ export class OrderEntry {
       if (!(await this.askIfNeeded(question, options))) {
         return false;
       }
-      await this.bourse.cancelAll(symbol);
+      await this.cancelOpen(symbol);
       let isPlaced = false;
       try {
         // Fills before the cancellation can change the quantity, and even the side.
@@ -217,23 +254,24 @@ export class OrderEntry {
   }
 
   /** `accepted` has the warnings that the user has already confirmed. */
-  private async enter(order: NewOrder, options: EntryOptions, accepted: readonly string[] = []): Promise<boolean> {
+  private async enter(order: EnteredOrder, options: EntryOptions, accepted: readonly string[] = []): Promise<boolean> {
     if (this.unsettled?.key === this.keyOf(order)) {
       return this.sendAgain(order, this.unsettled.clientOrderId);
     }
     return (await this.isConfirmed(order, options, accepted)) && this.send(order, randomId());
   }
 
-  private async isConfirmed(order: NewOrder, options: EntryOptions, accepted: readonly string[]): Promise<boolean> {
+  private async isConfirmed(order: EnteredOrder, options: EntryOptions, accepted: readonly string[]): Promise<boolean> {
     const instrument = await this.instrument(order.symbol);
     // A limit protects an order, so one click need not wait for a dry run.
     const isProtected = order.price !== undefined && (order.stopLossPrice ?? order.takeProfitPrice) === undefined;
-    const run = this.asks(options) || !isProtected ? await this.dryRun(order) : undefined;
-    const warnings = warningsOf(order, this.page.marketPrice(order.symbol), run);
+    const run = !order.algorithm && (this.asks(options) || !isProtected) ? await this.dryRun(order) : undefined;
+    const last = this.page.marketPrice(order.symbol);
+    const warnings = warningsOf(order, last, run);
     const question = {
       title: 'Confirm the order',
       text: describeOrder(order, instrument.quote),
-      facts: run === undefined ? [] : factsOf(order, instrument, run),
+      facts: run === undefined ? algorithmFacts(order, instrument, last) : factsOf(order, instrument, run),
       warnings,
       action: SIDES[order.side],
       tone: order.side,
@@ -273,17 +311,13 @@ export class OrderEntry {
     return preview;
   }
 
-  private async send(order: NewOrder, clientOrderId: string): Promise<boolean> {
+  private async send(order: EnteredOrder, clientOrderId: string): Promise<boolean> {
     const key = this.keyOf(order);
     try {
-      const { cancelOnDisconnect, ...fields }: EnteredOrder = { ...order, clientOrderId };
-      const answer = await (cancelOnDisconnect
-        ? this.account.stream.placeUntilDisconnect(fields)
-        : this.bourse.place(fields));
+      await (order.algorithm ? this.route({ ...order, clientOrderId }) : this.transmit({ ...order, clientOrderId }));
       if (this.unsettled?.clientOrderId === clientOrderId) {
         this.unsettled = undefined;
       }
-      this.page.notify(describeAnswer(order, answer), answer.status === 'cancelled' ? 'warning' : 'success');
       return true;
     } catch (error) {
       if (error instanceof Problem && error.code === 'unknown-outcome' && key === this.keyOf(order)) {
@@ -294,7 +328,28 @@ export class OrderEntry {
     }
   }
 
-  private async sendAgain(order: NewOrder, clientOrderId: string): Promise<boolean> {
+  /** An order that ends with the connection is sent by WebSocket. */
+  private async transmit({ cancelOnDisconnect, ...order }: EnteredOrder): Promise<void> {
+    const answer = await (cancelOnDisconnect
+      ? this.account.stream.placeUntilDisconnect(order)
+      : this.bourse.place(order));
+    // The message of a fill also says what has become of the rest.
+    const isAnnounced = !isZero(answer.filledQuantity ?? '0') && !answer.repeated && this.account.state === 'live';
+    if (!isAnnounced) {
+      this.page.notify(describeAnswer(order, answer), answer.status === 'cancelled' ? 'warning' : 'success');
+    }
+  }
+
+  private async route(order: EnteredOrder): Promise<void> {
+    const body = { ...order, account: this.bourse.firm.account };
+    const parent = await this.bourse.call('POST', '/v1/routing/orders', body, { repeatable: true });
+    // The message of its fills says all about an order that is filled at once.
+    if (parent.status !== 'filled' || parent.paper || this.account.state !== 'live') {
+      this.report(parent);
+    }
+  }
+
+  private async sendAgain(order: EnteredOrder, clientOrderId: string): Promise<boolean> {
     const text = 'It is not known if the order was placed. You can send it again. It is placed only once.';
     return (
       (await this.ask({ title: 'No answer', text, action: 'Send again', tone: order.side })) &&

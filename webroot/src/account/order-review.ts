@@ -17,7 +17,7 @@ import {
 } from '../format/decimal.ts';
 import { highestFee } from './fees.ts';
 import { formatDecimal, roundDecimal, decimalsOf } from '../format/number.ts';
-import { formatAverage } from './order-text.ts';
+import { formatAverage, type EnteredOrder } from './order-text.ts';
 
 /** A price that is worse than the market by this percentage gets a warning. */
 const WORSE = decimal('3');
@@ -41,6 +41,7 @@ export function warningsOf(order: NewOrder, market: string | undefined, run?: Dr
       ? ''
       : `${subject} is ${shown(percent)} % ${way > 0 ? 'above' : 'below'} the ${name} of ${shown(from)}.`;
   };
+  const [loss, entry] = [numberOf(order.stopLossPrice), price ?? last];
   const waits = order.orderType === 'stop' || order.orderType === 'stop-limit';
   const isReached = stop !== undefined && last !== undefined && compare(stop, last) !== worse;
   const isBehind = waits && price !== undefined && stop !== undefined && compare(stop, price) === worse;
@@ -53,6 +54,8 @@ export function warningsOf(order: NewOrder, market: string | undefined, run?: Dr
       : '',
     isReached ? `The market price of ${shown(last)} has already reached the stop price.` : '',
     exitWarning(order, run),
+    // A distance that is entered as a price would leave the position without protection.
+    loss && entry && compare(loss, entry) < 0 ? far('The stop loss', loss, 'entry price', entry) : '',
     run === undefined || isZero(run.cancelledQuantity)
       ? ''
       : `Only ${formatDecimal(run.filledQuantity)} of ${formatDecimal(run.quantity)} can trade now. The rest is cancelled.`,
@@ -100,6 +103,14 @@ export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun): r
   }
   const ratio = gain && loss && gain.units > 0n && loss.units < 0n && average(gain, abs(loss), 1);
   return ratio ? [...facts, ['Reward to risk', `${shown(trimmed(ratio, 0))} : 1`]] : facts;
+}
+
+/** An algorithm has no dry run. It is valued at its limit, or else at the last price. */
+export function algorithmFacts(order: EnteredOrder, instrument: Instrument, last: string | undefined): readonly Fact[] {
+  const [price, quantity] = [numberOf(order.price ?? last), numberOf(order.quantity)];
+  const value = price && quantity && order.algorithm && times(price, quantity);
+  const label = order.price === undefined ? 'Value at the last price' : 'Value at the limit';
+  return value ? [[label, `${shown(trimmed(value, price.decimals))} ${instrument.quote}`]] : [];
 }
 
 function exitWarning(order: NewOrder, run: DryRun | undefined): string {

@@ -1,15 +1,22 @@
 /* Orders and their outcomes as sentences. */
 import type {
   AccountEvent,
+  Execution,
   NewOrder,
   OpenOrder,
   OrderAnswer,
+  Schema,
   Side,
   TimeInForce,
 } from '../../../clients/typescript/src/bourse.ts';
-import { isZero, text } from '../format/decimal.ts';
-import { formatDecimal, roundDecimal } from '../format/number.ts';
+import { average, decimal, isZero, plus, text, times, trimmed, ZERO } from '../format/decimal.ts';
+import { decimalsOf, formatDecimal, roundDecimal } from '../format/number.ts';
 import { formatMinute } from '../format/time.ts';
+import { isOpen, type Algorithm, type ParentOrder } from './algorithms.ts';
+
+/** An order as the page sends it. One with an algorithm goes to the router. */
+export type EnteredOrder = NewOrder &
+  Omit<Schema<'NewParentOrder'>, keyof NewOrder> & { readonly cancelOnDisconnect?: boolean };
 
 export const SIDES: Record<Side, string> = { buy: 'Buy', sell: 'Sell' };
 const TRADED: Record<Side, string> = { buy: 'Bought', sell: 'Sold' };
@@ -26,8 +33,61 @@ export const TIMES_IN_FORCE: Record<TimeInForce, string> = {
   gfa: 'Auctions only',
 };
 
-/** Reasons of cancellations that the trader has asked for. */
-const REQUESTED = ['requested', 'account'];
+export const ALGORITHMS: Record<Algorithm, string> = {
+  twap: 'TWAP',
+  vwap: 'VWAP',
+  pov: 'Share of volume',
+  iceberg: 'Iceberg',
+  sweep: 'Best venue',
+};
+
+/** Reasons of cancellations that the trader has asked for, or that the message of a fill implies. */
+const REQUESTED = ['requested', 'account', 'position-closed'];
+
+/** Why an order has ended or waits, if its code does not say that in plain words. */
+const REASONS: Readonly<Record<string, string | undefined>> = {
+  requested: 'on request',
+  unfilled: 'nothing more to trade with',
+  'end-of-day': 'the day has ended',
+  'self-trade': 'it met your own order',
+  'price-band': 'outside the price band',
+  'price-collar': 'too far from the last price',
+  'replaced-below-filled': 'reduced to its filled part',
+  account: 'with all other orders',
+  'mass-cancelled': 'with all other orders',
+  instrument: 'by the exchange',
+  'kill-switch': 'the account was blocked',
+  'corporate-action': 'split or dividend',
+  'reduce-only': 'the account may only reduce',
+  'max-trades': 'too many trades at once',
+  'tick-size': 'the tick size has changed',
+  'no-liquidity': 'nothing to trade with',
+  'min-order-value': 'the slice is too small',
+};
+
+export function reasonText(code: string): string {
+  return REASONS[code] ?? code.replaceAll('-', ' ');
+}
+
+/** The kind of an order in a trader's words. An exit is named by its purpose. */
+export function orderName(
+  order: Pick<OpenOrder, 'orderType' | 'parentId' | 'triggered' | 'trailingBps' | 'trailingDistance'>,
+): string {
+  const isExit = order.parentId !== undefined || ('reduceOnly' in order && order.reduceOnly === true);
+  const trails = (order.trailingBps ?? order.trailingDistance) !== undefined;
+  switch (order.orderType) {
+    case 'market':
+      return 'Market';
+    case 'limit':
+      return isExit ? 'Take profit' : 'Limit';
+    case 'stop':
+      return trails ? 'Trailing stop' : isExit ? 'Stop loss' : 'Stop';
+    case 'stop-limit':
+      return trails ? 'Trailing limit' : isExit ? 'Stop loss' : 'Stop limit';
+    case 'oco':
+      return order.triggered ? 'Stop loss' : 'Take profit / stop loss';
+  }
+}
 
 export function sideOf({ side, sellShort }: Pick<NewOrder, 'side' | 'sellShort'>): string {
   return sellShort ? 'Sell short' : SIDES[side];
@@ -39,8 +99,8 @@ export function formatAverage(price: string): string {
 }
 
 /** Describes all that an order asks for. `quote` is the asset of its prices. */
-export function describeOrder(order: NewOrder, quote: string): string {
-  const { side, symbol, orderType, timeInForce } = order;
+export function describeOrder(order: EnteredOrder, quote: string): string {
+  const { side, symbol, orderType, timeInForce, algorithm } = order;
   const part = (field: keyof NewOrder, words: string): string => phrase(order, field, words);
   const size = part('quantity', `# ${symbol}`) || part('amount', `${symbol} for # ${quote}`);
   const limit = part('price', orderType === 'stop' ? 'at # at most' : 'at # or better') || 'at the market';
@@ -56,20 +116,27 @@ export function describeOrder(order: NewOrder, quote: string): string {
     orderType === 'oco' ? otherLeg : stop,
     funds,
     lasts,
+    algorithm && `as ${ALGORITHMS[algorithm]}`,
     ...describeOptions(order),
   ];
   return `${parts.filter(Boolean).join(', ')}.`;
 }
 
 /** A new order or an open one. */
-type Described = NewOrder & Pick<OpenOrder, 'cancelOnDisconnect' | 'parentId' | 'triggered'>;
+type Described = EnteredOrder & Pick<OpenOrder, 'triggered'>;
 
 /** One phrase for each option that an order has. */
 export function describeOptions(order: Described): readonly string[] {
-  const bps = order['trailingBps'] as number | undefined;
+  const { trailingBps, participationBps, startTime, durationSeconds } = order;
+  const percent = (bps: number): string => formatDecimal(text({ units: BigInt(bps), decimals: 2 }));
   return [
+    startTime === undefined ? '' : `from ${formatMinute(Number(startTime) / 1_000)}`,
+    durationSeconds === undefined ? '' : `over ${formatDecimal(minutesOf(durationSeconds))} min`,
+    phrase(order, 'intervalSeconds', 'a slice every # s'),
+    participationBps === undefined ? '' : `${percent(participationBps)} % of the volume`,
+    phrase(order, 'paper', 'simulated'),
     phrase(order, 'trailingDistance', 'the stop trails by #'),
-    bps === undefined ? '' : `the stop trails by ${text({ units: BigInt(bps), decimals: 2 })} %`,
+    trailingBps === undefined ? '' : `the stop trails by ${percent(trailingBps)} %`,
     phrase(order, 'takeProfitPrice', 'take profit at #'),
     phrase(order, 'stopLossPrice', 'stop loss at #') + phrase(order, 'stopLossLimitPrice', ' with the limit #'),
     phrase(order, 'displayQuantity', 'shows #'),
@@ -78,9 +145,45 @@ export function describeOptions(order: Described): readonly string[] {
     phrase(order, 'triggerAtOnce', 'may trigger at once'),
     order['selfTradeScope'] === 'firm' ? 'no trades within the firm' : '',
     phrase(order, 'cancelOnDisconnect', 'cancel on disconnect'),
-    phrase(order, 'parentId', 'exit of a bracket'),
     phrase(order, 'triggered', 'triggered'),
   ].filter(Boolean);
+}
+
+/** Seconds as minutes, with two decimals at most. */
+export function minutesOf(seconds: number): string {
+  return text(trimmed({ units: BigInt(Math.round((seconds * 100) / 60)), decimals: 2 }, 0));
+}
+
+/** Describes trades of one side in one instrument, such as `Stop loss: sold 10 ACME at 97.95 on average.` */
+export function describeTrades(
+  trades: readonly Pick<Execution, 'symbol' | 'side' | 'price' | 'quantity'>[],
+  role: string,
+): string {
+  const { symbol, side, price } = trades[0] as Execution;
+  const quantity = trades.reduce((sum, trade) => plus(sum, decimal(trade.quantity)), ZERO);
+  const value = trades.reduce((sum, trade) => plus(sum, times(decimal(trade.quantity), decimal(trade.price))), ZERO);
+  const mean = trimmed(average(value, quantity, decimalsOf(price) + 2) ?? ZERO, decimalsOf(price));
+  const at = formatDecimal(text(mean)) + (trades.some((trade) => trade.price !== price) ? ' on average' : '');
+  const verb = role === '' ? TRADED[side] : `${role}: ${TRADED[side].toLowerCase()}`;
+  return `${verb} ${formatDecimal(text(quantity))} ${symbol} at ${at}.`;
+}
+
+/** Describes the state of a parent order, and what it has traded. */
+export function describeAlgorithm(order: ParentOrder): string {
+  const { algorithm, side, symbol, quantity, filledQuantity, averagePrice, status, reason, paper } = order;
+  const state = {
+    running: 'is running',
+    paused: 'is paused',
+    filled: 'is complete',
+    cancelled: 'was cancelled',
+    expired: 'has ended',
+    failed: 'has failed',
+  }[status];
+  const subject = `The ${paper ? 'simulated ' : ''}${ALGORITHMS[algorithm]} order to ${side} ${formatDecimal(quantity)} ${symbol}`;
+  const traded =
+    averagePrice &&
+    ` It has ${TRADED[side].toLowerCase()} ${formatDecimal(filledQuantity)} at ${formatAverage(averagePrice)} on average.`;
+  return `${subject} ${state}${reason ? `: ${reasonText(reason)}` : ''}.${(!isOpen(order) && traded) || ''}`;
 }
 
 export function describeAnswer({ side, symbol }: NewOrder, answer: OrderAnswer): string {
@@ -91,23 +194,21 @@ export function describeAnswer({ side, symbol }: NewOrder, answer: OrderAnswer):
     answer.repeated && 'The order was placed before.',
     hasTraded && `${TRADED[side]} ${formatDecimal(filledQuantity)} ${symbol}${price}.`,
     status === 'new' && `The order to ${side} ${formatDecimal(remainingQuantity)} ${symbol} is open.`,
-    status === 'cancelled' &&
-      `The ${hasTraded ? 'rest' : 'order'} was cancelled: ${cancelReason.replaceAll('-', ' ')}.`,
+    status === 'cancelled' && `The ${hasTraded ? 'rest' : 'order'} was cancelled: ${reasonText(cancelReason)}.`,
   ]
     .filter(Boolean)
     .join(' ');
 }
 
-/** Describes the end of an order that has waited, unless the trader has cancelled it. */
+/** Describes the cancellation of an order that has waited, unless the trader has asked for it. */
 export function describeEnd(event: AccountEvent, order: OpenOrder | undefined): string | undefined {
   if (order === undefined || event.time === order.creationTime) {
     return undefined;
   }
   const subject = `The order to ${order.side} ${formatDecimal(order.quantity)} ${order.symbol}`;
-  if (event.event === 'cancelled' && !REQUESTED.includes(event.reason)) {
-    return `${subject} was cancelled: ${event.reason.replaceAll('-', ' ')}.`;
-  }
-  return event.event === 'executed' && isZero(event.remainingQuantity) ? `${subject} is filled.` : undefined;
+  return event.event === 'cancelled' && !REQUESTED.includes(event.reason)
+    ? `${subject} was cancelled: ${reasonText(event.reason)}.`
+    : undefined;
 }
 
 /** Describes what a split or a dividend has done to an order, if the event is about that. */

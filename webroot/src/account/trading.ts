@@ -6,9 +6,11 @@ import { hashClient, markets } from '../market/markets.ts';
 import { decimalText } from '../market/scaled.ts';
 import { server } from '../rest.ts';
 import { AccountStore } from './account-store.ts';
+import { parentOf } from './algorithms.ts';
 import { askTrader } from './confirmation.ts';
+import { FillMessages } from './fill-messages.ts';
 import { OrderEntry, type OrderQuestion } from './order-entry.ts';
-import { describeAdjustment, describeAmendment, describeEnd } from './order-text.ts';
+import { ALGORITHMS, describeAdjustment, describeAlgorithm, describeAmendment, describeEnd } from './order-text.ts';
 import { SessionStore } from './session-store.ts';
 import { poll } from '../kit/schedule.ts';
 
@@ -55,9 +57,27 @@ session.watch(() => hashClient.set(session.role === 'trader' ? bourse : server))
 poll(REFRESH_EVERY, () => (document.hidden ? undefined : account.refresh()), new AbortController().signal);
 // Orders, fills and instruments have the old symbol, and no event changes it.
 tookEffect.on(({ type }) => type === 'symbol-change' && account.reload());
+
+const fills = new FillMessages(
+  {
+    load: () => account.refresh().then(() => (account.isStale ? undefined : account.portfolio)),
+    algorithm: (id) => {
+      const order = account.algorithms.get(id);
+      return order && ALGORITHMS[order.algorithm];
+    },
+    notify: toast,
+  },
+  systemClock,
+);
+account.watch(() => fills.see(account.portfolio));
 account.events.on(({ event, order }) => {
-  const end = describeAmendment(event) ?? describeAdjustment(event, order) ?? describeEnd(event, order);
-  if (end !== undefined) {
-    toast(end, event.event === 'executed' ? 'success' : 'warning');
+  // The slices of an algorithm end all the time.
+  const waited = order && parentOf(order) === undefined ? order : undefined;
+  const message = describeAmendment(event) ?? describeAdjustment(event, order) ?? describeEnd(event, waited);
+  if (!fills.take(event, order) && message !== undefined) {
+    toast(message, 'warning');
   }
 });
+account.algorithms.stopped.on((order) =>
+  toast(describeAlgorithm(order), order.status === 'filled' ? 'success' : 'warning'),
+);

@@ -3,7 +3,7 @@ import { iconButton } from './controls.ts';
 
 const MOST_TOASTS = 4;
 /** Milliseconds for which a message stays. */
-const SHOWN_FOR = { info: 5_000, success: 5_000, warning: 10_000, error: 15_000 };
+const SHOWN_FOR = { info: 5_000, success: 8_000, warning: 10_000, error: 15_000 };
 
 // Screen readers announce only additions to a region that already exists.
 const region = document.body.appendChild(document.createElement('section'));
@@ -11,8 +11,8 @@ region.className = 'toasts';
 region.ariaLabel = 'Notifications';
 region.ariaLive = 'polite';
 
-/** Shows a short message in a corner of the page. */
-export function toast(text: string, tone: keyof typeof SHOWN_FOR = 'info'): void {
+/** Shows a short message in a corner of the page. It replaces an earlier one with the same subject. */
+export function toast(text: string, tone: keyof typeof SHOWN_FOR = 'info', subject?: string): void {
   const message = document.createElement('div');
   message.className = 'toast';
   message.dataset['tone'] = tone;
@@ -21,6 +21,10 @@ export function toast(text: string, tone: keyof typeof SHOWN_FOR = 'info'): void
       ${iconButton('close', 'Dismiss', () => message.remove())}`,
     message,
   );
+  if (subject !== undefined) {
+    region.querySelector(`[data-subject="${CSS.escape(subject)}"]`)?.remove();
+    message.dataset['subject'] = subject;
+  }
   region.append(message);
   if (region.childElementCount > MOST_TOASTS) {
     region.firstElementChild?.remove();

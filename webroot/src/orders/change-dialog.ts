@@ -1,13 +1,15 @@
 import { html, nothing } from 'lit';
 import type { OpenOrder } from '../../../clients/typescript/src/bourse.ts';
+import type { ParentOrder } from '../account/algorithms.ts';
 import { faultOf, readNumber } from '../account/entered-number.ts';
-import { fieldTime, readTime } from '../format/time.ts';
-import { SIDES } from '../account/order-text.ts';
+import { ALGORITHMS, orderName, SIDES } from '../account/order-text.ts';
 import { instrumentOf, trading } from '../account/trading.ts';
 import { text, type Decimal } from '../format/decimal.ts';
+import { fieldText } from '../format/number.ts';
+import { tickAt } from '../format/tick-sizes.ts';
+import { fieldTime, readTime } from '../format/time.ts';
 import { field } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
-import { tickAt } from '../format/tick-sizes.ts';
 
 const LABELS = {
   price: 'Limit',
@@ -16,35 +18,64 @@ const LABELS = {
   displayQuantity: 'Displayed size',
   expireTime: 'Expires',
   trailingDistance: 'Trail by',
-  trailingBps: 'Trail by, in basis points',
+  trailingBps: 'Trail by (%)',
   takeProfitPrice: 'Take profit',
   stopLossPrice: 'Stop loss',
   stopLossLimitPrice: 'Loss limit',
+  durationSeconds: 'Duration from the start (min)',
+  intervalSeconds: 'Slice every (s)',
+  participationBps: 'Share of the volume (%)',
 };
 type Name = keyof typeof LABELS;
+const OF_EXITS: Partial<Record<Name, string>> = { price: 'Take profit', stopPrice: 'Stop loss' };
+/** Whole numbers of the API, and how many of them are one unit of the field. */
+const FACTORS: Partial<Record<Name, number>> = {
+  trailingBps: 100,
+  participationBps: 100,
+  durationSeconds: 60,
+  intervalSeconds: 1,
+};
 const UNTIL_TRIGGERED: readonly Name[] = ['stopPrice', 'trailingDistance', 'trailingBps'];
 /** A bracket can get the prices that it lacks. */
 const BRACKET: readonly Name[] = ['takeProfitPrice', 'stopLossPrice', 'stopLossLimitPrice'];
 
-/** Changes an open order. It sends changed fields only. */
-export function openChange(order: OpenOrder): void {
-  const isBracket = BRACKET.some((name) => name in order);
-  const names = (Object.keys(LABELS) as Name[]).filter((name) =>
-    BRACKET.includes(name) ? isBracket : name in order && !(order.triggered && UNTIL_TRIGGERED.includes(name)),
-  );
-  const waits = order.orderType.startsWith('stop') && !order.triggered;
+/** The fields that can be changed, with their values. */
+function termsOf(order: OpenOrder | ParentOrder): Partial<Record<Name, string | number | undefined>> {
+  if ('algorithm' in order) {
+    return { price: '', ...order, durationSeconds: Math.round((order.endTime - order.startTime) / 1_000_000) };
+  }
+  const lacking = BRACKET.some((name) => name in order) ? BRACKET.map((name) => [name, '']) : [];
+  const past = order.triggered ? UNTIL_TRIGGERED.map((name) => [name, undefined]) : [];
+  return { ...Object.fromEntries(lacking), ...order, ...Object.fromEntries(past) };
+}
+
+/** Changes an open order or an algorithm. It sends changed fields only. */
+export function openChange(order: OpenOrder | ParentOrder): void {
+  const terms = termsOf(order);
+  const names = (Object.keys(LABELS) as Name[]).filter((name) => terms[name] !== undefined);
+  const plain = 'algorithm' in order ? undefined : order;
+  const waits = plain?.orderType.startsWith('stop') && !plain.triggered;
+  const labels = plain?.orderType === 'oco' && !plain.triggered ? { ...LABELS, ...OF_EXITS } : LABELS;
   const instrument = instrumentOf(order.symbol);
   const stepOf = (name: Name, input: string): string | undefined => {
     const others: Partial<Record<Name, string | undefined>> = {
       quantity: instrument?.lotSize,
       displayQuantity: instrument?.lotSize,
       trailingDistance: undefined,
-      trailingBps: '1',
+      trailingBps: '0.01',
+      participationBps: '0.01',
+      durationSeconds: '1',
+      intervalSeconds: '1',
     };
     return name in others ? others[name] : instrument && tickAt(instrument, readNumber(input));
   };
-  const shown = (name: Name): string =>
-    name === 'expireTime' ? fieldTime(Number(order[name]) / 1_000) : String(order[name] ?? '');
+  const shown = (name: Name): string => {
+    const [value, factor] = [terms[name], FACTORS[name]];
+    if (name === 'expireTime') {
+      return fieldTime(Number(value) / 1_000);
+    }
+    return fieldText(String(factor === undefined ? value : Math.round((Number(value) * 100) / factor) / 100));
+  };
   const check = (name: Name, input: string): string | undefined => {
     if (name !== 'expireTime') {
       return faultOf(input, stepOf(name, input));
@@ -55,8 +86,8 @@ export function openChange(order: OpenOrder): void {
     if (name === 'expireTime') {
       return `${readTime(input)}000`;
     }
-    const number = text(readNumber(input) as Decimal);
-    return name === 'trailingBps' ? Number(number) : number;
+    const [number, factor] = [text(readNumber(input) as Decimal), FACTORS[name]];
+    return factor === undefined ? number : Math.round(Number(number) * factor);
   };
   let faults: Partial<Record<Name | 'order', string | undefined>> = {};
 
@@ -73,11 +104,14 @@ export function openChange(order: OpenOrder): void {
     const failed = (message: string, wrong: string | undefined): void => {
       faults = { [names.find((name) => name === wrong) ?? 'order']: message };
     };
-    return changed.length === 0 || trading.orders.replace(order.id, change, { confirm: false, failed });
+    return (
+      changed.length === 0 ||
+      trading.orders[plain ? 'replace' : 'changeAlgorithm'](order.id, change, { confirm: false, failed })
+    );
   };
   const input = (name: Name): unknown =>
     field(
-      LABELS[name],
+      labels[name] as string,
       html`<input
         name=${name}
         type=${name === 'expireTime' ? 'datetime-local' : 'text'}
@@ -88,7 +122,8 @@ export function openChange(order: OpenOrder): void {
       { error: faults[name] },
     );
 
-  void openDialog(`${SIDES[order.side]} ${order.symbol}, ${order.orderType}`, (close, update) => {
+  const kind = 'algorithm' in order ? ALGORITHMS[order.algorithm] : orderName(order);
+  void openDialog(`${SIDES[order.side]} ${order.symbol}: ${kind}`, (close, update) => {
     const submit = async (event: Event): Promise<void> => {
       event.preventDefault();
       return (await send(event.target as HTMLFormElement)) ? close() : update();

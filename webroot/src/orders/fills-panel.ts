@@ -7,6 +7,8 @@ import type { Panel } from '../workspace/panel.ts';
 import { amendmentText, executionIdOf, type Fill } from './fill.ts';
 import { HistoryTable, UPDATE_EVERY } from './history-table.ts';
 
+const LIQUIDITY: Readonly<Record<string, string>> = { maker: 'Added', taker: 'Removed', auction: 'Auction' };
+
 export function mount(panel: Panel): void {
   const history = new HistoryTable<Fill>({
     label: 'Fills',
@@ -27,7 +29,11 @@ export function mount(panel: Panel): void {
       numberColumn('Price', (fill) => fill.price),
       numberColumn('Value', (fill) => fill.value),
       numberColumn('Fee', (fill) => fill.fee),
-      { title: 'Liquidity', text: (fill) => fill.liquidity },
+      {
+        title: 'Liquidity',
+        text: (fill) => fill.liquidity,
+        cell: (fill) => LIQUIDITY[fill.liquidity] ?? fill.liquidity,
+      },
       { title: 'Amended', text: amendmentText },
       { title: 'Execution', text: executionIdOf },
       { title: 'Order', text: (fill) => fill.orderId ?? '' },

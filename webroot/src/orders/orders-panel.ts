@@ -1,57 +1,130 @@
 import { html, nothing } from 'lit';
 import { pathOf, type OpenOrder, type Schema } from '../../../clients/typescript/src/bourse.ts';
 import { showAccount } from '../account/account-panel.ts';
+import { parentOf, type ParentOrder } from '../account/algorithms.ts';
 import { filled } from '../account/blotter.ts';
 import { numberColumn, SIDE, SYMBOL, timeColumn } from '../account/columns.ts';
-import { describeOptions, formatAverage } from '../account/order-text.ts';
+import {
+  ALGORITHMS,
+  describeOptions,
+  formatAverage,
+  orderName,
+  reasonText,
+  TIMES_IN_FORCE,
+} from '../account/order-text.ts';
 import { trading } from '../account/trading.ts';
+import { formatDecimal } from '../format/number.ts';
+import { formatClock, formatRecent } from '../format/time.ts';
 import { iconButton, segments } from '../kit/controls.ts';
 import { poll } from '../kit/schedule.ts';
 import { DataTable, type Column } from '../kit/table.ts';
 import { during } from '../kit/value.ts';
+import { marketTime } from '../market-time.ts';
 import type { Panel } from '../workspace/panel.ts';
-import { openChange } from './change-dialog.ts';
 import { HistoryTable, UPDATE_EVERY } from './history-table.ts';
 
 const { session, account, orders } = trading;
 
+const DAY = 86_400_000;
+
 /** A row of GET /v1/reports/orders. */
-type ReportedOrder = Omit<Schema<'ReportedOrder'>, 'account'>;
+type ReportedOrder = Omit<Schema<'ReportedOrder'>, 'account'> &
+  Pick<OpenOrder, 'orderType'> &
+  Partial<Pick<OpenOrder, 'timeInForce'>>;
+
+type Row = OpenOrder | ParentOrder;
+
+function isParent(order: Row): order is ParentOrder {
+  return 'algorithm' in order;
+}
 
 /** The buttons come first, so that they are in view in a narrow panel. */
-const OPEN: readonly Column<OpenOrder>[] = [
-  {
-    title: '',
-    cell: (order) => [
-      iconButton('close', `Cancel order ${order.id}`, () => orders.cancel(order.id)),
-      iconButton('edit', `Change order ${order.id}`, () => openChange(order)),
-    ],
-  },
+const OPEN: readonly Column<Row>[] = [
+  { title: '', cell: buttons },
   SYMBOL,
   SIDE,
-  { title: 'Type', text: (order) => order.orderType },
+  { title: 'Type', text: (order) => (isParent(order) ? ALGORITHMS[order.algorithm] : orderName(order)) },
   numberColumn('Quantity', (order) => order.quantity),
-  numberColumn('Filled', filled),
+  {
+    ...numberColumn<Row>('Filled', (order) => (isParent(order) ? order.filledQuantity : filled(order))),
+    cell: (order) => (isParent(order) ? progress(order) : formatDecimal(filled(order))),
+  },
   numberColumn('Limit', (order) => order.price),
-  numberColumn('Stop', (order) => order.stopPrice),
-  { title: 'In force', text: (order) => order.timeInForce.toUpperCase() },
-  timeColumn((order) => order.creationTime),
-  { title: 'Options', text: (order) => describeOptions({ ...order }).join(', ') },
+  numberColumn('Stop', (order) => (isParent(order) ? undefined : order.stopPrice)),
+  { title: 'In force', text: (order) => (isParent(order) ? stateOf(order) : TIMES_IN_FORCE[order.timeInForce]) },
+  timeColumn((order) => (isParent(order) ? order.startTime : order.creationTime)),
+  {
+    title: 'Details',
+    text: (order) => (isParent(order) ? detailsOf(order) : describeOptions({ ...order })).join(', '),
+  },
 ];
+
+function buttons(order: Row): unknown {
+  const { id } = order;
+  const change = async (): Promise<void> => (await import('./change-dialog.ts')).openChange(order);
+  if (!isParent(order)) {
+    return [
+      iconButton('close', `Cancel order ${id}`, () => orders.cancel(id)),
+      iconButton('edit', `Change order ${id}`, change),
+    ];
+  }
+  const name = `${ALGORITHMS[order.algorithm]} order ${id}`;
+  const paused = order.status !== 'paused';
+  const toggle = (): unknown => orders.changeAlgorithm(id, { paused });
+  return [
+    iconButton('close', `Cancel ${name}`, () => orders.cancelAlgorithm(id)),
+    order.algorithm !== 'sweep'
+      ? [
+          iconButton('edit', `Change ${name}`, change),
+          iconButton(paused ? 'pause' : 'play', `${paused ? 'Pause' : 'Resume'} ${name}`, toggle),
+        ]
+      : nothing,
+  ];
+}
+
+function progress({ filledQuantity, quantity }: ParentOrder): unknown {
+  return html`<progress
+      class="orders-progress"
+      aria-label="Filled part"
+      max=${quantity}
+      value=${filledQuantity}
+    ></progress
+    >${formatDecimal(filledQuantity)}`;
+}
+
+function stateOf({ status, startTime, endTime }: ParentOrder): string {
+  const now = marketTime();
+  const [start, end] = [startTime / 1_000, endTime / 1_000];
+  const at = (time: number): string => (time - now > DAY ? formatRecent(time, now) : formatClock(time));
+  return status === 'paused' ? 'Paused' : start > now + 5_000 ? `Starts ${at(start)}` : `Until ${at(end)}`;
+}
+
+function detailsOf({ startTime: _, reason, averagePrice, flatProfile, ...order }: ParentOrder): readonly string[] {
+  return [
+    reason ? reasonText(reason) : '',
+    averagePrice ? `average ${formatAverage(averagePrice)}` : '',
+    ...describeOptions(order),
+    flatProfile ? 'equal slices, as no earlier volume is known' : '',
+  ].filter(Boolean);
+}
 
 const HISTORY: readonly Column<ReportedOrder>[] = [
   timeColumn((order) => order.time),
   SYMBOL,
   SIDE,
-  { title: 'Type', text: (order) => order.orderType },
+  { title: 'Type', text: (order) => order.orderType, cell: (order) => orderName(order) },
   numberColumn('Quantity', (order) => order.quantity),
   numberColumn('Filled', (order) => order.filledQuantity),
   numberColumn('Limit', (order) => order.price),
   numberColumn('Stop', (order) => order.stopPrice),
-  { title: 'In force', text: (order) => order.timeInForce?.toUpperCase() ?? '' },
+  {
+    title: 'In force',
+    text: (order) => order.timeInForce?.toUpperCase() ?? '',
+    cell: ({ timeInForce }) => timeInForce && TIMES_IN_FORCE[timeInForce],
+  },
   numberColumn('Average', (order) => order.averagePrice, formatAverage),
   { title: 'Status', text: (order) => (order.status === 'new' ? 'open' : order.status) },
-  { title: 'Reason', text: (order) => order.cancelReason ?? '' },
+  { title: 'Reason', text: (order) => order.cancelReason ?? '', cell: (order) => reasonText(order.cancelReason ?? '') },
   { title: 'Order', text: (order) => order.orderId },
 ];
 
@@ -64,31 +137,27 @@ export function mount(panel: Panel): void {
   };
   const views = (value: string): unknown => segments({ label: 'Orders', options: ['Open', 'History'], value, change });
   const activate = ({ symbol }: { readonly symbol: string }): void => panel.select(symbol);
+  const isIdle = (): boolean => account.orders.size + account.algorithms.open.length === 0;
   const cancelSide = (side: OpenOrder['side']): unknown =>
     html`<button
       type="button"
       class="button ghost"
-      ?disabled=${account.orders.size === 0}
+      ?disabled=${isIdle()}
       @click=${() => orders.cancelAll(undefined, side)}
     >
       Cancel ${side}s
     </button>`;
-  const open = new DataTable<OpenOrder>({
+  const open = new DataTable<Row>({
     label: 'Open orders',
     columns: OPEN,
-    key: (order) => order.id,
+    key: (order) => (isParent(order) ? `algorithm ${order.id}` : order.id),
     empty: 'No open orders.',
     filter: true,
     csv: 'open-orders',
     activate,
     tools: () =>
       html`${views('Open')}
-        <button
-          type="button"
-          class="button"
-          ?disabled=${account.orders.size === 0}
-          @click=${() => orders.cancelAll(undefined)}
-        >
+        <button type="button" class="button" ?disabled=${isIdle()} @click=${() => orders.cancelAll(undefined)}>
           Cancel all
         </button>
         ${(['buy', 'sell'] as const).map(cancelSide)}
@@ -108,11 +177,16 @@ export function mount(panel: Panel): void {
     tools: () => views('History'),
   });
   const content = (): HTMLElement => {
-    open.setRows([...account.orders.values()].reverse());
+    const { algorithms } = account;
+    // The row of an algorithm stands for its slices.
+    const plain = [...account.orders.values()].filter((order) => algorithms.get(parentOf(order)) === undefined);
+    open.setRows([...plain, ...algorithms.open].reverse());
     return view.value === 'Open' ? open.element : history.show();
   };
   const draw = showAccount(panel, { purpose: 'see your orders', content });
   session.watch(() => history.reset(), panel.closed);
+  // Another window or a program may have started an algorithm that has not traded yet.
+  panel.whileVisible(() => account.algorithms.expect());
   panel.whileVisible((visible) =>
     during(view, (shown, until) => shown === 'History' && poll(UPDATE_EVERY, () => history.update(), until), visible),
   );

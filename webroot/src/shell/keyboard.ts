@@ -4,7 +4,7 @@ import { isKey, keyLabel } from '../kit/key-name.ts';
 import { nextTheme } from '../kit/theme.ts';
 import { workspaceCommands } from '../workspace/commands.ts';
 import type { Layouts } from '../workspace/layouts.ts';
-import type { Hotkey } from '../workspace/panel.ts';
+import type { Hotkey, PanelType } from '../workspace/panel.ts';
 import { PRESETS } from '../workspace/presets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
@@ -25,6 +25,9 @@ export class Keyboard {
     const ofPanels = this.workspace.panels.filter(({ hotkeys }) => hotkeys.length > 0);
     const sections = new Map<string, readonly Hotkey[]>([
       ['Workspace', this.ofPage()],
+      ...this.workspace.types
+        .filter((type) => type.globalKeys)
+        .map((type) => [type.title, this.ofHidden(type)] as const),
       ...ofPanels.map(({ type, hotkeys }) => [type.title, hotkeys] as const),
     ]);
     const entry = ({ key, label }: Hotkey): unknown =>
@@ -64,15 +67,33 @@ export class Keyboard {
     ];
   }
 
+  /** The keys of a panel that is hidden, not loaded, or no part of the layout. They show it first. */
+  private ofHidden({ id, globalKeys = {} }: PanelType): readonly Hotkey[] {
+    const run = async (key: string): Promise<void> => {
+      const { workspace } = this;
+      const link = workspace.active?.link.value ?? 'blue';
+      workspace.open(id, link);
+      const ofType = workspace.panels.filter((panel) => panel.type.id === id && panel.link.value === link);
+      const panel = ofType.find(({ visible }) => visible.value) ?? ofType[0];
+      await panel?.mounted();
+      panel?.hotkeys.find((hotkey) => hotkey.key === key)?.run();
+    };
+    return Object.entries(globalKeys).map(([key, label]) => ({ key, label, run: () => void run(key) }));
+  }
+
   private pressed(event: KeyboardEvent): void {
-    if (event.defaultPrevented || belongsToControl(event) || document.querySelector('dialog[open]') !== null) {
+    const { active, panels, types } = this.workspace;
+    const isTyped = belongsToControl(event) && !(active?.type.linked && isCommandInField(event));
+    if (event.defaultPrevented || isTyped || document.querySelector('dialog[open]') !== null) {
       return;
     }
-    const { active, panels } = this.workspace;
     // Keys for orders must go to the instrument that the user works with.
     const linked = panels.filter(({ visible, symbol }) => visible.value && symbol.value === active?.symbol.value);
     const globals = linked.flatMap(({ hotkeys }) => hotkeys.filter(({ global }) => global));
-    const hotkey = [...(active?.hotkeys ?? []), ...globals, ...this.ofPage()].find(({ key }) => isKey(event, key));
+    const hidden = types.flatMap((type) => this.ofHidden(type));
+    const hotkey = [...(active?.hotkeys ?? []), ...globals, ...hidden, ...this.ofPage()].find(({ key }) =>
+      isKey(event, key),
+    );
     if (hotkey !== undefined) {
       event.preventDefault();
       event.stopPropagation();
@@ -86,6 +107,11 @@ export class Keyboard {
 
 function isChord({ altKey, ctrlKey }: KeyboardEvent): boolean {
   return altKey || ctrlKey;
+}
+
+/** A capital letter means nothing in a number or a list, so the keys for orders work there. */
+function isCommandInField({ target, key, shiftKey }: KeyboardEvent): boolean {
+  return shiftKey && /^[a-z]$/i.test(key) && (target as Element).matches('[inputmode=decimal], select');
 }
 
 function belongsToControl({ target, key, altKey, ctrlKey }: KeyboardEvent): boolean {

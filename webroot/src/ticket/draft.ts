@@ -1,10 +1,13 @@
 /* The input of the ticket, and the order that it stands for. */
 import type { Instrument, NewOrder, OrderType, Side, TimeInForce } from '../../../clients/typescript/src/bourse.ts';
+import type { Algorithm } from '../account/algorithms.ts';
 import { faultOf, readNumber } from '../account/entered-number.ts';
-import { readTime } from '../format/time.ts';
 import { feeRate, type TradedInstrument } from '../account/fees.ts';
+import { ALGORITHMS, type EnteredOrder } from '../account/order-text.ts';
 import { compare, decimal, minus, plus, quotient, text, times, ZERO, type Decimal } from '../format/decimal.ts';
+import { fieldText, formatDecimal } from '../format/number.ts';
 import { tickAt } from '../format/tick-sizes.ts';
+import { formatMinute, readTime } from '../format/time.ts';
 
 interface KindRules {
   readonly label: string;
@@ -16,6 +19,8 @@ interface KindRules {
 const RESTING: readonly TimeInForce[] = ['gtc', 'day', 'gtd'];
 const FOR_AUCTIONS: readonly TimeInForce[] = ['opg', 'cls', 'gfa'];
 
+const algorithm = (name: Algorithm): KindRules => ({ label: ALGORITHMS[name], orderType: 'limit', times: ['gtc'] });
+
 export const KINDS = {
   limit: { label: 'Limit', orderType: 'limit', times: [...RESTING, 'ioc', 'fok', 'fok-budget', ...FOR_AUCTIONS] },
   market: { label: 'Market', orderType: 'market', times: ['ioc', 'fok', ...FOR_AUCTIONS] },
@@ -23,14 +28,20 @@ export const KINDS = {
   'stop-limit': { label: 'Stop limit', orderType: 'stop-limit', times: [...RESTING, 'ioc'] },
   trailing: { label: 'Trailing stop', orderType: 'stop', times: ['ioc', ...RESTING] },
   'trailing-limit': { label: 'Trailing limit', orderType: 'stop-limit', times: [...RESTING, 'ioc'] },
-  oco: { label: 'OCO', orderType: 'oco', times: RESTING },
+  oco: { label: 'Take profit / stop loss', orderType: 'oco', times: RESTING },
+  twap: algorithm('twap'),
+  vwap: algorithm('vwap'),
+  pov: algorithm('pov'),
+  iceberg: algorithm('iceberg'),
+  sweep: algorithm('sweep'),
 } satisfies Record<string, KindRules>;
 export type Kind = keyof typeof KINDS;
 
-/** What each field contains. The names are those of the API. `trailingBps` is entered in percent. */
+/** What each field contains. All names but `risk` are those of the API, which has basis points and seconds. */
 export const FIELDS = {
   quantity: 'quantity',
   amount: 'money',
+  risk: 'money',
   price: 'price',
   stopPrice: 'price',
   stopLimitPrice: 'price',
@@ -43,17 +54,26 @@ export const FIELDS = {
   stopLossLimitPrice: 'price',
   displayQuantity: 'quantity',
   minimumQuantity: 'quantity',
+  durationSeconds: 'minutes',
+  intervalSeconds: 'seconds',
+  participationBps: 'percent',
+  startTime: 'time',
 } as const;
 export type Field = keyof typeof FIELDS;
 export type Faults = Partial<Record<Field, string>>;
 const NAMES = Object.keys(FIELDS) as Field[];
+export const EXITS = ['takeProfitPrice', 'stopLossPrice'] as const;
+/** The highest values that the exchange takes, in the units of the fields. */
+const MOST: Faults = { trailingBps: '50', participationBps: '50', durationSeconds: '1440', intervalSeconds: '3600' };
 
 export interface Draft {
   readonly side: Side;
   readonly kind: Kind;
   /** The time in force that the user has chosen for each kind. */
   readonly times: Partial<Record<Kind, TimeInForce>>;
-  readonly size: 'quantity' | 'amount';
+  readonly size: 'quantity' | 'amount' | 'risk';
+  /** What the two exits of a bracket contain. All but a price are distances from the entry. */
+  readonly exitUnit: 'price' | 'ticks' | 'percent' | 'money';
   readonly trail: 'trailingDistance' | 'trailingBps';
   /** Texts as typed. A time is `2026-11-22T16:00`, in the user's zone. */
   readonly values: Partial<Record<Field, string>>;
@@ -62,24 +82,29 @@ export interface Draft {
   readonly sellShort: boolean;
   readonly cancelOnDisconnect: boolean;
   readonly triggerAtOnce: boolean;
+  /** The executions of an algorithm are simulated. */
+  readonly paper: boolean;
   /** Self-trade prevention spans the firm. */
   readonly withinFirm: boolean;
   readonly selfTradePrevention: NonNullable<NewOrder['selfTradePrevention']>;
 }
-export type Flag = 'bracket' | 'postOnly' | 'sellShort' | 'cancelOnDisconnect' | 'triggerAtOnce' | 'withinFirm';
+export type Flag =
+  'bracket' | 'postOnly' | 'sellShort' | 'cancelOnDisconnect' | 'triggerAtOnce' | 'withinFirm' | 'paper';
 
 export const EMPTY: Draft = {
   side: 'buy',
   kind: 'limit',
   times: {},
   size: 'quantity',
+  exitUnit: 'price',
   trail: 'trailingBps',
-  values: {},
+  values: { durationSeconds: '10', participationBps: '10' },
   bracket: false,
   postOnly: false,
   sellShort: false,
   cancelOnDisconnect: false,
   triggerAtOnce: false,
+  paper: false,
   withinFirm: false,
   selfTradePrevention: 'cancel-resting',
 };
@@ -91,19 +116,52 @@ export function timeInForce({ kind, times }: Draft): TimeInForce {
 /** Keeps the size and the options for another instrument, but nothing that depends on a price. */
 export function forNewInstrument(draft: Draft): Draft {
   const kept = Object.entries(draft.values).filter(
-    ([field]) => field !== 'funds' && !['price', 'distance'].includes(FIELDS[field as Field]),
+    ([field]) => field !== 'funds' && !['price', 'distance'].includes(contentOf(field as Field, draft)),
   );
   return { ...draft, values: Object.fromEntries(kept) };
 }
 
-/** An order without a limit that must fill completely needs a quantity. */
-export function takesAmount(draft: Draft): boolean {
-  return has('price', draft) || !timeInForce(draft).startsWith('fok');
+export function contentOf(field: Field, draft: Draft): (typeof FIELDS)[Field] | Draft['exitUnit'] {
+  return EXITS.some((exit) => exit === field) ? draft.exitUnit : FIELDS[field];
+}
+
+export function isAlgorithm(kind: Kind): kind is Algorithm {
+  return kind in ALGORITHMS;
+}
+
+/** The units in which the size can be given. An order without a limit that must fill completely needs a quantity. */
+export function sizesOf(draft: Draft): readonly Draft['size'][] {
+  if (isAlgorithm(draft.kind) || (!has('price', draft) && timeInForce(draft).startsWith('fok'))) {
+    return ['quantity'];
+  }
+  return has('bracket', draft) ? ['quantity', 'amount', 'risk'] : ['quantity', 'amount'];
+}
+
+/** The field that has the size. */
+export function sizeOf(draft: Draft): Draft['size'] {
+  return sizesOf(draft).includes(draft.size) ? draft.size : 'quantity';
+}
+
+/** Changes the unit of the exits. Their numbers would mean something else in it. */
+export function withExitUnit(draft: Draft, exitUnit: Draft['exitUnit']): Draft {
+  return { ...draft, exitUnit, values: { ...draft.values, takeProfitPrice: '', stopLossPrice: '' } };
+}
+
+/** Changes the unit of the size. A risk needs a stop loss, whose price must not depend on the quantity. */
+export function withSize(draft: Draft, size: Draft['size']): Draft {
+  const fitting = draft.exitUnit === 'money' ? withExitUnit(draft, 'price') : draft;
+  return size === 'risk' ? { ...fitting, size, bracket: true } : { ...draft, size };
 }
 
 /** Whether this kind of order can have a field. */
 export function has(field: Field | Flag, draft: Draft): boolean {
-  const { orderType } = KINDS[draft.kind];
+  const { kind } = draft;
+  if (isAlgorithm(kind)) {
+    const own = { pov: 'participationBps', iceberg: 'displayQuantity' }[kind as string];
+    const timed = kind === 'sweep' ? [] : ['durationSeconds', 'intervalSeconds', 'startTime'];
+    return ['quantity', 'price', ...timed, own, kind !== 'iceberg' && 'paper'].includes(field);
+  }
+  const { orderType } = KINDS[kind];
   const isBuy = draft.side === 'buy';
   const isBudget = timeInForce(draft) === 'fok-budget';
   const rests = orderType !== 'stop' && RESTING.includes(timeInForce(draft));
@@ -114,7 +172,8 @@ export function has(field: Field | Flag, draft: Draft): boolean {
   switch (field) {
     case 'quantity':
     case 'amount':
-      return field === (takesAmount(draft) ? draft.size : 'quantity');
+    case 'risk':
+      return field === sizeOf(draft);
     case 'price':
       return orderType === 'stop' ? isBuy : orderType !== 'market' && !isBudget;
     case 'stopPrice':
@@ -125,14 +184,14 @@ export function has(field: Field | Flag, draft: Draft): boolean {
     case 'trailingBps':
       return trails && field === draft.trail;
     case 'funds':
-      return isBudget || (orderType === 'market' && isBuy && has('quantity', draft));
+      return isBudget || (orderType === 'market' && isBuy && !has('amount', draft));
     case 'expireTime':
       return timeInForce(draft) === 'gtd';
     case 'bracket':
       return isBuy && orderType !== 'oco';
     case 'takeProfitPrice':
     case 'stopLossPrice':
-      return draft.bracket && has('bracket', draft);
+      return (draft.bracket && has('bracket', draft)) || has('risk', draft);
     case 'stopLossLimitPrice':
       return isEntered('stopLossPrice', draft);
     case 'displayQuantity':
@@ -155,19 +214,28 @@ export function has(field: Field | Flag, draft: Draft): boolean {
       return true;
     case 'cancelOnDisconnect':
       return rests || hasStop || awaitsAuction;
+    case 'durationSeconds':
+    case 'intervalSeconds':
+    case 'participationBps':
+    case 'startTime':
+    case 'paper':
+      return false;
   }
 }
 
 export function isOptional(field: Field, draft: Draft): boolean {
   const optional: Partial<Record<Field, boolean>> = {
+    price: isAlgorithm(draft.kind) && draft.kind !== 'iceberg',
     stopPrice: draft.kind.startsWith('trailing'),
     stopLimitPrice: draft.side === 'sell',
     funds: draft.kind === 'market',
     takeProfitPrice: true,
-    stopLossPrice: isEntered('takeProfitPrice', draft),
+    stopLossPrice: isEntered('takeProfitPrice', draft) && !has('risk', draft),
     stopLossLimitPrice: true,
-    displayQuantity: true,
+    displayQuantity: draft.kind !== 'iceberg',
     minimumQuantity: true,
+    intervalSeconds: true,
+    startTime: true,
   };
   return optional[field] ?? false;
 }
@@ -177,16 +245,25 @@ export function isEntered(field: Field, draft: Draft): boolean {
 }
 
 /** The step of a field at a value, or with `way` -1 just below it. */
-export function stepOf(field: Field, instrument: Instrument, value?: Decimal, way = 1): string | undefined {
+export function stepOf(
+  field: Field,
+  draft: Draft,
+  instrument: Instrument,
+  value?: Decimal,
+  way = 1,
+): string | undefined {
   const { lotSize, tickSize } = instrument;
   return {
     quantity: lotSize,
     price: tickAt(instrument, value, way),
     distance: tickSize,
     percent: '0.01',
+    ticks: '1',
+    minutes: '1',
+    seconds: '1',
     money: undefined,
     time: undefined,
-  }[FIELDS[field]];
+  }[contentOf(field, draft)];
 }
 
 /** Checks each field, and how they fit together. The exchange checks the rest. `now` is in milliseconds. */
@@ -195,15 +272,18 @@ export function check(draft: Draft, instrument: Instrument, now: number): Faults
   for (const field of NAMES.filter((name) => (isOptional(name, draft) ? isEntered : has)(name, draft))) {
     const input = draft.values[field] ?? '';
     const fault =
-      field === 'expireTime' ? timeFault(input, now) : faultOf(input, stepOf(field, instrument, readNumber(input)));
+      FIELDS[field] === 'time'
+        ? timeFault(input, now)
+        : (faultOf(input, stepOf(field, draft, instrument, readNumber(input))) ?? excess(input, MOST[field]));
     if (fault !== undefined) {
       faults[field] = fault;
     }
   }
   const relate = (field: Field, allowed: readonly number[], other: Field, fault: string): void => {
     const [one, two] = [numberOf(field, draft), numberOf(other, draft)];
-    if (one !== undefined && two !== undefined && !allowed.includes(compare(one, two))) {
-      faults[field] ??= fault;
+    const isComparable = [field, other].every((each) => contentOf(each, draft) === FIELDS[each]);
+    if (one !== undefined && two !== undefined && isComparable && !allowed.includes(compare(one, two))) {
+      faults[field] ??= `${fault} ${formatDecimal(text(two))}`;
     }
   };
   relate('displayQuantity', [-1, 0], 'quantity', 'Must not be more than the quantity');
@@ -211,51 +291,69 @@ export function check(draft: Draft, instrument: Instrument, now: number): Faults
   relate('takeProfitPrice', [1], 'price', 'Must be above the limit');
   relate('stopLossPrice', [-1], 'price', 'Must be below the limit');
   relate('stopLossPrice', [-1], 'takeProfitPrice', 'Must be below the take profit');
+  relate('stopLossLimitPrice', [-1, 0], 'stopLossPrice', 'Must not be above the stop loss');
   if (draft.kind === 'oco') {
     const isBuy = draft.side === 'buy';
-    relate('stopPrice', [isBuy ? 1 : -1], 'price', `Must be ${isBuy ? 'above' : 'below'} the limit`);
+    relate('stopPrice', [isBuy ? 1 : -1], 'price', `Must be ${isBuy ? 'above' : 'below'} the take profit`);
   }
   return faults;
 }
 
 /** The order of a draft without faults. Numbers are texts, so that they are not rounded. */
-export function orderOf(draft: Draft, symbol: string): NewOrder {
+export function orderOf(draft: Draft, symbol: string): EnteredOrder {
   const { side, kind, selfTradePrevention } = draft;
-  const flags = (['postOnly', 'sellShort', 'cancelOnDisconnect', 'triggerAtOnce'] as const).filter(
+  const flags = (['postOnly', 'sellShort', 'cancelOnDisconnect', 'triggerAtOnce', 'paper'] as const).filter(
     (flag) => draft[flag] && has(flag, draft),
   );
-  return {
+  const order = {
     symbol,
     side,
-    orderType: KINDS[kind].orderType,
-    timeInForce: timeInForce(draft),
     ...Object.fromEntries(NAMES.filter((field) => isEntered(field, draft)).map((field) => [field, sent(field, draft)])),
     ...Object.fromEntries(flags.map((flag) => [flag, true])),
-    ...(selfTradePrevention !== EMPTY.selfTradePrevention && { selfTradePrevention }),
-    ...(draft.withinFirm && { selfTradeScope: 'firm' }),
   };
+  return isAlgorithm(kind)
+    ? { ...order, algorithm: kind }
+    : {
+        ...order,
+        orderType: KINDS[kind].orderType,
+        timeInForce: timeInForce(draft),
+        ...(selfTradePrevention !== EMPTY.selfTradePrevention && { selfTradePrevention }),
+        ...(draft.withinFirm && { selfTradeScope: 'firm' }),
+      };
 }
 
 /**
  * Sizes an order as a percentage of the available money or shares. A buy leaves room for the fee. Without a limit, it
- * becomes an order for an amount, since only the exchange knows the price.
+ * becomes an order for an amount, since only the exchange knows the price. An order that takes no amount is sized at
+ * the price of the `market`. A risk is a percentage of the equity.
  */
-export function sized(draft: Draft, instrument: TradedInstrument, available: string, percent: number): Draft {
+export function sized(
+  draft: Draft,
+  instrument: TradedInstrument,
+  available: string,
+  percent: number,
+  market?: string,
+): Draft {
   const all = decimal(available);
-  const part = { ...all, units: all.units < 0n ? 0n : (all.units * BigInt(percent)) / 100n };
+  const part = { ...all, units: all.units < 0n ? 0n : (all.units * BigInt(percent * 100)) / 10_000n };
   const lot = decimal(instrument.lotSize);
-  const inLots = (unit: Decimal, of = part): Draft => withSize('quantity', times(quotient(of, unit), lot));
-  const withSize = (size: Draft['size'], value: Decimal): Draft => ({
+  const inLots = (unit: Decimal, of = part): Draft => ofSize('quantity', times(quotient(of, unit), lot));
+  const ofSize = (size: Draft['size'], value: Decimal): Draft => ({
     ...draft,
     size,
-    values: { ...draft.values, [size]: text(value) },
+    values: { ...draft.values, [size]: fieldText(text(value)) },
   });
   if (draft.side === 'sell') {
     return inLots(lot);
   }
-  const price = numberOf('stopLimitPrice', draft) ?? numberOf('price', draft);
-  if (price === undefined || price.units <= 0n || draft.size === 'amount') {
-    return withSize('amount', part);
+  if (has('risk', draft)) {
+    return ofSize('risk', part);
+  }
+  const takesAmount = sizesOf(draft).includes('amount');
+  const limit = numberOf('stopLimitPrice', draft) ?? numberOf('price', draft);
+  const price = limit ?? (takesAmount || market === undefined ? undefined : decimal(market));
+  if (price === undefined || price.units <= 0n || has('amount', draft)) {
+    return takesAmount ? ofSize('amount', part) : draft;
   }
   const rest = minus(part, decimal(instrument.minimumFee ?? '0'));
   const withRate = plus(decimal('1'), feeRate(instrument));
@@ -265,18 +363,24 @@ export function sized(draft: Draft, instrument: TradedInstrument, available: str
 }
 
 function sent(field: Field, draft: Draft): string | number {
-  if (field === 'expireTime') {
-    return `${readTime(draft.values.expireTime ?? '')}000`;
+  if (FIELDS[field] === 'time') {
+    return `${readTime(draft.values[field] ?? '')}000`;
   }
   const number = numberOf(field, draft) as Decimal;
-  return field === 'trailingBps' ? Number(quotient(number, decimal('0.01')).units) : text(number);
+  const factor = { percent: '100', minutes: '60', seconds: '1' }[FIELDS[field] as string];
+  return factor === undefined ? text(number) : Number(text(times(number, decimal(factor))));
 }
 
-function numberOf(field: Field, draft: Draft): Decimal | undefined {
+function excess(input: string, most: string | undefined): string | undefined {
+  const isAbove = most !== undefined && compare(readNumber(input) as Decimal, decimal(most)) > 0;
+  return isAbove ? `Must be at most ${formatDecimal(most)}` : undefined;
+}
+
+export function numberOf(field: Field, draft: Draft): Decimal | undefined {
   return has(field, draft) ? readNumber(draft.values[field] ?? '') : undefined;
 }
 
 function timeFault(input: string, now: number): string | undefined {
   const time = readTime(input);
-  return Number.isNaN(time) ? 'Required' : time <= now ? 'Must be in the future' : undefined;
+  return Number.isNaN(time) ? 'Required' : time <= now ? `Must be after ${formatMinute(now)}` : undefined;
 }

@@ -2,99 +2,151 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Instrument, Side, TimeInForce } from '../../../clients/typescript/src/bourse.ts';
+import type { Algorithm } from '../account/algorithms.ts';
 import { readNumber } from '../account/entered-number.ts';
 import { SIDES, TIMES_IN_FORCE } from '../account/order-text.ts';
 import { marketPrice, trading } from '../account/trading.ts';
-import { stepped, text } from '../format/decimal.ts';
-import { formatDecimal } from '../format/number.ts';
+import { parse, stepped, text } from '../format/decimal.ts';
+import { fieldText, formatDecimal } from '../format/number.ts';
 import { field, segments } from '../kit/controls.ts';
 import {
+  contentOf,
   EMPTY,
-  FIELDS,
   has,
+  isAlgorithm,
   isEntered,
   isOptional,
   KINDS,
   sized,
+  sizeOf,
+  sizesOf,
   stepOf,
-  takesAmount,
   timeInForce,
+  withExitUnit,
+  withSize,
   type Draft,
   type Faults,
   type Field,
   type Flag,
   type Kind,
 } from './draft.ts';
+import type { Plan } from './plan.ts';
 
 const PERCENTAGES = [10, 25, 50, 100];
+const RISKS = [0.25, 0.5, 1, 2];
 const STEPS: Partial<Record<string, 1 | -1>> = { ArrowUp: 1, ArrowDown: -1 };
 const SELF_TRADES = {
   'cancel-resting': 'Cancel the older order',
   'cancel-incoming': 'Cancel this order',
   'cancel-both': 'Cancel both orders',
 };
+const PURPOSES: Record<Algorithm, string> = {
+  twap: 'Trades equal slices over the duration.',
+  vwap: 'Trades more when the market usually does.',
+  pov: 'Trades its share of what the market trades.',
+  iceberg: 'Rests at the limit, and shows only a part.',
+  sweep: 'Takes the best prices after fees, at once.',
+};
 
 export interface TicketForm {
   readonly draft: Draft;
   readonly faults: Faults;
+  readonly derived: Plan['derived'];
   readonly instrument: Instrument;
-  /** Money for a buy, and shares for a sell. */
-  readonly available: { readonly amount: string; readonly asset: string };
+  /** Money for a buy, shares for a sell, and equity for a risk. */
+  readonly available: string;
   readonly maySellShort: boolean;
+  readonly maySimulate: boolean;
   change(change: Partial<Draft>): void;
+  enter(field: Field, text: string): void;
 }
+
+type Options = readonly (readonly [value: string, words: string])[];
 
 /** The controls of a draft. It has only those that its kind of order can have. */
 export function ticketFields(form: TicketForm): TemplateResult {
   const { draft, instrument, change } = form;
-  const { orderType, times } = KINDS[draft.kind];
+  const { kind } = draft;
+  const { orderType, times } = KINDS[kind];
   const isBudget = timeInForce(draft) === 'fok-budget';
+  const isPair = kind === 'oco';
   const sides = (['buy', 'sell'] as const).map((value) => ({ value, label: SIDES[value] }));
-  const kinds = Object.entries(KINDS).map(([kind, { label }]) => [kind, label] as const);
+  const kinds = (ofAlgorithms: boolean): Options =>
+    Object.entries(KINDS).flatMap(([each, { label }]) =>
+      isAlgorithm(each as Kind) === ofAlgorithms ? [[each, label]] : [],
+    );
   const lasts = times.map((time) => [time, TIMES_IN_FORCE[time]] as const);
-  const sizes = Object.entries({ quantity: 'Shares', amount: instrument.quote });
-  const unit = takesAmount(draft) ? select('Unit', 'size', sizes, draft.size, (size) => change({ size })) : nothing;
+  const units = { quantity: 'Shares', amount: instrument.quote, risk: 'Risk' };
+  const sizes = sizesOf(draft).map((size) => [size, units[size]] as const);
   const trails = Object.entries({ trailingBps: 'Percent', trailingDistance: instrument.quote });
   return html`<div class="ticket-side">
       ${segments<Side>({ label: 'Side', options: sides, value: draft.side, change: (side) => change({ side }) })}
     </div>
     <div class="ticket-row ticket-type">
-      ${select<Kind>('Type', 'kind', kinds, draft.kind, (kind) => change({ kind }))}
-      ${select<TimeInForce>('Time in force', 'timeInForce', lasts, timeInForce(draft), (time) => change({ times: { ...draft.times, [draft.kind]: time } }))}
+      ${select<Kind>('Type', 'kind', kinds(false), kind, (next) => change({ kind: next }), kinds(true))}
+      ${isAlgorithm(kind) ? nothing : select<TimeInForce>('Time in force', 'timeInForce', lasts, timeInForce(draft), (time) => change({ times: { ...draft.times, [kind]: time } }))}
+      ${input(form, 'durationSeconds', 'Duration (min)')}
     </div>
-    ${input(form, 'expireTime', 'Expires')}
+    <div class="ticket-row">${input(form, 'expireTime', 'Expires')}</div>
     <div class="ticket-row">
-      ${input(form, 'quantity', 'Quantity')}${input(form, 'amount', 'Amount')}
-      ${isBudget ? input(form, 'funds', draft.side === 'buy' ? 'Highest cost' : 'Lowest proceeds') : unit}
-      ${input(form, 'price', orderType === 'stop' ? 'Highest price' : 'Limit')}
+      ${input(form, 'quantity', 'Quantity')}${input(form, 'amount', 'Amount')}${input(form, 'risk', `Risk (${instrument.quote})`)}
+      ${isBudget ? input(form, 'funds', draft.side === 'buy' ? 'Highest cost' : 'Lowest proceeds') : nothing}
+      ${sizes.length > 1 ? select('Size in', 'size', sizes, sizeOf(draft), (size) => change(withSize(draft, size))) : nothing}
+      ${isPair ? nothing : input(form, 'price', orderType === 'stop' ? 'Highest price' : 'Limit')}
     </div>
+    ${percentages(form)}
     <div class="ticket-row">
-      ${input(form, draft.trail, 'Trail by')}
+      ${isPair ? input(form, 'price', 'Take profit') : nothing}${input(form, draft.trail, 'Trail by')}
       ${has(draft.trail, draft) ? select('Trail in', 'trail', trails, draft.trail, (trail) => change({ trail })) : nothing}
-      ${input(form, 'stopPrice', 'Stop price')}${input(form, 'stopLimitPrice', 'Limit after the stop')}
+      ${input(form, 'stopPrice', isPair ? 'Stop loss' : 'Stop price')}${input(form, 'stopLimitPrice', 'Loss limit')}
+      ${input(form, 'participationBps', 'Share (%)')}${kind === 'iceberg' ? input(form, 'displayQuantity', 'Displayed size') : nothing}
+      ${input(form, 'intervalSeconds', 'Slice every (s)', '5')}
     </div>
-    ${takesAmount(draft) || draft.side === 'sell' ? percentages(form) : nothing}
+    ${isAlgorithm(kind) ? html`<small class="quiet">${PURPOSES[kind]}</small>` : nothing}
     <div class="ticket-flags">
-      ${form.maySellShort || draft.sellShort ? flag(form, 'sellShort', 'Sell short') : nothing}${flag(form, 'bracket', 'Bracket')}${flag(form, 'postOnly', 'Post-only')}
+      ${form.maySellShort || draft.sellShort ? flag(form, 'sellShort', 'Sell short') : nothing}
+      ${has('risk', draft) ? nothing : flag(form, 'bracket', 'Bracket')}${flag(form, 'postOnly', 'Post-only')}
+      ${form.maySimulate || draft.paper ? flag(form, 'paper', 'Only simulate') : nothing}
     </div>
-    <div class="ticket-row">
-      ${input(form, 'takeProfitPrice', 'Take profit')}${input(form, 'stopLossPrice', 'Stop loss')}${input(form, 'stopLossLimitPrice', 'Loss limit')}
+    ${has('stopLossPrice', draft) ? bracket(form) : nothing} ${kind === 'sweep' ? nothing : moreOptions(form, isBudget)}`;
+}
+
+/** The exits, and what follows from them. */
+function bracket(form: TicketForm): TemplateResult {
+  const { draft, derived, instrument, change } = form;
+  const units = {
+    price: 'Price',
+    ticks: 'Ticks',
+    percent: 'Percent',
+    ...(draft.size !== 'risk' && { money: instrument.quote }),
+  };
+  const results = [
+    derived.quantity && `${formatDecimal(derived.quantity)} shares`,
+    derived.takeProfitPrice && `target ${formatDecimal(derived.takeProfitPrice)}`,
+    derived.stopLossPrice && `stop ${formatDecimal(derived.stopLossPrice)}`,
+  ].filter(Boolean);
+  return html`<div class="ticket-row">
+      ${input(form, 'takeProfitPrice', 'Take profit')}${input(form, 'stopLossPrice', 'Stop loss')}
+      ${select('Exits in', 'exitUnit', Object.entries(units), draft.exitUnit, (unit) => change(withExitUnit(draft, unit)))}
     </div>
-    ${moreOptions(form, isBudget)}`;
+    ${results.length > 0 ? html`<small class="ticket-derived number" data-testid="derived">${results.join(' · ')}</small>` : nothing}`;
 }
 
 function percentages({ draft, instrument, available, change }: TicketForm): TemplateResult {
+  const isRisk = has('risk', draft);
   const button = (percent: number): TemplateResult =>
     html`<button
       type="button"
       class="button ghost"
-      @click=${() => change(sized(draft, instrument, available.amount, percent))}
+      @click=${() => change(sized(draft, instrument, available, percent, marketPrice(instrument.symbol)))}
     >
-      ${percent}%
+      ${formatDecimal(String(percent))}%
     </button>`;
-  return html`<div class="ticket-percentages" role="group" aria-label="Part of the available balance">
-    ${PERCENTAGES.map(button)}<span class="quiet number" data-testid="available"
-      >of ${formatDecimal(available.amount)} ${available.asset}</span
+  const label = isRisk ? 'Part of the equity' : 'Part of the available balance';
+  return html`<div class="ticket-percentages" role="group" aria-label=${label}>
+    ${(isRisk ? RISKS : PERCENTAGES).map(button)}<span class="quiet number" data-testid="available" title=${label}
+      >of ${formatDecimal(draft.side === 'buy' ? (available.split('.')[0] as string) : available)}
+      ${draft.side === 'buy' ? instrument.quote : 'shares'}</span
     >
   </div>`;
 }
@@ -102,22 +154,26 @@ function percentages({ draft, instrument, available, change }: TicketForm): Temp
 /** The summary counts the options that are set, so that none is sent unseen. */
 function moreOptions(form: TicketForm, isBudget: boolean): TemplateResult {
   const { draft, change } = form;
+  const isPlain = !isAlgorithm(draft.kind);
   const count = [
-    isEntered('displayQuantity', draft),
+    isEntered('startTime', draft),
+    isEntered('stopLossLimitPrice', draft),
+    isPlain && isEntered('displayQuantity', draft),
     isEntered('minimumQuantity', draft),
     !isBudget && isEntered('funds', draft),
     draft.cancelOnDisconnect && has('cancelOnDisconnect', draft),
-    draft.selfTradePrevention !== EMPTY.selfTradePrevention,
-    draft.withinFirm,
+    isPlain && draft.selfTradePrevention !== EMPTY.selfTradePrevention,
+    isPlain && draft.withinFirm,
     draft.triggerAtOnce && has('triggerAtOnce', draft),
   ].filter(Boolean).length;
   return html`<details>
     <summary>More options${count > 0 ? html` <span class="badge">${count} set</span>` : nothing}</summary>
     <div class="stack">
       <div class="ticket-row">
-        ${input(form, 'displayQuantity', 'Displayed size')}${input(form, 'minimumQuantity', 'Minimum fill')}${isBudget ? nothing : input(form, 'funds', 'Highest cost')}
+        ${input(form, 'startTime', 'Starts')}${input(form, 'stopLossLimitPrice', 'Loss limit')}
+        ${isPlain ? input(form, 'displayQuantity', 'Displayed size') : nothing}${input(form, 'minimumQuantity', 'Minimum fill')}${isBudget ? nothing : input(form, 'funds', 'Highest cost')}
       </div>
-      ${select('If it meets your own order', 'selfTradePrevention', Object.entries(SELF_TRADES), draft.selfTradePrevention, (selfTradePrevention) => change({ selfTradePrevention }))}
+      ${isPlain ? select('If it meets your own order', 'selfTradePrevention', Object.entries(SELF_TRADES), draft.selfTradePrevention, (selfTradePrevention) => change({ selfTradePrevention })) : nothing}
       ${trading.account.firm !== undefined || draft.withinFirm ? flag(form, 'withinFirm', 'Orders of the firm count as your own') : nothing}
       ${flag(form, 'triggerAtOnce', 'The stop may trigger at once')}
       ${flag(form, 'cancelOnDisconnect', 'Cancel on disconnect')}
@@ -125,53 +181,59 @@ function moreOptions(form: TicketForm, isBudget: boolean): TemplateResult {
   </details>`;
 }
 
-function input({ draft, faults, instrument, change }: TicketForm, name: Field, label: string): unknown {
+/** An error takes the whole width below its row, so it names its field. */
+function input(
+  { draft, faults, instrument, enter }: TicketForm,
+  name: Field,
+  label: string,
+  absent = 'Optional',
+): unknown {
   if (!has(name, draft)) {
     return nothing;
   }
   const value = draft.values[name] ?? '';
-  const set = (next: string): void => change({ values: { ...draft.values, [name]: next } });
+  const content = contentOf(name, draft);
   const pressed = (event: KeyboardEvent): void => {
     const way = STEPS[event.key];
-    const start = FIELDS[name] === 'price' ? marketPrice(instrument.symbol) : undefined;
-    const number = readNumber(value) ?? readNumber(start ?? '');
-    const step = stepOf(name, instrument, number, way);
+    const number = readNumber(value) ?? (content === 'price' ? parse(marketPrice(instrument.symbol) ?? '') : undefined);
+    const step = stepOf(name, draft, instrument, number, way);
     if (way !== undefined && step !== undefined) {
       event.preventDefault();
-      set(stepped(number === undefined ? '' : text(number), step, way));
+      enter(name, fieldText(stepped(number === undefined ? '' : text(number), step, way)));
     }
   };
-  const isTime = FIELDS[name] === 'time';
   const control = html`<input
     name=${name}
-    type=${isTime ? 'datetime-local' : 'text'}
-    inputmode=${isTime ? nothing : 'decimal'}
-    placeholder=${isOptional(name, draft) ? 'Optional' : nothing}
+    type=${content === 'time' ? 'datetime-local' : 'text'}
+    inputmode=${content === 'time' ? nothing : 'decimal'}
+    placeholder=${isOptional(name, draft) ? absent : nothing}
     aria-invalid=${name in faults}
-    ?data-autofocus=${name === draft.size}
+    ?data-autofocus=${name === sizeOf(draft)}
     .value=${live(value)}
-    @input=${(event: Event) => set((event.target as HTMLInputElement).value)}
+    @input=${(event: Event) => enter(name, (event.target as HTMLInputElement).value)}
     @keydown=${pressed}
   />`;
-  return field(label, control, { error: faults[name] });
+  return field(label, control, { error: faults[name] && `${label}: ${faults[name]}` });
 }
 
 function select<V extends string>(
   label: string,
   name: string,
-  options: readonly (readonly [string, string])[],
+  options: Options,
   chosen: V,
   change: (value: V) => void,
+  algorithms?: Options,
 ): TemplateResult {
-  const items = repeat(
-    options,
-    ([value]) => value,
-    ([value, words]) => html`<option value=${value} .selected=${live(value === chosen)}>${words}</option>`,
-  );
+  const items = (group: Options): unknown =>
+    repeat(
+      group,
+      ([value]) => value,
+      ([value, words]) => html`<option value=${value} .selected=${live(value === chosen)}>${words}</option>`,
+    );
   return field(
     label,
     html`<select name=${name} @input=${(event: Event) => change((event.target as HTMLSelectElement).value as V)}>
-      ${items}
+      ${items(options)}${algorithms && html`<optgroup label="Algorithms">${items(algorithms)}</optgroup>`}
     </select>`,
   );
 }

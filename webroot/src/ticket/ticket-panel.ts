@@ -1,24 +1,41 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Instrument, NewOrder, Side } from '../../../clients/typescript/src/bourse.ts';
+import { live } from 'lit/directives/live.js';
+import type { Instrument, Side } from '../../../clients/typescript/src/bourse.ts';
 import { tookEffect } from '../actions/applied.ts';
 import { showAccount } from '../account/account-panel.ts';
 import { review } from '../account/confirmation.ts';
-import { factsOf, warningsOf, type DryRun } from '../account/order-review.ts';
-import { formatAverage } from '../account/order-text.ts';
+import type { TradedInstrument } from '../account/fees.ts';
+import { algorithmFacts, factsOf, warningsOf, type DryRun } from '../account/order-review.ts';
+import { formatAverage, sideOf, type EnteredOrder } from '../account/order-text.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { profit } from '../account/profit.ts';
-
 import { mayReverse, maySellShort, reduceOnlyWarning } from '../account/short-sales.ts';
 import { instrumentOf, marketPrice, trading } from '../account/trading.ts';
 import { registrationButton } from '../account/sign-in-dialog.ts';
 import { isZero } from '../format/decimal.ts';
-import { formatDecimal } from '../format/number.ts';
+import { fieldText, formatDecimal } from '../format/number.ts';
 import { closeOn, onNextFrame, poll } from '../kit/schedule.ts';
+import { stored } from '../kit/storage.ts';
+import { toast } from '../kit/toast.ts';
 import { marketTime } from '../market-time.ts';
 import { markets } from '../market/markets.ts';
 import { decimalText } from '../market/scaled.ts';
+import { configuration } from '../shell/services.ts';
 import type { Panel, PanelStatus, PickedPrice } from '../workspace/panel.ts';
-import { check, EMPTY, FIELDS, forNewInstrument, has, orderOf, type Draft, type Faults, type Field } from './draft.ts';
+import {
+  EMPTY,
+  FIELDS,
+  forNewInstrument,
+  has,
+  isEntered,
+  sizeOf,
+  type Draft,
+  type Faults,
+  type Field,
+} from './draft.ts';
+import { KeptDrafts, type KeptDraft } from './kept-drafts.ts';
+import { ORDER_KEYS } from './keys.ts';
+import { plan, type Plan } from './plan.ts';
 import { ticketFields } from './ticket-fields.ts';
 import './ticket.css';
 
@@ -28,25 +45,31 @@ const { session, account, orders } = trading;
 const ESTIMATE_WITHIN = 250;
 /** Age at which a dry run is repeated, since the market moves. */
 const ESTIMATE_AGAIN = 3_000;
+/** A key waits this long for the account and the book of a ticket that it has just opened. */
+const KEY_WAITS = 3_000;
 
-/** The dry run of an order, or the reason for its rejection. */
+/** The dry run of a draft's order, or the reason for its rejection. */
 interface Estimate {
-  readonly order: string;
+  readonly key: string;
+  readonly order: EnteredOrder;
   readonly time: number;
   readonly run?: DryRun;
   readonly rejection?: string;
 }
 
-/** Another layout has another ticket, which starts with this. */
-let lastDraft = EMPTY;
-session.watch(() => (lastDraft = EMPTY));
+const drafts = new KeptDrafts(stored<readonly KeptDraft[]>('drafts', []));
 
 export function mount(panel: Panel): void {
   new Ticket(panel).start();
 }
 
 class Ticket {
-  private draft = EMPTY;
+  /** What the user has entered. */
+  private typed = EMPTY;
+  /** The user whose draft it is, or nobody. */
+  private owner = '';
+  /** The limit of a draft in which the user has entered none. */
+  private suggested: { readonly key: string; readonly price: string | undefined } | undefined;
   private faults: Faults = {};
   /** An error that belongs to no field. */
   private error: string | undefined;
@@ -60,15 +83,14 @@ class Ticket {
 
   start(): void {
     const { panel } = this;
-    const earlier = lastDraft;
-    session.watch(() => this.change(EMPTY), panel.closed);
-    this.change(earlier);
-    panel.symbol.watch(() => this.change(forNewInstrument(this.draft)), panel.closed);
+    panel.symbol.watch(() => this.restore() || this.change(forNewInstrument(this.typed)), panel.closed);
+    session.watch(() => this.restore(), panel.closed);
     // A price or a quantity from before a split would make another order.
-    tookEffect.on(
-      ({ type, symbol }) => type === 'split' && symbol === this.symbol && this.change({ values: {} }),
-      panel.closed,
-    );
+    tookEffect.on(({ type, symbol }) => {
+      if (type === 'split' && symbol === this.symbol) {
+        this.change({ values: EMPTY.values });
+      }
+    }, panel.closed);
     orders.asksFirst.watch(this.draw, panel.closed);
     panel.picked.on((picked) => this.take(picked), panel.closed);
     panel.whileShowing((symbol, until) => {
@@ -78,48 +100,100 @@ class Ticket {
         account.findInstrument(symbol).catch(console.warn);
       }
     });
-    const key = (letter: string, label: string, run: () => unknown): void =>
-      panel.hotkey({ key: `Shift+${letter}`, label, global: true, run });
-    key('B', 'Buy at the market', () => this.quickOrder('buy', 'market'));
-    key('S', 'Sell at the market', () => this.quickOrder('sell', 'market'));
-    key('D', 'Buy at the bid', () => this.quickOrder('buy', 'limit'));
-    key('A', 'Sell at the ask', () => this.quickOrder('sell', 'limit'));
-    key('C', 'Close the position', () => this.send(() => orders.close(this.symbol)));
-    key('R', 'Reverse the position', () => this.send(() => orders.reverse(this.symbol)));
-    key('X', 'Cancel the orders of the instrument', () => this.send(() => orders.cancelAll(this.symbol)));
+    const key = (name: keyof typeof ORDER_KEYS, run: () => unknown): void =>
+      panel.hotkey({ key: name, label: ORDER_KEYS[name], global: true, run: () => void this.pressed(name, run) });
+    key('Shift+B', () => this.quickOrder('buy', 'market'));
+    key('Shift+S', () => this.quickOrder('sell', 'market'));
+    key('Shift+D', () => this.quickOrder('buy', 'limit'));
+    key('Shift+A', () => this.quickOrder('sell', 'limit'));
+    key('Shift+C', () => this.send(() => orders.close(this.symbol)));
+    key('Shift+R', () => this.send(() => orders.reverse(this.symbol)));
+    key('Shift+X', () => this.send(() => orders.cancelAll(this.symbol)));
   }
 
   private get symbol(): string {
     return this.panel.symbol.value ?? '';
   }
 
-  private get instrument(): Instrument | undefined {
+  private get instrument(): TradedInstrument | undefined {
     const instrument = instrumentOf(this.symbol);
     return instrument?.tickSize === undefined ? undefined : instrument;
   }
 
-  /** The order of the draft, if it has no faults. */
-  private get order(): NewOrder | undefined {
-    const { instrument, draft } = this;
-    const isValid = instrument !== undefined && Object.keys(check(draft, instrument, marketTime())).length === 0;
-    return isValid ? orderOf(draft, instrument.symbol) : undefined;
+  /** The draft as the ticket shows it. */
+  private get draft(): Draft {
+    const { typed } = this;
+    const price = this.suggested?.key === this.situation ? this.suggested.price : undefined;
+    return price === undefined || typed.values.price !== undefined || !['limit', 'iceberg'].includes(typed.kind)
+      ? typed
+      : { ...typed, values: { ...typed.values, price: fieldText(price) } };
   }
 
+  private get situation(): string {
+    return [this.owner, this.symbol, this.typed.side, this.typed.kind].join();
+  }
+
+  /** The limit follows the market until the user begins to enter the order. */
+  private suggest(): void {
+    const { typed, suggested, situation } = this;
+    const hasBegun = isEntered(sizeOf(typed), typed) || this.panel.root.querySelector('[name=price]:focus') !== null;
+    const isStale = suggested?.key !== situation || suggested.price === undefined || !hasBegun;
+    if (isStale && (markets.get(this.symbol)?.state ?? 'loading') !== 'loading') {
+      const resting = typed.kind === 'iceberg' ? this.best(typed.side) : undefined;
+      this.suggested = { key: situation, price: resting ?? this.touch(typed.side) };
+    }
+  }
+
+  private plan(draft: Draft, instrument: TradedInstrument): Plan {
+    return plan(draft, instrument, this.touch('buy'), marketTime());
+  }
+
+  /** Shows the draft of the present user. Returns false if that user had it before. */
+  private restore(): boolean {
+    const owner = session.state === 'in' && this.symbol !== '' ? session.user : '';
+    if (owner === this.owner) {
+      return false;
+    }
+    this.owner = owner;
+    this.show(owner === '' ? EMPTY : drafts.find(owner, this.symbol, Date.now()));
+    return true;
+  }
+
+  /** A suggested limit stays a suggestion, also if the change repeats it. */
   private change(change: Partial<Draft>): void {
-    this.draft = lastDraft = { ...this.draft, ...change };
+    const next = { ...this.typed, ...change };
+    const { price, ...others } = next.values;
+    const isSuggested = this.typed.values.price === undefined && price === this.draft.values.price;
+    this.keep(isSuggested ? { ...next, values: others } : next);
+  }
+
+  private keep(draft: Draft): void {
+    if (this.owner !== '') {
+      drafts.keep(this.owner, this.symbol, draft, Date.now());
+    }
+    this.show(draft);
+  }
+
+  private show(draft: Draft): void {
+    this.typed = draft;
     this.faults = {};
     this.error = undefined;
     this.draw();
   }
 
-  /** A market order has no price, so it becomes a limit order. */
-  private take({ price, side = this.draft.side, quantity }: PickedPrice): void {
-    const { kind, values } = this.draft;
+  /** A market order has no price, so it becomes a limit order if it gets one. */
+  private take({ price, side = this.typed.side, quantity }: PickedPrice): void {
+    const { kind, values } = this.typed;
     const field = kind === 'stop' || kind === 'trailing' ? 'stopPrice' : 'price';
-    this.change({
+    this.keep({
+      ...this.typed,
       side,
-      kind: kind === 'market' ? 'limit' : kind,
-      values: { ...values, [field]: price, ...(quantity && { quantity }) },
+      kind: kind === 'market' && price !== undefined ? 'limit' : kind,
+      values: {
+        ...values,
+        ...(price && { [field]: fieldText(price) }),
+        ...(quantity && { quantity: fieldText(quantity) }),
+      },
       ...(quantity && { size: 'quantity' }),
     });
   }
@@ -130,12 +204,47 @@ class Ticket {
     return market && level && decimalText(level[0], market.scale.price);
   }
 
+  /** The price at which an order would trade now, or else the last one. */
+  private touch(side: Side): string | undefined {
+    return this.best(side === 'buy' ? 'sell' : 'buy') ?? marketPrice(this.symbol) ?? this.best(side);
+  }
+
+  /** Runs the command of a key, or says why it cannot. */
+  private async pressed(key: keyof typeof ORDER_KEYS, run: () => unknown): Promise<void> {
+    const { symbol } = this;
+    const { epoch } = trading.bourse.session;
+    const isLoading = (): boolean =>
+      account.state === 'loading' ||
+      (account.state === 'live' && (markets.get(symbol)?.state ?? 'loading') === 'loading');
+    for (const end = performance.now() + KEY_WAITS; symbol !== '' && isLoading() && performance.now() < end;) {
+      await new Promise((resume) => setTimeout(resume, 25));
+    }
+    if (this.instrument === undefined && account.state === 'live') {
+      await account.findInstrument(symbol).catch(console.warn);
+    }
+    const hasChanged = symbol !== this.symbol || epoch !== trading.bourse.session.epoch;
+    // Some members of a firm may cancel and not trade.
+    const obstacle = this.obstacle(key !== 'Shift+X');
+    const reason = hasChanged
+      ? 'The instrument or the account has changed.'
+      : this.isSending
+        ? 'The last order is still on its way.'
+        : obstacle;
+    if (reason === undefined) {
+      run();
+    } else {
+      toast(`${key} did nothing. ${reason}`, 'warning', 'key');
+    }
+  }
+
   /** An order with the size of the draft, and none of its options but the short sale. */
   private quickOrder(side: Side, kind: 'market' | 'limit'): void {
-    const { values } = this.draft;
-    const size = has('amount', this.draft) ? 'amount' : 'quantity';
+    const { draft } = this;
+    const size = sizeOf(draft);
     const price = this.best(side) ?? '';
-    if (kind === 'limit' && price === '') {
+    if (size === 'risk') {
+      this.showFaults({}, 'A key sends no stop loss, so it needs a size in shares or money.');
+    } else if (kind === 'limit' && price === '') {
       this.showFaults({}, `The book has no ${side === 'buy' ? 'bid' : 'ask'}.`);
     } else {
       this.submit({
@@ -143,8 +252,8 @@ class Ticket {
         side,
         kind,
         size,
-        sellShort: this.draft.sellShort && this.draft.side === 'sell',
-        values: { [size]: values[size], price },
+        sellShort: draft.sellShort && has('sellShort', draft),
+        values: { [size]: draft.values[size], price: fieldText(price) },
       });
     }
   }
@@ -158,9 +267,10 @@ class Ticket {
       field in FIELDS && has(field as Field, this.draft)
         ? this.showFaults({ [field]: message })
         : this.showFaults({}, message);
-    this.showFaults(check(draft, instrument, marketTime()));
-    if (Object.keys(this.faults).length === 0) {
-      void this.send(() => orders.place(orderOf(draft, instrument.symbol), { failed }));
+    const { faults, order } = this.plan(draft, instrument);
+    this.showFaults(faults);
+    if (order !== undefined) {
+      void this.send(() => orders.place(order, { failed }));
     }
   }
 
@@ -184,15 +294,20 @@ class Ticket {
     wrong?.focus();
   }
 
+  /** Exits at a distance from the market move with it, so an estimate belongs to a draft and not to an order. */
+  private get estimateKey(): string {
+    return JSON.stringify([this.owner, this.symbol, this.draft]);
+  }
+
   private async runDry(): Promise<void> {
-    const { order, estimate } = this;
-    const asked = { order: JSON.stringify(order), time: performance.now() };
-    const isFresh =
-      estimate !== undefined && estimate.order === asked.order && asked.time - estimate.time < ESTIMATE_AGAIN;
-    if (order !== undefined && account.state === 'live' && !isFresh) {
+    const { instrument, estimate, estimateKey: key } = this;
+    const time = performance.now();
+    const isFresh = estimate?.key === key && time - estimate.time < ESTIMATE_AGAIN;
+    const order = instrument && !isFresh ? this.plan(this.draft, instrument).order : undefined;
+    if (order !== undefined && order.algorithm === undefined && account.state === 'live') {
       this.estimate = await orders.dryRun(order).then(
-        (run) => ({ ...asked, run }),
-        (error: unknown) => ({ ...asked, rejection: messageOf(error) }),
+        (run) => ({ key, order, time, run }),
+        (error: unknown) => ({ key, order, time, rejection: messageOf(error) }),
       );
       this.draw();
     }
@@ -204,50 +319,97 @@ class Ticket {
   }
 
   private content(): TemplateResult {
-    const { instrument, draft, faults } = this;
+    const { instrument, faults, error } = this;
     if (instrument === undefined || !account.canTrade) {
-      return html`<div class="account-notice">${this.obstacle()}</div>`;
+      const isUnverified = account.hasTradingRole && account.details?.verification !== 'verified';
+      return html`<div class="account-notice">
+        <p>${this.obstacle()}</p>
+        ${isUnverified ? registrationButton('Show verification') : nothing}
+      </div>`;
     }
-    const asset = draft.side === 'buy' ? instrument.quote : instrument.base;
-    const available = { asset, amount: account.balance(asset)?.available ?? '0' };
+    this.suggest();
+    const { draft } = this;
+    const { order, derived } = this.plan(draft, instrument);
+    const fields = ticketFields({
+      draft,
+      faults,
+      derived,
+      instrument,
+      available: this.available(instrument),
+      maySellShort: maySellShort(account.details, instrument.quote),
+      maySimulate: configuration.value.simulated === true,
+      change: (change) => this.change(change),
+      enter: (field, text) => this.keep({ ...this.typed, values: { ...this.typed.values, [field]: text } }),
+    });
     const submit = (event: Event): void => {
       event.preventDefault();
       this.submit(this.draft);
     };
-    return html`<form class="ticket" data-side=${draft.side} autocomplete="off" novalidate @submit=${submit}>
+    // The second click of a double click must not send a second order.
+    const clicked = (event: MouseEvent): unknown => event.detail > 1 && event.preventDefault();
+    const side = sideOf({ side: draft.side, sellShort: draft.sellShort && has('sellShort', draft) });
+    const { asksFirst } = orders;
+    return html`<form
+      class="ticket"
+      data-side=${draft.side}
+      autocomplete="off"
+      novalidate
+      @submit=${submit}
+      @keydown=${ignoreRepeats}
+    >
       <div class="scroll stack padded">
         <div class="ticket-quotes">
           ${this.quote('Bid', this.best('buy'))}${this.quote('Last', marketPrice(this.symbol))}${this.quote('Ask', this.best('sell'))}
         </div>
-        ${ticketFields({ draft, faults, instrument, available, maySellShort: maySellShort(account.details, instrument.quote), change: (change) => this.change(change) })}
+        ${fields}
+        <div class="ticket-outlook stack" data-testid="outlook">
+          ${reduceOnlyWarning(account.details)}${order && this.outlook(order, instrument)}
+        </div>
       </div>
       <div class="ticket-send stack padded">
-        ${reduceOnlyWarning(account.details)} ${this.outlook(instrument)} ${this.position()}
-        <label
-          ><input
-            type="checkbox"
-            .checked=${orders.asksFirst.value}
-            @change=${() => orders.asksFirst.set(!orders.asksFirst.value)}
-          />Ask before sending</label
-        >
-        <button class="button ${draft.side}" data-testid="review" aria-disabled=${this.isSending}>
-          Review: ${draft.side}${draft.sellShort && has('sellShort', draft) ? ' short' : ''} ${instrument.symbol}
-        </button>
+        ${error === undefined ? this.position() : html`<p class="error" role="alert">${error}</p>`}
+        <div class="ticket-action">
+          <button class="button ${draft.side}" data-testid="review" aria-disabled=${this.isSending} @click=${clicked}>
+            ${side} ${order?.quantity && formatDecimal(String(order.quantity))} ${instrument.symbol}
+          </button>
+          <label class=${asksFirst.value ? 'quiet' : 'warn'} title="Ask before an order is sent, in all panels"
+            ><input
+              type="checkbox"
+              .checked=${live(asksFirst.value)}
+              @change=${() => asksFirst.set(!asksFirst.value)}
+            />Ask first</label
+          >
+        </div>
       </div>
     </form>`;
   }
 
-  private obstacle(): unknown {
-    if (account.canTrade) {
-      return this.symbol === '' ? 'Select an instrument.' : `${this.symbol} is not traded on the exchange.`;
+  /** What the percentages are parts of. */
+  private available({ base, quote }: Instrument): string {
+    if (has('risk', this.typed)) {
+      return account.totals.find(({ asset }) => asset === quote)?.equity ?? '0';
+    }
+    return account.balance(this.typed.side === 'buy' ? quote : base)?.available ?? '0';
+  }
+
+  /** Why no order can be sent. */
+  private obstacle(trades = true): string | undefined {
+    if (account.state === 'out' || account.state === 'no-account') {
+      return session.role === 'trader' ? 'Open an account first.' : 'Sign in as a trader first.';
+    }
+    if (account.state === 'loading') {
+      return 'Your account is still loading.';
+    }
+    if (account.canTrade || !trades) {
+      const unknown = this.symbol === '' ? 'Select an instrument.' : `${this.symbol} is not traded on the exchange.`;
+      return this.instrument === undefined ? unknown : undefined;
     }
     if (!account.hasTradingRole) {
       return `The role ${account.firm?.role} cannot trade.`;
     }
     return account.details?.killed
       ? 'An operator has blocked this account.'
-      : html`<p>You can trade when your account is verified. It is ${account.details?.verification}.</p>
-          ${registrationButton('Show verification')}`;
+      : `You can trade when your account is verified. It is ${account.details?.verification}.`;
   }
 
   private quote(label: string, price: string | undefined): TemplateResult {
@@ -262,18 +424,16 @@ class Ticket {
     </button>`;
   }
 
-  /** Cost, risk and warnings. A dry run is shown only with the order that it was made for. */
-  private outlook(instrument: Instrument): unknown {
-    const { order, estimate, error } = this;
-    if (error !== undefined) {
-      return html`<p class="error" role="alert">${error}</p>`;
-    }
-    if (order === undefined || Object.keys(this.faults).length > 0) {
+  /** Warnings, cost and risk. They stand below the fields, so that they never move one. */
+  private outlook(current: EnteredOrder, instrument: Instrument): unknown {
+    if (Object.keys(this.faults).length > 0 || this.error !== undefined) {
       return nothing;
     }
-    const { run, rejection } = estimate?.order === JSON.stringify(order) ? estimate : {};
-    const warnings = warningsOf(order, marketPrice(order.symbol), run);
-    return review(run ? factsOf(order, instrument, run) : [], rejection ? [...warnings, rejection] : warnings);
+    const { order = current, run, rejection } = this.estimate?.key === this.estimateKey ? this.estimate : {};
+    const last = marketPrice(order.symbol);
+    const warnings = warningsOf(order, last, run);
+    const facts = run ? factsOf(order, instrument, run) : algorithmFacts(order, instrument, last);
+    return review(facts, rejection ? [...warnings, rejection] : warnings);
   }
 
   private position(): unknown {
@@ -285,9 +445,8 @@ class Ticket {
     const { quantity, averagePrice, unrealisedProfit } = position;
     return html`<div class="ticket-position">
       <span class="number gap"
-        ><span class="quiet">${quantity.startsWith('-') ? 'Short' : 'Own'}</span>
-        ${formatDecimal(quantity.replace('-', ''))}${averagePrice && ` at ${formatAverage(averagePrice)}`} ·
-        ${profit(unrealisedProfit)}</span
+        ><span class="quiet">${quantity.startsWith('-') ? 'Short' : 'Long'}</span>
+        ${formatDecimal(quantity.replace('-', ''))}${averagePrice && ` at ${formatAverage(averagePrice)}`}<br />${profit(unrealisedProfit)}</span
       >
       <button type="button" class="button" title="Shift+C" @click=${() => this.send(() => orders.close(symbol))}>
         Close
@@ -302,5 +461,12 @@ class Ticket {
         Reverse
       </button>
     </div>`;
+  }
+}
+
+/** A held `Enter` must not send one order after the other. */
+function ignoreRepeats(event: KeyboardEvent): void {
+  if (event.repeat && event.key === 'Enter') {
+    event.preventDefault();
   }
 }

@@ -159,7 +159,8 @@ export class OpenPanel implements Panel {
     group.revealed.on((span) => void this.mounting?.then(() => this.revealed.emit(span)), until);
   }
 
-  private mounted(): Promise<void> {
+  /** Resolves when the code of the panel has added its keys, or has failed to load. */
+  mounted(): Promise<void> {
     return (this.mounting ??= this.mount());
   }
 

@@ -14,12 +14,14 @@ export interface PanelType {
   readonly needsServers?: boolean;
   /** A key that opens and focuses the panel. */
   readonly key?: string;
+  /** Keys of the panel, with their texts, that open it or bring it forward before they run. */
+  readonly globalKeys?: Readonly<Record<string, string>>;
   load(): Promise<{ mount(panel: Panel): void }>;
 }
 
-/** A price that the user clicked, as a decimal text. */
+/** A price that the user clicked, as a decimal text, or only a side. */
 export interface PickedPrice {
-  readonly price: string;
+  readonly price?: string;
   readonly side?: 'buy' | 'sell';
   readonly quantity?: string;
 }

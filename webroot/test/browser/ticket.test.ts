@@ -1,6 +1,17 @@
 import { describe, it } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
-import { clipped, expect, NARROW, newStock, newTrader, open, violations } from './harness/index.ts';
+import {
+  clipped,
+  expect,
+  expectSound,
+  LAPTOP,
+  NARROW,
+  newStock,
+  newTrader,
+  open,
+  signIn,
+  violations,
+} from './harness/index.ts';
 import { operate } from './harness/system.ts';
 
 const TICKET = '[data-panel=ticket]';
@@ -22,7 +33,9 @@ function control(page: Page, name: string): Locator {
 
 async function enter(page: Page, values: Readonly<Record<string, string>>): Promise<void> {
   for (const [name, value] of Object.entries(values)) {
-    await control(page, name)[['kind', 'timeInForce', 'size'].includes(name) ? 'selectOption' : 'fill'](value);
+    await control(page, name)[['kind', 'timeInForce', 'size', 'exitUnit'].includes(name) ? 'selectOption' : 'fill'](
+      value,
+    );
   }
 }
 
@@ -46,9 +59,9 @@ describe('the ticket', () => {
     await enter(page, { kind: 'limit' });
     await expect(control(page, 'timeInForce')).toHaveValue('gtc');
 
-    await enter(page, { quantity: 'abc' });
+    await enter(page, { price: '', quantity: 'abc' });
     await page.keyboard.press('Enter');
-    await expect(ticket.getByRole('alert')).toHaveText(['Enter a number', 'Required']);
+    await expect(ticket.getByRole('alert')).toHaveText(['Quantity: Enter a number', 'Limit: Required']);
     await enter(page, { quantity: '1', price: '200' });
     await expect(ticket).toContainText('The limit is 100.0 % above the market price of 100.00.');
 
@@ -77,7 +90,7 @@ describe('the ticket', () => {
     await page.evaluate((symbol) => (location.hash = symbol), listedLater.symbol);
     await expect(page.getByTestId('review')).toContainText(listedLater.symbol);
     await expect(control(page, 'quantity')).toHaveValue('99');
-    await expect(control(page, 'price')).toHaveValue('');
+    await expect(control(page, 'price')).toHaveValue('100.00');
   });
 
   it('shows cost and risk, places contingent orders, and trades by hotkeys', async () => {
@@ -142,5 +155,119 @@ describe('the ticket', () => {
     await expect
       .poll(() => user.api.orders({ status: 'all' }))
       .toMatchObject([{ status: 'new' }, { cancelReason: 'disconnected' }]);
+  });
+
+  it('sizes by risk with exits in ticks, in sight on a laptop, and announces each fill once', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    await Promise.all([stock.bid('98.00', 500), stock.offer('100.00', 49), stock.offer('100.50', 500)]);
+    const { page } = await open({ path: `#${stock.symbol}`, user, viewport: LAPTOP });
+    const told = page.getByRole('region', { name: 'Notifications' }).getByTestId('toast');
+    await expect(control(page, 'price'), 'the first limit is the ask').toHaveValue('100.00');
+
+    await enter(page, { size: 'risk', risk: '50', exitUnit: 'ticks', takeProfitPrice: '300', stopLossPrice: '100' });
+    await expect(page.getByTestId('derived')).toHaveText('50 shares · target 103.00 · stop 99.00');
+    await expect(page.getByTestId('outlook')).toContainText(/at stop loss\s*−50.00 USD/);
+    for (const name of ['kind', 'risk', 'price', 'takeProfitPrice', 'stopLossPrice']) {
+      await expect(control(page, name)).toBeInViewport({ ratio: 1 });
+    }
+    await expect(page.getByTestId('review')).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('Enter');
+    await page.getByLabel('Do not ask again').press('Space');
+    await expectSound(page, 'dialog');
+    await confirm(page, 'Buy 50');
+    await expect(told).toHaveText([
+      /sent at once/,
+      `Bought 49 ${stock.symbol} at 100.00. Still open: 1 of 50. Position: long 49.`,
+    ]);
+    await expect(page.locator('[data-panel=orders]')).toContainText('Take profit / stop loss');
+
+    await stock.seller.api.sell(stock.symbol, 2);
+    await expect(told.last()).toContainText(
+      `Stop loss: sold 50 ${stock.symbol} at 98.00. Loss 100.00 USD. Position closed.`,
+    );
+
+    await stock.trade('100.00', 1);
+    await enter(page, { size: 'quantity', quantity: '10', price: '100,50', exitUnit: 'money', takeProfitPrice: '20' });
+    await page.keyboard.press('Enter');
+    await expect(told.last(), 'nothing asks').toContainText('Bought 10');
+    await stock.bid('102.50', 500);
+    await expect(told.last()).toContainText(/Take profit: sold 10 .* at 102.50. Profit 20.00 USD/);
+    await enter(page, { exitUnit: 'percent', stopLossPrice: '1', price: '120' });
+    await expect(page.getByTestId('derived')).toHaveText('stop 118.80');
+    await page.getByLabel('Bracket').uncheck();
+    await page.getByTestId('review').press('Enter');
+    await expect(page.getByRole('dialog'), 'a warning still asks').toContainText('above the market price');
+    await page.keyboard.press('Escape');
+
+    await expect.poll(() => user.api.preferences.get('confirmations')).toMatchObject({ value: false });
+    await page.getByLabel('Ask first').press('Space');
+    await expect.poll(() => user.api.preferences.get('confirmations')).toMatchObject({ value: true });
+  });
+
+  it('comes forward for a key, and keeps a draft for its user only', async () => {
+    const [stock, user, other] = await Promise.all([newStock(), newTrader(), newTrader()]);
+    await stock.bid('99.00', 5);
+    const { page } = await open({ path: `?panels=book#${stock.symbol}`, device: { locale: 'de-DE', hasTouch: true } });
+    await expect(page.locator('[data-panel=book]')).toContainText('99,00');
+    await page.keyboard.press('Shift+B');
+    await expect(page.getByTestId('toast')).toHaveText('Shift+B did nothing. Sign in as a trader first.');
+
+    await signIn(page, user);
+    await enter(page, { quantity: '7', price: '99,50' });
+    await page.getByLabel('Bracket').check();
+    await expectSound(page, TICKET);
+    await operate('DELETE', `/v1/users/${user.name}/sessions`);
+    await signIn(page, other);
+    await expect(control(page, 'quantity')).toHaveValue('');
+    await operate('DELETE', `/v1/users/${other.name}/sessions`);
+    await signIn(page, user);
+    await expect(control(page, 'price')).toHaveValue('99,50');
+
+    await page.reload();
+    await expect(page.getByTestId('equity')).toBeAttached();
+    await page.keyboard.press('Shift+D');
+    await confirm(page, /Buy 7 .* at 99,00/);
+    await expect(control(page, 'price')).toHaveValue('99,50');
+    await page.getByRole('tab', { name: 'Order book' }).click();
+    await page.keyboard.press('Shift+X');
+    await confirm(page, 'Cancel all open orders');
+    await control(page, 'quantity').press('Shift+C');
+    await expect(page.getByTestId('toast').last()).toHaveText(`You have no position in ${stock.symbol}.`);
+  });
+
+  it('starts algorithms, which the orders show, change, pause and cancel', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    await stock.offer('100.00', 500);
+    const { page } = await open({ path: `?panels=orders,ticket#${stock.symbol}`, user });
+    const orders = page.locator('[data-panel=orders]');
+    const rows = orders.locator('tbody tr:not(.gone)');
+    await send(
+      page,
+      { kind: 'twap', quantity: '60', durationSeconds: '60', intervalSeconds: '600' },
+      'as TWAP, over 60 min',
+    );
+    await expect(page.getByTestId('toast').last()).toContainText('TWAP: bought 10');
+    await expect(rows.getByRole('progressbar')).toHaveAttribute('value', '10');
+    await expectSound(page, '[data-panel]');
+
+    await orders.getByLabel('Pause TWAP').press('Enter');
+    await expect(rows).toContainText('Paused');
+    await orders.getByLabel('Change TWAP').press('Enter');
+    await page.getByRole('dialog').getByLabel('Quantity').fill('90');
+    await page.keyboard.press('Enter');
+    await expect(rows.getByRole('progressbar')).toHaveAttribute('max', '90');
+    await orders.getByLabel('Cancel TWAP').press('Enter');
+    await expect(page.getByTestId('toast').last()).toContainText('was cancelled. It has bought 10 at 100');
+
+    await enter(page, { kind: 'sweep' });
+    await page.getByLabel('Only simulate').press('Space');
+    await send(page, {}, 'simulated');
+    await expect(page.getByTestId('toast').last()).toContainText(/simulated Best venue order .* is complete/);
+
+    await send(page, { kind: 'iceberg', price: '99', displayQuantity: '5' }, 'shows 5');
+    await expect(rows).toHaveText([/Iceberg/]);
+    await page.keyboard.press('Shift+X');
+    await confirm(page, 'Cancel all open orders');
+    await expect(orders).toContainText('No open orders.');
   });
 });

@@ -21,6 +21,7 @@ function entry(answer: (bourse: Bourse) => boolean, reply: object = { status: 'n
     findInstrument: async () => ({ quote: 'USD' }),
     position: () => ({ quantity: '10' }),
     ordersOf: () => [{}],
+    algorithms: { of: () => [] },
   };
   const orders = new OrderEntry(bourse, account as unknown as AccountStore, {
     ask: async ({ title }) => {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { faultOf } from '../../src/account/entered-number.ts';
+import { Value } from '../../src/kit/value.ts';
 import {
   check,
   EMPTY,
@@ -10,7 +11,10 @@ import {
   sized,
   timeInForce,
   type Draft,
+  withSize,
 } from '../../src/ticket/draft.ts';
+import { KeptDrafts, type KeptDraft } from '../../src/ticket/kept-drafts.ts';
+import { plan } from '../../src/ticket/plan.ts';
 
 const AERO = { symbol: 'AERO01', base: 'AERO01', quote: 'USD', tickSize: '0.05', lotSize: '0.1', takerFeeBps: 10 };
 const NOW = Date.UTC(2026, 10, 22);
@@ -114,19 +118,19 @@ describe('the order ticket', () => {
     });
     assert.deepEqual(faults({}, { times: { limit: 'gtd' } }), { expireTime: 'Required' });
     assert.deepEqual(faults({ expireTime: '2026-11-21T16:00' }, { times: { limit: 'gtd' } }), {
-      expireTime: 'Must be in the future',
+      expireTime: 'Must be after 11/22/2026 00:00',
     });
   });
 
   it('finds fields that contradict each other', () => {
-    assert.deepEqual(faults({ displayQuantity: '10.1' }), { displayQuantity: 'Must not be more than the quantity' });
+    assert.deepEqual(faults({ displayQuantity: '10.1' }), { displayQuantity: 'Must not be more than the quantity 10' });
     assert.deepEqual(faults({ stopPrice: '26' }, { kind: 'oco', side: 'sell' }), {
-      stopPrice: 'Must be below the limit',
+      stopPrice: 'Must be below the take profit 25.10',
     });
     assert.deepEqual(faults({}, { bracket: true }), { stopLossPrice: 'Required' });
     assert.deepEqual(faults({ takeProfitPrice: '20', stopLossPrice: '30' }, { bracket: true }), {
-      takeProfitPrice: 'Must be above the limit',
-      stopLossPrice: 'Must be below the limit',
+      takeProfitPrice: 'Must be above the limit 25.10',
+      stopLossPrice: 'Must be below the limit 25.10',
     });
   });
 
@@ -135,6 +139,112 @@ describe('the order ticket', () => {
     assert.equal(sized(draft({}, { side: 'sell' }), AERO, '7.5', 50).values.quantity, '3.7');
     const market = sized(draft({}, { kind: 'market' }), AERO, '1000.03', 25);
     assert.deepEqual([market.size, market.values.amount], ['amount', '250.00']);
+  });
+});
+
+describe('the exits of a bracket', () => {
+  const exits = (
+    exitUnit: Draft['exitUnit'],
+    gain: string,
+    loss: string,
+    values = {},
+    of = {},
+    instrument: object = AERO,
+  ) =>
+    plan(
+      draft({ takeProfitPrice: gain, stopLossPrice: loss, ...values }, { bracket: true, exitUnit, ...of }),
+      { ...AERO, ...instrument },
+      '30.00',
+      NOW,
+    );
+  const prices = (...of: Parameters<typeof exits>): unknown[] => {
+    const { order } = exits(...of);
+    return [order?.takeProfitPrice, order?.stopLossPrice];
+  };
+
+  it('count ticks from the limit, or from the market', () => {
+    assert.deepEqual(prices('ticks', '10', '4'), ['25.60', '24.90']);
+    assert.deepEqual(prices('ticks', '10', '4', {}, { kind: 'market' }), ['30.50', '29.80']);
+  });
+
+  it('count ticks across the rows of a tick table', () => {
+    const tickTable = [
+      { from: '0', tickSize: '0.01' },
+      { from: '25', tickSize: '0.05' },
+    ];
+    assert.deepEqual(prices('ticks', '1', '5', {}, {}, { tickSize: '0.01', tickTable }), ['25.15', '24.97']);
+  });
+
+  it('round a percentage so that the profit is no smaller and the loss no larger', () => {
+    assert.deepEqual(prices('percent', '1', '1,5'), ['25.40', '24.75']);
+  });
+
+  it('include both fees in an amount of money', () => {
+    // The purchase costs 251.251. Ten shares bring 301.698 at 30.20, and 231.2685 at 23.15.
+    assert.deepEqual(prices('money', '50', '20'), ['30.20', '23.15']);
+  });
+
+  it('say why a distance gives no price', () => {
+    assert.deepEqual(exits('percent', '', '100').faults, {
+      stopLossPrice: 'Too far below 25.10: the price would not be above 0',
+    });
+    assert.match(exits('money', '', '0.50').faults.stopLossPrice ?? '', /^Too small/);
+  });
+
+  it('give the largest size that loses no more than the risk', () => {
+    const risked = (risk: string, instrument = {}) =>
+      exits('price', '', '24.10', { risk }, { size: 'risk', bracket: false }, instrument);
+    // A share loses 1.00, and 0.0492 in fees.
+    assert.deepEqual(risked('100').order, {
+      ...BUY,
+      orderType: 'limit',
+      timeInForce: 'gtc',
+      quantity: '95.3',
+      price: '25.10',
+      stopLossPrice: '24.10',
+    });
+    assert.equal(risked('100', { minimumFee: '5' }).order?.quantity, '90.0');
+    assert.match(risked('0.05').faults.risk ?? '', /^Too small/);
+  });
+
+  it('are required for a size from the risk, and cannot be money then', () => {
+    const risky = withSize(draft({ risk: '9', stopLossPrice: '20' }, { exitUnit: 'money' }), 'risk');
+    assert.deepEqual([risky.exitUnit, plan(risky, AERO, '30', NOW).faults], ['price', { stopLossPrice: 'Required' }]);
+  });
+
+  it('stay for another instrument if they are distances', () => {
+    assert.equal(forNewInstrument(draft({ stopLossPrice: '4' }, { exitUnit: 'ticks' })).values.stopLossPrice, '4');
+  });
+});
+
+describe('an algorithm in the ticket', () => {
+  it('is sent with its own fields only, in the units of the API', () => {
+    const values = { price: '', durationSeconds: '15', participationBps: '2,5', displayQuantity: '1' };
+    assert.deepEqual(order(values, { kind: 'pov', bracket: true, postOnly: true, size: 'amount', withinFirm: true }), {
+      ...BUY,
+      algorithm: 'pov',
+      durationSeconds: 900,
+      participationBps: 250,
+    });
+  });
+
+  it('names what it lacks, and its bounds', () => {
+    assert.deepEqual(faults({ price: '', durationSeconds: '1441' }, { kind: 'iceberg' }), {
+      price: 'Required',
+      displayQuantity: 'Required',
+      durationSeconds: 'Must be at most 1,440',
+    });
+  });
+});
+
+describe('a kept draft', () => {
+  it('goes to its user only, and has prices only for its instrument and its day', () => {
+    const drafts = new KeptDrafts(new Value<readonly KeptDraft[]>([]));
+    drafts.keep('ann', 'ACME', draft(), NOW);
+    assert.deepEqual(drafts.find('ann', 'ACME', NOW), draft());
+    assert.deepEqual(drafts.find('bob', 'ACME', NOW), EMPTY);
+    assert.deepEqual(drafts.find('ann', 'BANK', NOW).values, { quantity: '10' });
+    assert.deepEqual(drafts.find('ann', 'ACME', NOW + 86_400_000).values, { quantity: '10' });
   });
 });
 

@@ -1,0 +1,96 @@
+import { pathOf, type Bourse, type Schema, type Side } from '../../../clients/typescript/src/bourse.ts';
+import { Emitter } from '../kit/value.ts';
+
+/** An order that an algorithm executes in slices. */
+export type ParentOrder = Schema<'ParentOrder'>;
+export type Algorithm = ParentOrder['algorithm'];
+
+const PAGE = 1_000;
+
+/** The id of the parent order whose slice an order is. The gateway writes it into the `clientOrderId`. */
+export function parentOf({ clientOrderId }: { readonly clientOrderId?: string }): string | undefined {
+  return /^r(\d+)\.\d+\.[0-9a-z]+$/.exec(clientOrderId ?? '')?.[1];
+}
+
+export function isOpen({ status }: ParentOrder): boolean {
+  return status === 'running' || status === 'paused';
+}
+
+/** The open parent orders of the account. No event reports their progress, so they are loaded again while any is open. */
+export class Algorithms {
+  /** An order that has ended or paused without a command of this page. */
+  readonly stopped = new Emitter<ParentOrder>();
+
+  private orders = new Map<string, ParentOrder>();
+  /** Counts commands and users, so that a list from before them is dropped. */
+  private version = 0;
+  private isWanted = false;
+  private isLoading = false;
+
+  constructor(
+    private readonly bourse: Bourse,
+    private readonly changed: () => void,
+  ) {}
+
+  /** Oldest first. */
+  get open(): readonly ParentOrder[] {
+    return [...this.orders.values()];
+  }
+
+  get(id: string | undefined): ParentOrder | undefined {
+    return this.orders.get(id ?? '');
+  }
+
+  /** Those of one instrument or of all, on one side or both. */
+  of(symbol: string | undefined, side?: Side): readonly ParentOrder[] {
+    return this.open.filter(
+      (order) => order.symbol === (symbol ?? order.symbol) && order.side === (side ?? order.side),
+    );
+  }
+
+  clear(): void {
+    this.version++;
+    this.orders.clear();
+  }
+
+  /** Takes the answer to a command. */
+  take(order: ParentOrder): void {
+    this.version++;
+    if (isOpen(order)) {
+      this.orders.set(order.id, order);
+    } else {
+      this.orders.delete(order.id);
+    }
+    this.changed();
+  }
+
+  /** There may be orders that are not known yet. The next refresh looks for them. */
+  expect(): void {
+    this.isWanted = true;
+  }
+
+  /** Never fails, because the account is of use without its algorithms. */
+  async refresh(): Promise<void> {
+    if (!this.isLoading && (this.isWanted || this.orders.size > 0)) {
+      this.isLoading = true;
+      await this.load().catch((error: unknown) => console.warn('algorithms:', error));
+      this.isLoading = false;
+    }
+  }
+
+  private async load(): Promise<void> {
+    const { bourse, version } = this;
+    const query = { status: 'open', account: bourse.firm.account, limit: PAGE };
+    const { orders } = await bourse.call('GET', pathOf('/v1/routing/orders', query));
+    const open = new Map(orders.map((order) => [order.id, order]));
+    const gone = this.open.filter(({ id }) => !open.has(id));
+    const ended = await Promise.all(gone.map(({ id }) => bourse.call('GET', `/v1/routing/orders/${id}`)));
+    if (version === this.version) {
+      const paused = orders.filter(({ id, status }) => status === 'paused' && this.get(id)?.status === 'running');
+      this.isWanted = false;
+      this.orders = open;
+      [...ended, ...paused].forEach((order) => this.stopped.emit(order));
+      this.changed();
+    }
+  }
+}

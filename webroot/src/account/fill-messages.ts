@@ -1,0 +1,215 @@
+/* Tells the trader about fills: what has traded at which price, its result, and the position after it. */
+import type { AccountEvent, Clock, OpenOrder, Portfolio, Position } from '../../../clients/typescript/src/bourse.ts';
+import { compare, decimal, isZero, minus, plus, text, ZERO, type Decimal } from '../format/decimal.ts';
+import { formatDecimal } from '../format/number.ts';
+import { parentOf } from './algorithms.ts';
+import { describeTrades, orderName, reasonText } from './order-text.ts';
+
+/** Fills within this time are one message, in milliseconds. */
+const GATHER = 150;
+/** The least time between two rounds of messages. */
+const PAUSE = 1_000;
+/** A message waits no longer than this for the positions. */
+const PATIENCE = 2_000;
+/** A round with more instruments, or an instrument with more kinds of orders, is summed up. */
+const MOST_PARTS = 3;
+const MOST_PORTFOLIOS = 16;
+
+type Executed = AccountEvent & { readonly event: 'executed' };
+
+interface Fill {
+  readonly event: Executed;
+  /** The order as it was before. */
+  readonly order: OpenOrder | undefined;
+  /** The newest positions that do not include this fill. */
+  readonly before: Portfolio | undefined;
+  /** Why the rest of the order was cancelled. */
+  reason?: string;
+}
+
+export interface FillSurroundings {
+  /** Loads the positions. It returns undefined if that fails. */
+  load(): Promise<Portfolio | undefined>;
+  /** The name of the algorithm of a parent order. */
+  algorithm(id: string): string | undefined;
+  /** A message replaces an earlier one with the same subject. */
+  notify(text: string, tone: 'success' | 'warning', subject: string): void;
+}
+
+/**
+ * Announces the fills of an account, in one message for each instrument. Only the gateway knows which shares a sale has
+ * taken, so the result is the difference of its realised profit before and after the fills.
+ */
+export class FillMessages {
+  private fills: Fill[] = [];
+  /** The last portfolios that differ in their trades, oldest first. An answer can arrive before the fill that it includes. */
+  private portfolios: readonly Portfolio[] = [];
+  /** The portfolio of the last round. */
+  private announced: Portfolio | undefined;
+  private isPlanned = false;
+  private lastRound = -Infinity;
+
+  constructor(
+    private readonly page: FillSurroundings,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Takes note of the positions. Without them, the account has changed, and all is forgotten. */
+  see(portfolio: Portfolio | undefined): void {
+    const last = this.portfolios.at(-1);
+    if (portfolio === undefined) {
+      [this.fills, this.portfolios, this.announced] = [[], [], undefined];
+    } else if (portfolio !== last) {
+      const kept = last && tradesOf(last) === tradesOf(portfolio) ? this.portfolios.slice(0, -1) : this.portfolios;
+      this.portfolios = [...kept, portfolio].slice(-MOST_PORTFOLIOS);
+    }
+  }
+
+  /** Returns whether the event will be part of a message. */
+  take(event: AccountEvent, order: OpenOrder | undefined): boolean {
+    if (event.event === 'executed') {
+      this.fills.push({ event, order, before: this.portfolios.findLast(({ sequence }) => sequence < event.sequence) });
+      this.plan();
+      return true;
+    }
+    const last = this.fills.findLast((fill) => fill.event.orderId === event.orderId);
+    if (event.event === 'cancelled' && last !== undefined) {
+      last.reason = event.reason;
+      return true;
+    }
+    return false;
+  }
+
+  private plan(): void {
+    if (!this.isPlanned && this.fills.length > 0) {
+      this.isPlanned = true;
+      this.clock.after(Math.max(GATHER, this.lastRound + PAUSE - this.clock.now()), async () => {
+        const patience = new Promise<undefined>((resolve) => this.clock.after(PATIENCE, () => resolve(undefined)));
+        const after = await Promise.race([this.page.load(), patience]);
+        // The events that the answer includes can still be on their way.
+        this.clock.after(GATHER, () => this.announce(after));
+      });
+    }
+  }
+
+  private announce(after: Portfolio | undefined): void {
+    const included = this.fills.filter(({ event }) => event.sequence <= (after?.sequence ?? 0));
+    const round = included.length > 0 ? included : this.fills;
+    const { announced } = this;
+    this.fills = this.fills.slice(round.length);
+    this.announced = included.length > 0 ? after : undefined;
+    this.lastRound = this.clock.now();
+    this.isPlanned = false;
+    this.plan();
+
+    const bySymbol = grouped(round, ({ event }) => event.symbol);
+    if (bySymbol.length > MOST_PARTS) {
+      const count = formatDecimal(String(round.length));
+      this.page.notify(
+        `${count} fills in ${bySymbol.length} instruments. The panel Fills has them.`,
+        'success',
+        'fills',
+      );
+      return;
+    }
+    for (const fills of bySymbol) {
+      const { event, before } = fills[0] as Fill;
+      const start = announced !== undefined && announced.sequence > (before?.sequence ?? -1) ? announced : before;
+      const [from, to] = [start, this.announced].map((each) => each && holdingOf(each, event.symbol));
+      const orders = new Set(fills.map((fill) => parentOf(fill.event) ?? fill.event.orderId));
+      const tone = fills.some(({ reason }) => reason !== undefined) ? 'warning' : 'success';
+      this.page.notify(
+        [...this.describe(fills, from), ...outcome(fills, from, to)].join(' '),
+        tone,
+        [...orders].join(),
+      );
+    }
+  }
+
+  /** One sentence for each side and kind of order. */
+  private describe(fills: readonly Fill[], from: Holding | undefined): readonly string[] {
+    const roleOf = (fill: Fill): string => this.page.algorithm(parentOf(fill.event) ?? '') ?? role(fill, from);
+    const byRole = grouped(fills, (fill) => fill.event.side + roleOf(fill));
+    const hasRoles = byRole.length <= MOST_PARTS;
+    return (hasRoles ? byRole : grouped(fills, ({ event }) => event.side)).map((part) => {
+      const last = part.at(-1) as Fill;
+      const events = part.map(({ event }) => event);
+      const isOneOrder = events.every(({ orderId }) => orderId === last.event.orderId);
+      const isSlice = parentOf(last.event) !== undefined;
+      return describeTrades(events, hasRoles ? roleOf(last) : '') + (isOneOrder && !isSlice ? rest(last) : '');
+    });
+  }
+}
+
+type Holding = Pick<
+  Position,
+  'quantity' | 'boughtQuantity' | 'soldQuantity' | 'realisedProfit' | 'dividends' | 'asset'
+>;
+const NO_HOLDING: Holding = { quantity: '0', boughtQuantity: '0', soldQuantity: '0', realisedProfit: '0', asset: '' };
+
+function holdingOf({ positions }: Portfolio, symbol: string): Holding {
+  return positions.find((position) => position.symbol === symbol) ?? NO_HOLDING;
+}
+
+function tradesOf({ positions }: Portfolio): string {
+  return positions.map(({ boughtQuantity, soldQuantity }) => `${boughtQuantity} ${soldQuantity}`).join();
+}
+
+function reduces({ event }: Fill, from: Holding | undefined): boolean {
+  return from !== undefined && !isZero(from.quantity) && from.quantity.startsWith('-') === (event.side === 'buy');
+}
+
+/** What the order was for. A plain order has no role. */
+function role(fill: Fill, from: Holding | undefined): string {
+  const { order } = fill;
+  if (order?.orderType === 'oco') {
+    return order.triggered ? 'Stop loss' : 'Take profit';
+  }
+  const name = orderName(order ?? fill.event);
+  if (name === 'Stop' || name === 'Stop limit') {
+    return reduces(fill, from) ? 'Stop loss' : name;
+  }
+  return name === 'Limit' || name === 'Market' ? '' : name;
+}
+
+function rest({ event: { remainingQuantity }, order, reason }: Fill): string {
+  const left = formatDecimal(remainingQuantity) + (order ? ` of ${formatDecimal(order.quantity)}` : '');
+  if (isZero(remainingQuantity)) {
+    return '';
+  }
+  return reason === undefined ? ` Still open: ${left}.` : ` Cancelled: ${left} (${reasonText(reason)}).`;
+}
+
+/** The result is left out unless the two holdings differ by exactly these fills. */
+function outcome(fills: readonly Fill[], from: Holding | undefined, to: Holding | undefined): readonly string[] {
+  if (to === undefined) {
+    return [];
+  }
+  const { quantity, asset } = to;
+  const size = `${quantity.startsWith('-') ? 'short' : 'long'} ${formatDecimal(quantity.replace('-', ''))}`;
+  const position = isZero(quantity) ? 'Position closed.' : `Position: ${size}.`;
+  if (from === undefined) {
+    return [position];
+  }
+  const change = (field: Exclude<keyof Holding, 'asset'>): Decimal =>
+    minus(decimal(to[field] ?? '0'), decimal(from[field] ?? '0'));
+  const traded = fills.reduce((sum, { event }) => plus(sum, decimal(event.quantity)), ZERO);
+  const isExact = compare(plus(change('boughtQuantity'), change('soldQuantity')), traded) === 0;
+  const result = minus(change('realisedProfit'), change('dividends'));
+  if (!isExact || (result.units === 0n && !fills.some((fill) => reduces(fill, from)))) {
+    return [position];
+  }
+  return [
+    `${result.units < 0n ? 'Loss' : 'Profit'} ${formatDecimal(text(result).replace('-', ''))} ${asset}.`,
+    position,
+  ];
+}
+
+function grouped(fills: readonly Fill[], keyOf: (fill: Fill) => string): readonly (readonly Fill[])[] {
+  const groups = new Map<string, Fill[]>();
+  for (const fill of fills) {
+    const key = keyOf(fill);
+    groups.get(key)?.push(fill) ?? groups.set(key, [fill]);
+  }
+  return [...groups.values()];
+}

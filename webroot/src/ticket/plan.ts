@@ -1,0 +1,149 @@
+/* Turns exits in ticks, percent or money into prices, and a risk into a quantity. */
+import { feeRate, highestFee, type TradedInstrument } from '../account/fees.ts';
+import type { EnteredOrder } from '../account/order-text.ts';
+import { abs, compare, decimal, minus, plus, quotient, text, times, ZERO, type Decimal } from '../format/decimal.ts';
+import { fieldText, formatDecimal } from '../format/number.ts';
+import { tickAt } from '../format/tick-sizes.ts';
+import { check, EXITS, has, numberOf, orderOf, type Draft, type Faults } from './draft.ts';
+
+const ONE = decimal('1');
+const HUNDRED = decimal('100');
+
+export interface Plan {
+  readonly faults: Faults;
+  /** What was computed from other input, as decimal texts. */
+  readonly derived: Partial<Record<(typeof EXITS)[number] | 'quantity', string>>;
+  /** It is absent if there are faults. */
+  readonly order?: EnteredOrder;
+}
+
+/**
+ * Checks a draft and makes its order. Distances count from the limit, from the stop price of a stop order, or else from
+ * `market`, which is the price at which a buy would trade now. Money and risk include the fees of both trades.
+ */
+export function plan(draft: Draft, instrument: TradedInstrument, market: string | undefined, now: number): Plan {
+  const faults = check(draft, instrument, now);
+  const valid = (field: keyof Faults): Decimal | undefined => (faults[field] ? undefined : numberOf(field, draft));
+  const own = (draft.kind === 'stop' || draft.kind === 'trailing' ? valid('stopPrice') : undefined) ?? valid('price');
+  const entry = own ?? (has('price', draft) || market === undefined ? undefined : decimal(market));
+  const derived: Plan['derived'] = {};
+  const lot = decimal(instrument.lotSize);
+  const amount = valid('amount');
+  const quantity = valid('quantity') ?? (amount && entry && times(quotient(amount, times(entry, lot)), lot));
+  const unknown = 'Needs a limit, since the market has no price';
+
+  for (const field of draft.exitUnit === 'price' ? [] : EXITS) {
+    const distance = valid(field);
+    const way = field === 'takeProfitPrice' ? 1 : -1;
+    const price = distance && entry && exitAt(draft.exitUnit, distance, way, { instrument, entry, quantity });
+    if (price === undefined) {
+      if (distance !== undefined && Object.keys(faults).length === 0) {
+        faults[field] = entry === undefined ? unknown : 'Needs an amount that buys at least one lot';
+      }
+    } else if (price.units <= 0n) {
+      faults[field] = `Too far below ${shown(entry)}: the price would not be above 0`;
+    } else if (compare(price, entry as Decimal) !== way) {
+      faults[field] = `Too small: after fees, it is less than a tick from ${shown(entry)}`;
+    } else {
+      derived[field] = text(price);
+    }
+  }
+
+  const risk = valid('risk');
+  const stop =
+    draft.exitUnit === 'price' ? valid('stopLossPrice') : derived.stopLossPrice && decimal(derived.stopLossPrice);
+  if (risk && stop && entry) {
+    const exit = valid('stopLossLimitPrice') ?? stop;
+    if (compare(exit, entry) >= 0) {
+      faults.stopLossPrice = `Must be below the entry price ${shown(entry)}`;
+    } else {
+      const lots = lotsAtRisk(risk, times(entry, lot), times(exit, lot), instrument);
+      if (lots > 0n) {
+        derived.quantity = text(times({ units: lots, decimals: 0 }, lot));
+      } else {
+        faults.risk = `Too small: one lot loses ${shown(times(minus(entry, exit), lot))} and its fees`;
+      }
+    }
+  } else if (risk && Object.keys(faults).length === 0) {
+    faults.risk = unknown;
+  }
+  if (Object.keys(faults).length > 0) {
+    return { faults, derived };
+  }
+
+  const computed = Object.entries(derived).map(([field, value]) => [field, fieldText(value)]);
+  const plain: Draft = {
+    ...draft,
+    size: derived.quantity === undefined ? draft.size : 'quantity',
+    bracket: draft.bracket || has('risk', draft),
+    exitUnit: 'price',
+    values: { ...draft.values, ...Object.fromEntries(computed) },
+  };
+  const rest = check(plain, instrument, now);
+  return { faults: rest, derived, ...(Object.keys(rest).length === 0 && { order: orderOf(plain, instrument.symbol) }) };
+}
+
+interface Purchase {
+  readonly instrument: TradedInstrument;
+  readonly entry: Decimal;
+  readonly quantity: Decimal | undefined;
+}
+
+/** A price between two ticks is rounded up, so that the profit is not smaller and the loss not larger than asked for. */
+function exitAt(unit: Draft['exitUnit'], distance: Decimal, way: 1 | -1, purchase: Purchase): Decimal | undefined {
+  const { instrument, entry, quantity } = purchase;
+  const move = way > 0 ? plus : minus;
+  if (unit === 'ticks') {
+    return tickAbove(ticksFrom(entry, quotient(distance, ONE).units, way, instrument), ONE, instrument);
+  }
+  if (unit === 'percent') {
+    return tickAbove(times(entry, move(HUNDRED, distance)), HUNDRED, instrument);
+  }
+  if (quantity === undefined || quantity.units === 0n) {
+    return undefined;
+  }
+  const value = times(entry, quantity);
+  const proceeds = move(plus(value, highestFee(instrument, value, Infinity)), distance);
+  const byRate = tickAbove(proceeds, times(quantity, minus(ONE, feeRate(instrument))), instrument);
+  const byMinimum = tickAbove(plus(proceeds, decimal(instrument.minimumFee ?? '0')), quantity, instrument);
+  return compare(byRate, byMinimum) > 0 ? byRate : byMinimum;
+}
+
+/** The lowest allowed price that is not below `value / by`. */
+function tickAbove(value: Decimal, by: Decimal, instrument: TradedInstrument): Decimal {
+  const above = (tick: Decimal): Decimal => {
+    const price = times(quotient(value, times(by, tick)), tick);
+    return compare(times(price, by), value) < 0 ? plus(price, tick) : price;
+  };
+  const finest = above(decimal(tickAt(instrument, undefined) as string));
+  return above(decimal(tickAt(instrument, finest, -1) as string));
+}
+
+/** Counts ticks across the rows of a tick table. */
+function ticksFrom(price: Decimal, count: bigint, way: 1 | -1, instrument: TradedInstrument): Decimal {
+  const tick = decimal(tickAt(instrument, price, way) as string);
+  const edges = (instrument.tickTable ?? []).map(({ from }) => decimal(from));
+  const edge = edges.filter((from) => compare(from, price) === way).at(way > 0 ? 0 : -1);
+  const room = edge && quotient(abs(minus(edge, price)), tick).units;
+  return edge && room !== undefined && room < count
+    ? ticksFrom(edge, count - room, way, instrument)
+    : plus(price, times({ units: count * BigInt(way), decimals: 0 }, tick));
+}
+
+/** The most lots that lose no more than the risk, if one is bought for `cost` and sold for `proceeds`. */
+function lotsAtRisk(risk: Decimal, cost: Decimal, proceeds: Decimal, instrument: TradedInstrument): bigint {
+  const [loss, rate, least] = [minus(cost, proceeds), feeRate(instrument), decimal(instrument.minimumFee ?? '0')];
+  // The minimum fee applies to no trade, to the sale, or to both.
+  const cases = [
+    [ZERO, plus(cost, proceeds)],
+    [least, cost],
+    [plus(least, least), ZERO],
+  ] as const;
+  return cases
+    .map(([fixed, charged]) => quotient(minus(risk, fixed), plus(loss, times(rate, charged))).units)
+    .reduce((most, lots) => (lots < most ? lots : most));
+}
+
+function shown(value: Decimal | undefined): string {
+  return formatDecimal(text(value ?? ZERO));
+}
