@@ -23,6 +23,7 @@ export function mountAccountBar(slot: HTMLElement): void {
   );
   configuration.watch(draw);
   account.watch(draw);
+  session.watch(draw);
   session.watch(() => session.hasEnded && toast('Your session has ended. Sign in again.', 'warning'));
   session.watch(() => session.state === 'enrolling' && secondFactorWanted.emit());
 }
@@ -45,7 +46,7 @@ function content(): TemplateResult {
           aria-haspopup="menu"
           @click=${showMenu}
         >
-          ${session.user}${icon('down')}
+          ${session.displayName}${icon('down')}
         </button>`;
   }
 }
@@ -80,15 +81,21 @@ function totals(): unknown {
 }
 
 function showMenu(event: Event): void {
-  const signOut = (): Promise<void> =>
-    session
-      .signOut()
-      .catch(() => toast('The server did not confirm the sign-out. Close the browser to be safe.', 'warning'));
   const heading = account.details === undefined ? String(session.role) : `Account ${account.details.account}`;
   openMenu(event, {
     [heading]: [
-      { label: 'Second factor', run: () => secondFactorWanted.emit() },
+      session.isUnnamedDemo
+        ? { label: 'Keep this account…', run: async () => (await import('./demo-dialogs.ts')).openNaming() }
+        : { label: 'Second factor', run: () => secondFactorWanted.emit() },
       { label: 'Sign out', run: signOut },
     ],
   });
+}
+
+async function signOut(): Promise<void> {
+  if (!session.isUnnamedDemo || (await (await import('./demo-dialogs.ts')).confirmSignOut())) {
+    await session
+      .signOut()
+      .catch(() => toast('The server did not confirm the sign-out. Close the browser to be safe.', 'warning'));
+  }
 }

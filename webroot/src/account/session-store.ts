@@ -27,6 +27,14 @@ export class SessionStore extends Store {
     return this.session.user;
   }
 
+  get displayName(): string {
+    return this.session.displayName;
+  }
+
+  get isUnnamedDemo(): boolean {
+    return this.session.isUnnamedDemo;
+  }
+
   get role(): Role | undefined {
     return this.session.role;
   }
@@ -48,6 +56,11 @@ export class SessionStore extends Store {
   async signInAsDemo(): Promise<void> {
     await this.session.signInAsDemo();
     this.enter('in');
+  }
+
+  async nameDemo(name: string, password: string): Promise<void> {
+    await this.session.nameDemo(name, password);
+    this.changed();
   }
 
   /** Takes up a session that another call has put into the cookie. */

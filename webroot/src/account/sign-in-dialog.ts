@@ -80,7 +80,10 @@ async function signInAsDemo(event: Event): Promise<void> {
   button.disabled = true;
   try {
     await session.signInAsDemo();
-    toast('You have a demo account with play money.', 'success');
+    toast(
+      'You have a demo account with play money. This browser keeps it. To give it a name, open its menu.',
+      'success',
+    );
   } catch (error) {
     toast(messageOf(error), 'error');
   } finally {

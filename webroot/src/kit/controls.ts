@@ -25,6 +25,7 @@ const ICONS = {
   signal: 'M9 2L4 9h4l-1 5 5-7H8z',
   study: 'M2 8c2-7 4-7 6 0s4 7 6 0',
   trash: 'M3 4.5h10M6.5 2.5h3M4.5 4.5l.5 9h6l.5-9',
+  up: 'M4.5 9.5L8 6l3.5 3.5',
 };
 export type Icon = keyof typeof ICONS;
 

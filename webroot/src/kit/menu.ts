@@ -13,7 +13,10 @@ export interface MenuItem {
 const MARGIN = 4;
 
 /** Opens a menu below the button of the event. It has groups of items by heading. */
-export function openMenu(event: Event, groups: Readonly<Record<string, readonly MenuItem[]>>): void {
+export function openMenu(
+  event: Pick<Event, 'currentTarget'>,
+  groups: Readonly<Record<string, readonly MenuItem[]>>,
+): void {
   const anchor = event.currentTarget as HTMLElement;
   const menu = document.createElement('div');
   menu.className = 'menu';

@@ -1,38 +1,48 @@
 import { Value } from './value.ts';
 
+export interface Stored<T> extends Value<T> {
+  /** Returns the value with a change of another window whose event has not arrived yet. */
+  read(): T;
+}
+
 /** Returns a JSON value that the browser stores. All windows of the page share it. */
-export function stored<T>(name: string, initial: T): Value<T> {
+export function stored<T>(name: string, initial: T): Stored<T> {
   const key = `bourse.${name}`;
-  let known = read(key, initial);
+  let text: string | null = null;
+  let known = initial;
   const value = new Value(known);
+  const read = (): T => {
+    try {
+      const present = localStorage.getItem(key);
+      if (present !== text) {
+        text = present;
+        known = (JSON.parse(present ?? 'null') as T | null) ?? initial;
+      }
+    } catch (error) {
+      console.warn(`${key} cannot be read:`, error);
+    }
+    value.set(known);
+    return value.value;
+  };
+  read();
   value.watch((next) => {
     if (next !== known) {
       known = next;
-      write(key, next);
+      text = write(key, next) ?? text;
     }
   });
-  addEventListener('storage', (event) => {
-    if (event.key === key) {
-      known = read(key, initial);
-      value.set(known);
-    }
-  });
-  return value;
+  addEventListener('storage', (event) => event.key === key && read());
+  return Object.assign(value, { read });
 }
 
-function read<T>(key: string, initial: T): T {
+/** Returns the text, if the browser has taken it. */
+function write(key: string, value: unknown): string | undefined {
   try {
-    return (JSON.parse(localStorage.getItem(key) ?? 'null') as T | null) ?? initial;
-  } catch (error) {
-    console.warn(`${key} cannot be read:`, error);
-    return initial;
-  }
-}
-
-function write(key: string, value: unknown): void {
-  try {
-    localStorage.setItem(key, JSON.stringify(value));
+    const text = JSON.stringify(value);
+    localStorage.setItem(key, text);
+    return text;
   } catch (error) {
     console.warn(`${key} lasts only until the page is closed:`, error);
+    return undefined;
   }
 }

@@ -19,7 +19,7 @@ export interface RowContext {
   fit(column: ColumnId, text: string): void;
 }
 
-const NOTHING = '\u2013';
+export const NOTHING = '\u2013';
 
 /** A row of the watchlist. It writes changed values only, and has no animation, which would paint every frame. */
 export class MarketRow implements RowView {

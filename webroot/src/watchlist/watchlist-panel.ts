@@ -1,8 +1,10 @@
 import { html, nothing, render } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { LONGEST_SEARCH, MOST_ROWS, type RowQuery } from '../frame/wire.ts';
+import { icon } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
 import { holding } from '../kit/hold.ts';
+import { openMenu } from '../kit/menu.ts';
 import { closeOn } from '../kit/schedule.ts';
 import { during, Value } from '../kit/value.ts';
 import { companies, feed, showFeedStatus } from '../shell/services.ts';
@@ -10,20 +12,29 @@ import type { Panel } from '../workspace/panel.ts';
 import type { ColumnId, Widths } from './columns.ts';
 import { covers, moveCursor, renderedFor, windowFor, type Span } from './geometry.ts';
 import { Head, type SortOrder } from './head.ts';
+import type { NamedList } from './named-list.ts';
+import type { OwnList } from './own-list.ts';
 import { Ranking } from './ranking.ts';
 import { MarketRow, type RowContext } from './row.ts';
 import { VirtualList } from './virtual-list.ts';
+import { watchlists } from './watchlists.ts';
 import './watchlist.css';
 
 /** Time after the last scroll event until the requested window shrinks to the visible rows. */
 const SETTLED_AFTER = 200;
 const FIRST_SCREEN: Span = { first: 0, count: 40 };
 
+/** Only those who have lists of their own need this part. */
+const loadOwnLists = () => import('./own-list.ts');
+
 export function mount(panel: Panel): void {
   new Watchlist(panel).start();
 }
 
-/** All instruments, with search, sorting and keyboard control. The server sends only the rows on the screen. */
+/**
+ * All instruments, with search, sorting and keyboard control. The server sends only the rows on the screen. One of the
+ * user's lists can take their place. The search then finds the instruments to add to it.
+ */
 class Watchlist implements RowContext {
   ranking: Ranking | undefined;
   cursor = 0;
@@ -34,6 +45,12 @@ class Watchlist implements RowContext {
   private readonly isHeld = holding(this.grid);
   private readonly search = new Value('');
   private readonly order: Value<SortOrder>;
+  /** Id of the user's list that the panel is set to, which may be gone. */
+  private readonly listId: Value<string>;
+  /** The same if the list is on the screen, and otherwise empty. */
+  private readonly shownId = new Value('');
+  private readonly isEditing = new Value(false);
+  private own: OwnList | undefined;
   private readonly head: Head;
   private readonly list: VirtualList;
   private requested = FIRST_SCREEN;
@@ -44,6 +61,7 @@ class Watchlist implements RowContext {
 
   constructor(private readonly panel: Panel) {
     this.order = panel.setting<SortOrder>('order', { sort: 'symbol', descending: false });
+    this.listId = panel.setting('list', '');
     this.head = new Head(this.grid, this.order, () => this.list.refresh());
     Object.assign(this.grid, { role: 'grid', ariaLabel: 'Watchlist', tabIndex: 0 });
     this.body.role = 'rowgroup';
@@ -59,6 +77,10 @@ class Watchlist implements RowContext {
 
   get widths(): Widths {
     return this.head.widths;
+  }
+
+  private get ownList(): NamedList | undefined {
+    return watchlists.value.find(({ id }) => id === this.listId.value);
   }
 
   fit(column: ColumnId, text: string): void {
@@ -79,17 +101,61 @@ class Watchlist implements RowContext {
         }),
       this.panel.closed,
     );
+    this.listId.watch(() => {
+      this.search.set('');
+      this.isEditing.set(false);
+    });
+    for (const source of [watchlists, this.listId, this.search, this.isEditing]) {
+      source.watch(() => {
+        this.shownId.set(this.search.value === '' ? (this.ownList?.id ?? '') : '');
+        this.showTools();
+      }, this.panel.closed);
+    }
     this.panel.whileVisible((hidden) => {
       showFeedStatus(this.panel, hidden);
-      this.list.scrollTo(this.lastTop);
-      during(
-        this.order,
-        (_, replaced) => during(this.search, (text, until) => this.follow(text.trim(), until), replaced),
-        hidden,
-      );
-      this.isHeld.watch(() => this.update(), hidden);
-      this.panel.symbol.watch(() => this.update(), hidden);
+      during(this.shownId, (id, until) => (id === '' ? this.showAll(until) : this.showOwn(id, until)), hidden);
     });
+  }
+
+  private showAll(until: AbortSignal): void {
+    this.showGrid(this.grid);
+    this.list.scrollTo(this.lastTop);
+    during(
+      this.order,
+      (_, replaced) => during(this.search, (text, ended) => this.follow(text.trim(), ended), replaced),
+      until,
+    );
+    this.isHeld.watch(() => this.update(), until);
+    this.panel.symbol.watch(() => this.update(), until);
+  }
+
+  private showOwn(id: string, until: AbortSignal): void {
+    this.ranking = undefined;
+    if (this.own !== undefined) {
+      this.showGrid(this.own.grid);
+      this.own.show(id, until);
+      return;
+    }
+    loadOwnLists().then(
+      ({ OwnList }) => {
+        if (!until.aborted) {
+          this.own = new OwnList(this.panel, this.isEditing);
+          this.panel.root.append(this.own.grid, this.own.announcement);
+          this.showOwn(id, until);
+        }
+      },
+      () => this.panel.status('error', 'This list could not be loaded. Reload the page.'),
+    );
+  }
+
+  private showGrid(shown: HTMLElement): void {
+    for (const grid of [this.grid, this.own?.grid ?? this.grid]) {
+      grid.hidden = grid !== shown;
+    }
+  }
+
+  private focusGrid(): void {
+    (this.grid.hidden ? this.own?.grid : this.grid)?.focus();
   }
 
   private rewind(): void {
@@ -140,12 +206,30 @@ class Watchlist implements RowContext {
   private showTools(): void {
     const waiting = this.ranking?.waiting(this.list.visible) ?? 0;
     const total = this.ranking?.isLoaded ? this.ranking.total.toLocaleString('en-US') : '';
+    const { ownList } = this;
+    const isEditing = this.isEditing.value;
+    const count = html`<small class="quiet number" role="status" data-testid="count"
+      >${total && `${total} ${this.search.value === '' ? 'instruments' : 'found'}`}</small
+    >`;
+    const edit = html`<button type="button" class="button ghost" @click=${() => this.isEditing.set(!isEditing)}>
+      ${isEditing ? 'Done' : 'Edit'}
+    </button>`;
     render(
-      html`<input
+      html`<button
+          type="button"
+          class="button ghost watchlist-chooser"
+          aria-haspopup="menu"
+          title="Choose or create a list"
+          data-testid="lists"
+          @click=${(event: Event) => this.openLists(event.currentTarget)}
+        >
+          <span>${ownList?.name ?? 'All'}</span>${icon('down')}
+        </button>
+        <input
           type="search"
           maxlength=${LONGEST_SEARCH}
-          placeholder="Search  /"
-          aria-label="Search instruments"
+          placeholder=${ownList === undefined ? 'Search  /' : 'Add symbol  /'}
+          aria-label=${ownList === undefined ? 'Search instruments' : `Add an instrument to ${ownList.name}`}
           autocomplete="off"
           spellcheck="false"
           data-autofocus
@@ -155,11 +239,13 @@ class Watchlist implements RowContext {
           @keydown=${(event: KeyboardEvent) => this.pressedInSearch(event)}
         />
         ${waiting > 0 ? html`<span class="badge" data-testid="waiting">${waiting} new</span>` : nothing}
-        <small class="quiet number" role="status" data-testid="count"
-          >${total && `${total} ${this.search.value === '' ? 'instruments' : 'found'}`}</small
-        >`,
+        ${this.shownId.value === '' ? count : edit}`,
       this.toolbar,
     );
+  }
+
+  private async openLists(currentTarget: EventTarget | null): Promise<void> {
+    openMenu({ currentTarget }, (await loadOwnLists()).listMenu(this.listId, this.chosen));
   }
 
   private moved(): void {
@@ -188,10 +274,10 @@ class Watchlist implements RowContext {
       this.update();
     } else if (event.key === 'Escape') {
       this.search.set('');
-      this.grid.focus();
+      this.focusGrid();
     } else if (event.key === 'ArrowDown') {
       event.preventDefault();
-      this.grid.focus();
+      this.focusGrid();
     }
   }
 
@@ -201,9 +287,26 @@ class Watchlist implements RowContext {
     const symbol = ranking.values.placeOf(exact) >= 0 ? exact : ranking.symbolAt(0);
     this.isMatchWanted = false;
     if (symbol !== undefined) {
+      this.choose(symbol);
+      if (this.ownList === undefined) {
+        this.search.set('');
+        this.focusGrid();
+      }
+    }
+  }
+
+  /** In the search of a user's list, it also adds the instrument. The next symbol can be typed at once. */
+  private choose(symbol: string): void {
+    const { ownList } = this;
+    this.panel.select(symbol);
+    if (ownList !== undefined) {
+      const wasInGrid = this.grid.matches(':focus');
       this.search.set('');
-      this.grid.focus();
-      this.panel.select(symbol);
+      void loadOwnLists().then(({ addSymbol }) => {
+        addSymbol(this.ownList ?? ownList, symbol);
+        this.own?.reveal(symbol);
+        return wasInGrid && this.focusGrid();
+      });
     }
   }
 
@@ -231,7 +334,7 @@ class Watchlist implements RowContext {
     const symbol = this.list.elementAt(index)?.dataset['symbol'];
     if (index >= 0 && symbol) {
       this.cursor = index;
-      this.panel.select(symbol);
+      this.choose(symbol);
     }
   }
 }

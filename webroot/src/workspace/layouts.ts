@@ -103,7 +103,9 @@ export class Layouts {
   private save(): void {
     const { layout } = this.workspace;
     const text = JSON.stringify(layout);
-    if (this.current.value !== '' && text !== this.unchanged) {
+    // Another browser may have deleted the layout.
+    const exists = Object.hasOwn(PRESETS, this.current.value) || this.ownNames.includes(this.current.value);
+    if (exists && text !== this.unchanged) {
       this.source = this.unchanged = text;
       const saved = this.saved.value;
       this.saved.set({ ...saved, [this.screen]: { ...saved[this.screen], [this.current.value]: layout } });

@@ -1,5 +1,6 @@
 import { describe, it } from 'node:test';
-import { expect, newTrader, open, operator, signIn, violations } from './harness/index.ts';
+import { expect, expectSound, newTrader, open, operator, signIn, violations } from './harness/index.ts';
+import { unique } from './harness/system.ts';
 
 const path = '?panels=balances';
 
@@ -20,9 +21,47 @@ describe('the session of the page', () => {
 
     await other.getByTestId('trade-user').click();
     await other.getByRole('menuitem', { name: 'Sign out' }).click();
+    await other.getByRole('dialog', { name: 'lose this account' }).getByRole('button', { name: 'Sign out' }).click();
     await expect(page.locator('[data-panel=balances]')).toContainText('Sign in to see your balances.');
     await expect.poll(() => page.context().cookies()).toEqual([]);
     await other.close();
+  });
+
+  it('keeps a demo account when the browser closes, and gives it a name for other browsers', async () => {
+    const [name, password] = [unique('dora'), 'a lamp beside the river'];
+    const { page, network } = await open({ path });
+    await page.getByTestId('try-out').click();
+    await expect(page.getByTestId('equity')).toHaveText('100,000.00 USD');
+    const user = await page.getByTestId('trade-user').innerText();
+
+    // A browser that closes keeps only the cookies with a date.
+    const lasting = (await page.context().cookies()).filter(({ expires }) => expires > 0);
+    await page.context().clearCookies();
+    await page.context().addCookies(lasting);
+    await page.goto(network.url + path);
+    await expect(page.getByTestId('trade-user')).toHaveText(user);
+
+    await expect(page.getByTestId('equity')).toBeVisible();
+    await page.getByTestId('trade-user').press('Enter');
+    const account = await page.getByRole('menu').locator('.caption').first().textContent();
+    await page.getByRole('menuitem', { name: 'Sign out' }).press('Enter');
+    await expect(page.getByRole('button', { name: 'Keep account…' })).toBeFocused();
+    await expectSound(page, 'dialog');
+    await page.keyboard.press('Enter');
+    await expect(page.getByLabel('Name', { exact: true })).toBeFocused();
+    await page.keyboard.type(`operator\t${password}\n`);
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('operator is taken');
+    await expectSound(page, 'dialog');
+    await page.keyboard.type(`${name}\n`);
+    await expect(page.getByTestId('trade-user')).toHaveText(name);
+
+    const { page: other } = await open({ path });
+    await signIn(other, { name, password });
+    await expect(other.getByTestId('equity')).toHaveText('100,000.00 USD');
+    await other.getByTestId('trade-user').click();
+    await expect(other.getByRole('menu').locator('.caption').first()).toHaveText(account ?? '');
+    await other.getByRole('menuitem', { name: 'Sign out' }).click();
+    await expect(other.getByTestId('sign-in')).toBeVisible();
   });
 
   it('reports a wrong password, and says when the server has ended it', async () => {

@@ -1,7 +1,7 @@
 import { describe, it } from 'node:test';
 import type { Page } from 'playwright-core';
-import { expect, open } from './harness/index.ts';
-import { PATIENCE } from './harness/system.ts';
+import { expect, expectSound, newStock, newTrader, open } from './harness/index.ts';
+import { operate, PATIENCE, unique } from './harness/system.ts';
 import { panel } from './harness/workspace.ts';
 
 const viewport = { width: 1100, height: 500 };
@@ -69,6 +69,107 @@ describe('the watchlist', () => {
 
     await page.mouse.move(0, 0);
     await expect.poll(() => column(page, 'symbol')).not.toEqual(symbols);
+  });
+});
+
+describe('own watchlists', () => {
+  const path = '?panel=watchlist';
+  const symbols = (page: Page) => page.locator('[data-testid=quote-row]:visible [data-column=symbol]');
+
+  async function inMenu(page: Page, item: string): Promise<void> {
+    await page.getByTestId('lists').press('Enter');
+    await page.getByRole('menu').getByText(item, { exact: true }).press('Enter');
+  }
+
+  async function add(page: Page, symbol: string): Promise<void> {
+    await page.getByTestId('search').fill(symbol);
+    await page.keyboard.press('Enter');
+    await expect(symbols(page).last()).toHaveText(symbol);
+  }
+
+  it('are made by keyboard, show bid, ask and the day, and follow a new symbol and another tab', async () => {
+    const [stock, renamed] = [await newStock(), unique('N').toUpperCase()];
+    await Promise.all([stock.bid('99.50', 5), stock.offer('100.25', 5)]);
+    const { page } = await open({ path, viewport });
+    await inMenu(page, 'New list…');
+    await page.getByLabel('Name', { exact: true }).fill('Morning');
+    await page.keyboard.press('Enter');
+    await expect(panel(page, 'watchlist')).toHaveAttribute('data-status', 'empty');
+    for (const symbol of ['AERO01', 'AERO02', stock.symbol]) {
+      await add(page, symbol);
+    }
+
+    const row = page.locator(`[data-testid=quote-row][data-symbol=${stock.symbol}]`);
+    await expect(row).toContainText(/99.50\s*100.25\s*100.00/);
+    await expect(row.locator('.line')).toHaveAttribute('d', /^M0 /);
+    await stock.bid('99.75', 5);
+    await expect(row.locator('[data-column=bid]')).toHaveText('99.75');
+    await expectSound(page, '[data-panel=watchlist]');
+
+    for (const key of ['ArrowDown', 'Alt+ArrowUp', 'Home', 'Delete', 'End', 'Enter']) {
+      await page.keyboard.press(key);
+    }
+    await expect(symbols(page)).toHaveText([stock.symbol, 'AERO02']);
+    await expect(page).toHaveURL(/#AERO02/);
+    await operate('POST', '/v1/corporateActions', {
+      type: 'symbol-change',
+      now: true,
+      symbol: stock.symbol,
+      newSymbol: renamed,
+    });
+    await expect(symbols(page)).toHaveText([renamed, 'AERO02']);
+    await expect(page.getByTestId('quote-row').first()).toContainText('99.75');
+
+    const tab = await page.context().newPage();
+    await tab.goto(page.url());
+    await inMenu(tab, 'Morning');
+    await tab.getByRole('button', { name: 'Edit' }).click();
+    await tab.getByRole('button', { name: 'Move AERO02 up' }).click();
+    await expectSound(tab, '[data-panel=watchlist]');
+    await inMenu(tab, 'Rename list…');
+    await tab.getByLabel('Name', { exact: true }).fill('Evening');
+    await tab.keyboard.press('Enter');
+    await expect(page.getByTestId('lists')).toHaveText('Evening');
+    await expect(symbols(page)).toHaveText(['AERO02', renamed]);
+    await inMenu(tab, 'Delete list…');
+    await tab.getByRole('button', { name: 'Delete' }).press('Enter');
+    await expect(page.getByTestId('count')).toContainText('instruments');
+  });
+
+  it('merge the changes of two browsers, one of which was offline, and request only the rows on the screen', async () => {
+    const user = await newTrader();
+    const long = Array.from({ length: 100 }, (_, index) => `L${index}`);
+    await user.api.preferences.put('watchlists', {
+      value: [
+        { id: 'a', name: 'Shared', symbols: ['AERO01', 'AERO02'] },
+        { id: 'b', name: 'Long', symbols: long },
+      ],
+    });
+    const { page: home } = await open({ path, viewport, user });
+    const { page: office } = await open({ path, viewport, user });
+    for (const page of [home, office]) {
+      await expect.poll(() => page.evaluate("localStorage['bourse.user.watchlists']")).toContain('Shared');
+      await inMenu(page, 'Shared');
+    }
+    const saved = async (): Promise<string> => JSON.stringify(await user.api.preferences.get('watchlists'));
+
+    await home.route('**/v1/preferences/*', (route) => route.abort());
+    await add(home, 'AERO03');
+    await add(office, 'AERO04');
+    await office.getByRole('grid', { name: 'Shared' }).press('Home');
+    await office.keyboard.press('Delete');
+    await expect.poll(saved).toContain('["AERO02","AERO04"]');
+    await home.unrouteAll();
+    await home.evaluate("dispatchEvent(new Event('online'))");
+    await expect(symbols(home)).toHaveText(['AERO02', 'AERO04', 'AERO03']);
+    await office.evaluate("dispatchEvent(new Event('focus'))");
+    await expect(symbols(office)).toHaveText(['AERO02', 'AERO04', 'AERO03']);
+
+    await inMenu(office, 'Long');
+    await office.getByRole('grid', { name: 'Long' }).press('End');
+    const requested = (): Promise<string[]> => office.evaluate('bourse.view.windows.flatMap((each) => each.symbols)');
+    await expect.poll(requested).toContain('L99');
+    expect((await requested()).length).toBeLessThan(20);
   });
 });
 

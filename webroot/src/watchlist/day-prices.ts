@@ -1,0 +1,54 @@
+import { pathOf } from '../../../clients/typescript/src/bourse.ts';
+import { tookEffect } from '../actions/applied.ts';
+import { poll } from '../kit/schedule.ts';
+import { marketTime } from '../market-time.ts';
+import { fetchState, server } from '../rest.ts';
+import { minutesFor, MOST_POINTS } from './sparkline.ts';
+
+const PAUSE = 250;
+const RENEW_AFTER = 60_000;
+const RETRY_AFTER = 10_000;
+
+/** The prices of the present session of some instruments. They are loaded one after the other, and again each minute. */
+export class DayPrices {
+  /** The instruments on the screen. */
+  wanted: readonly string[] = [];
+
+  private readonly loaded = new Map<string, { readonly prices: readonly number[]; readonly due: number }>();
+
+  constructor(
+    private readonly changed: () => void,
+    private readonly until: AbortSignal,
+  ) {
+    // A split changes all earlier prices.
+    tookEffect.on(({ symbol }) => this.loaded.delete(symbol), until);
+    poll(PAUSE, () => this.loadDue(), until);
+  }
+
+  of(symbol: string): readonly number[] | undefined {
+    return this.loaded.get(symbol)?.prices;
+  }
+
+  private async loadDue(): Promise<void> {
+    const isDue = (symbol: string): boolean => (this.loaded.get(symbol)?.due ?? 0) <= performance.now();
+    for (const symbol of this.wanted) {
+      if (isDue(symbol) && this.wanted.includes(symbol) && !document.hidden && !this.until.aborted) {
+        const prices = await this.load(symbol).catch(() => undefined);
+        const due = performance.now() + (prices === undefined ? RETRY_AFTER : RENEW_AFTER);
+        this.loaded.set(symbol, { prices: prices ?? this.of(symbol) ?? [], due });
+        this.changed();
+      }
+    }
+    this.loaded.forEach((_, symbol) => isDue(symbol) && !this.wanted.includes(symbol) && this.loaded.delete(symbol));
+  }
+
+  private async load(symbol: string): Promise<readonly number[]> {
+    const signal = AbortSignal.any([this.until, AbortSignal.timeout(RETRY_AFTER)]);
+    const start = (await fetchState(symbol, signal)).session?.start ?? 0;
+    const period = `${minutesFor(marketTime() - start)}m`;
+    const path = pathOf('v1/analysis/candles', { symbol, period, limit: MOST_POINTS });
+    const { candles } = await server.call('GET', path, undefined, { signal });
+    const ofDay = candles.filter(({ end, close }) => end / 1_000 > start && close !== undefined);
+    return [...ofDay.slice(0, 1).map(({ open }) => Number(open)), ...ofDay.map(({ close }) => Number(close))];
+  }
+}
