@@ -1,5 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import { decimalsOf, formatBrief, formatCompact, formatPercent, scale, wayOf } from '../format/number.ts';
+import { decimalsOf, formatBrief, formatCompact, scale, wayOf } from '../format/number.ts';
 import type { MarketWindow } from '../frame/market.ts';
 import { icon, type Icon } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
@@ -8,7 +8,7 @@ import { lastPrice } from '../shell/last-price.ts';
 import { companies } from '../shell/services.ts';
 import type { DayPrices } from './day-prices.ts';
 import type { Quotes } from './quotes.ts';
-import { NOTHING } from './row.ts';
+import { changeText, NOTHING } from './row.ts';
 import { SIZE, sparkline } from './sparkline.ts';
 import type { RowView } from './virtual-list.ts';
 
@@ -79,8 +79,7 @@ export class QuoteRow implements RowView {
     const [bid, ask] = quote.map((text) =>
       text ? this.price(unitsOf(text, decimalsOf(text)), decimalsOf(text)) : NOTHING,
     );
-    const fraction = (last - at(previousClose)) / Math.abs(at(previousClose));
-    const change = Number.isFinite(fraction) ? formatPercent(fraction) : NOTHING;
+    const change = changeText(last, at(previousClose));
     const prices = this.prices?.length && !Number.isNaN(last) ? [...this.prices, last / scale(decimals)] : [];
     const { line, level } = sparkline(prices, at(previousClose) / scale(decimals));
     const chart = html`<svg viewBox="0 0 ${SIZE} ${SIZE}" preserveAspectRatio="none" aria-hidden="true">

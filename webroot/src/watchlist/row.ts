@@ -88,8 +88,7 @@ export class MarketRow implements RowView {
     this.stamp = stamp;
     const decimals = at(columns.priceDecimals);
     const price = most > BRIEF_DECIMALS ? formatBrief(last, decimals) : formatAligned(last, decimals, most);
-    const fraction = (last - at(columns.previousClose)) / Math.abs(at(columns.previousClose));
-    const change = Number.isFinite(fraction) ? formatPercent(fraction) : NOTHING;
+    const change = changeText(last, at(columns.previousClose));
     const volume = at(columns.volume);
     const signal = columns.signal[place];
     this.put('last', Number.isNaN(last) ? NOTHING : price);
@@ -115,6 +114,11 @@ export class MarketRow implements RowView {
     this.cells[id].set(text);
     setAttribute(this.cells[id].element, 'class', tone);
   }
+}
+
+export function changeText(last: number, previousClose: number): string {
+  const fraction = (last - previousClose) / Math.abs(previousClose);
+  return Number.isFinite(fraction) ? formatPercent(fraction) : NOTHING;
 }
 
 function cell(id: ColumnId): TextCell {
