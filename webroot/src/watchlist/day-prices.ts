@@ -45,10 +45,19 @@ export class DayPrices {
   private async load(symbol: string): Promise<readonly number[]> {
     const signal = AbortSignal.any([this.until, AbortSignal.timeout(RETRY_AFTER)]);
     const start = (await fetchState(symbol, signal)).session?.start ?? 0;
-    const period = `${minutesFor(marketTime() - start)}m`;
-    const path = pathOf('v1/analysis/candles', { symbol, period, limit: MOST_POINTS });
-    const { candles } = await server.call('GET', path, undefined, { signal });
-    const ofDay = candles.filter(({ end, close }) => end / 1_000 > start && close !== undefined);
-    return [...ofDay.slice(0, 1).map(({ open }) => Number(open)), ...ofDay.map(({ close }) => Number(close))];
+    const since = async (time: number) => {
+      const path = pathOf('v1/analysis/candles', { symbol, period: `${periodSince(time)}m`, limit: MOST_POINTS });
+      const { candles } = await server.call('GET', path, undefined, { signal });
+      return candles.filter(({ end, close }) => end / 1_000 > start && close !== undefined);
+    };
+    const coarse = await since(start);
+    // A session can begin long before its first trade.
+    const opened = Math.max(start, (coarse[0]?.start ?? 0) / 1_000);
+    const candles = periodSince(opened) < periodSince(start) ? await since(opened) : coarse;
+    return [...candles.slice(0, 1).map(({ open }) => Number(open)), ...candles.map(({ close }) => Number(close))];
   }
+}
+
+function periodSince(time: number): number {
+  return minutesFor(marketTime() - time);
 }

@@ -49,7 +49,9 @@ describe('the session of the page', () => {
     await expectSound(page, 'dialog');
     await page.keyboard.press('Enter');
     await expect(page.getByLabel('Name', { exact: true })).toBeFocused();
-    await page.keyboard.type(`operator\t${password}\n`);
+    await page.keyboard.type('operator');
+    await page.keyboard.press('Tab');
+    await page.keyboard.type(`${password}\n`);
     await expect(page.getByRole('dialog').getByRole('alert')).toContainText('operator is taken');
     await expectSound(page, 'dialog');
     await page.keyboard.type(`${name}\n`);

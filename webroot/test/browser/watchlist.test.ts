@@ -30,8 +30,8 @@ describe('the watchlist', () => {
     }
 
     await page.keyboard.press('End');
-    await expect.poll(() => page.evaluate('bourse.view.windows[0].offset')).toBeGreaterThan(50);
-    await expect.poll(() => page.evaluate('bourse.view.windows[0].limit')).toBeLessThan(30);
+    await expect.poll(() => page.evaluate('bourse.view.windows.at(-1).offset')).toBeGreaterThan(50);
+    await expect.poll(() => page.evaluate('bourse.view.windows.at(-1).limit')).toBeLessThan(30);
     expect(await page.getByTestId('market-row').count()).toBeLessThan(35);
     await page.keyboard.press('Home');
     await page.keyboard.press('ArrowDown');
