@@ -1,5 +1,6 @@
 import './heatmap.css';
 import { html, nothing, render } from 'lit';
+import { ref } from 'lit/directives/ref.js';
 import { trading } from '../account/trading.ts';
 import { Surface } from '../kit/canvas.ts';
 import { ARROWS, segments } from '../kit/controls.ts';
@@ -211,26 +212,29 @@ class HeatmapPanel {
       this.scroll(Infinity);
       this.surface.canvas.focus();
     };
-    const past = html`<div class="heatmap-past">
+    const aboveThePanes = (element?: Element): void =>
+      (element as HTMLElement | undefined)?.style.setProperty('top', `${picture?.view?.height ?? 0}px`);
+    const past = html`<div class="heatmap-past" ${ref(aboveThePanes)}>
       ${picture?.isAtStart ? html`<span role="status">The recording begins here</span>` : nothing}
       <button type="button" class="pill" title="Back to now (End)" @click=${goBack}>Back to now</button>
     </div>`;
     render(
-      html`<div class="toolbar">
+      html`<div class="toolbar heatmap-tools">
           ${segments({ label: 'Time across the map', options: SPANS, value: look.span, change: (span) => this.change({ span }) })}
           ${LAYERS.map(toggle)}
-          <span class="heatmap-legend number" title="Size of the resting orders"
-            ><span>${few}</span><i></i><span>${many}</span>
+          <span class="heatmap-legend number">
+            <span>${few}</span>
             <input
-              class="heatmap-brightness"
               type="range"
               min="-4"
               max="4"
-              title="Brightness"
+              title="Colours of the resting sizes. Drag for the brightness"
               aria-label="Brightness"
               .value=${String(look.brightness)}
               @input=${slid}
-          /></span>
+            />
+            <span>${many}</span>
+          </span>
         </div>
         <div class="heatmap-stage">
           ${picture?.backdrop.element} ${this.surface.element} ${picture?.view && ownTags(this.lines, picture.view)}

@@ -129,12 +129,14 @@ function drawBars(
     context.fillStyle = colourOf(row);
     context.fillRect(left + 1, top, Math.ceil((room * size) / largest), bottom - top - 1);
   });
+  // Thin bars would strike out a label.
+  const hasLabels = room > 36 && view.rowY(1) - view.rowY(0) >= 9;
   let freeFrom = 6;
   context.fillStyle = colours.text;
   context.textAlign = 'left';
   sizes.forEach((size, row) => {
     const y = view.rowY(row + 0.5);
-    if (size >= largest * labelled && room > 36 && y >= freeFrom && y < view.height - 6) {
+    if (size >= largest * labelled && hasLabels && y >= freeFrom && y < view.height - 6) {
       context.fillText(formatCompact(size, scale.size), left + 5, y + 0.5);
       freeFrom = y + 12;
     }
@@ -242,10 +244,10 @@ export function drawFills({ context, colours, view }: Scene, fills: readonly Own
   }
 }
 
-/** Leaves out the price that the tag at `tagged` would cover. */
+/** Leaves out the prices that the tags at `tagged` would cover. */
 export function drawAxes(
   { context, colours, view, priceText, profile, axis, width, height }: Scene,
-  tagged = Infinity,
+  tagged: readonly number[],
 ): void {
   context.fillStyle = colours.border;
   context.fillRect(view.width, 0, 1, height - TIME_AXIS);
@@ -256,7 +258,7 @@ export function drawAxes(
   const step = view.priceStep(32);
   for (let price = Math.ceil(view.prices.low / step) * step; price < view.prices.high; price += step) {
     const y = view.y(price);
-    if (y > 7 && y < view.height - 7 && Math.abs(y - view.y(tagged)) > 14) {
+    if (y > 7 && y < view.height - 7 && tagged.every((other) => Math.abs(y - view.y(other)) > 14)) {
       context.fillText(priceText(price), axis + 6, y);
     }
   }

@@ -26,7 +26,7 @@ export function ownTags(lines: readonly OwnLine[], view: Viewport): unknown {
       (element as HTMLElement | undefined)?.style.setProperty('top', `${tops[index]}px`);
     return html`<li data-tone=${line.tone} ${ref(place)}>
       ${y < 0 ? '↑ ' : y > view.height ? '↓ ' : ''}${line.label}
-      ${line.profit === undefined ? nothing : profit(line.profit)}
+      ${line.profit === undefined ? nothing : html`· ${profit(line.profit)}`}
     </li>`;
   });
   return shown.length === 0

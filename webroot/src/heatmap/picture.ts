@@ -182,7 +182,10 @@ export class Picture {
   private drawFrame(scene: layers.Scene): void {
     const { context, colours, view, height } = scene;
     const { last } = this.market;
-    layers.drawAxes(scene, last);
+    layers.drawAxes(
+      scene,
+      [last, this.cursor && view.priceAt(this.cursor.y)].filter((price) => price !== undefined),
+    );
     if (last !== undefined) {
       layers.drawPrice(scene, last, colours.accent);
     }

@@ -24,6 +24,8 @@ import './ladder.css';
 
 /** Milliseconds between two looks at the queues of the own orders. */
 const QUEUE_PAUSE = 500;
+/** A line of status takes up to this many rows, and must not move the prices. A larger change centres them again. */
+const STATUS_ROWS = 3;
 const PART_OF_THE_DAY = 'Volume of a part of the day';
 
 /** Formats a size for a cell in which other text takes some characters. */
@@ -46,6 +48,7 @@ class Ladder {
   private market: InstrumentMarket | undefined;
   /** Undefined until the next frame centres it. */
   private axis: PriceAxis | undefined;
+  private centredRows = 0;
   /** The own orders as the user sees them. */
   private marks: readonly OwnOrderMark[] = [];
   /** Orders that follow the cursor until they are dropped. */
@@ -192,7 +195,9 @@ class Ladder {
       this.axis = undefined;
       return [];
     }
-    if (this.axis === undefined) {
+    if (this.axis === undefined || Math.abs(count - this.centredRows) > STATUS_ROWS) {
+      this.centredRows = count;
+      this.carried = [];
       this.axis = PriceAxis.around(market, count, tools.ticks.value);
       this.grid.moveCursor({ row: count >> 1, column: PRICE });
     }

@@ -1,7 +1,7 @@
 import { html, render } from 'lit';
 import { averageText, openProfit, positionText, profit } from '../account/profit.ts';
 import { trading } from '../account/trading.ts';
-import { isZero } from '../format/decimal.ts';
+import { decimal, isZero, minus, plus, text } from '../format/decimal.ts';
 import { icon } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
 import type { InstrumentMarket } from '../market/instrument-market.ts';
@@ -15,11 +15,16 @@ const CANCELS = [
 
 /** The position below the ladder, with the two ways out: cancel the orders, or also close the position. */
 export class PositionBar {
-  readonly element = Object.assign(make('div', 'ladder-position'), { role: 'group', ariaLabel: 'Position' });
+  /** It has its place while the account loads, so that the ladder centres with its final height. */
+  readonly element = Object.assign(make('div', 'ladder-position'), {
+    role: 'group',
+    ariaLabel: 'Position',
+    hidden: trading.account.state === 'out',
+  });
 
   show({ symbol, isListed, last, scale }: InstrumentMarket): void {
     const { account, orders } = trading;
-    const isHidden = !isListed || account.details === undefined;
+    const isHidden = !isListed || account.state === 'out';
     if (isHidden !== this.element.hidden) {
       this.element.hidden = isHidden;
     }
@@ -28,6 +33,11 @@ export class PositionBar {
     const working = account.ordersOf(symbol);
     const average = held && averageText(held, scale.price);
     const open = held && openProfit(held, last === undefined ? undefined : decimalText(last, scale.price));
+    // The gateway's figures are up to two seconds old. The day follows the last price, as the open profit does.
+    const day =
+      held && open
+        ? text(plus(decimal(held.dayProfit), minus(decimal(open), decimal(held.unrealisedProfit))))
+        : position?.dayProfit;
     const figure = (label: string, title: string, value: unknown): unknown =>
       html`<div title=${title}>
         <dt>${label}</dt>
@@ -38,7 +48,7 @@ export class PositionBar {
           ${figure('Position', 'What you hold', held ? html`<b>${positionText(held)}</b>` : 'Flat')}
           ${figure('Average', 'Average price, with fees', average)}
           ${figure('Profit', `Open profit at the last price${held ? `, in ${held.asset}` : ''}`, open && profit(open))}
-          ${figure('Day', 'Profit of the day in this instrument', position && profit(position.dayProfit))}
+          ${figure('Day', 'Profit of the day in this instrument', day && profit(day))}
         </dl>
         <div>
           ${CANCELS.map(

@@ -54,7 +54,7 @@ describe('the heat map', () => {
     await stock.trade('100.01', 9, 'sell');
 
     await expect(page.getByRole('list', { name: 'Your position and orders' }).getByRole('listitem')).toHaveText([
-      'Long 30 at 100.00 +0.30',
+      'Long 30 at 100.00 · +0.30',
       'Buy 5 at 99.97',
       '↓ Sell stop 30 at 98.00',
     ]);
