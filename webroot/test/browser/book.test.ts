@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 import { clipped, expect, expectSound, newStock, newTrader, open, violations } from './harness/index.ts';
+import { operate } from './harness/system.ts';
 
 const PANELS = ['book', 'ladder', 'trades', 'depth'];
 const STREAM = /marketdata\/stream/;
@@ -81,6 +82,28 @@ describe('the panels of the order book', () => {
     await expect(book).toContainText('Closing auction: 15 at 100.03');
     await stock.phase('halted');
     await allShow(page, 'halted');
+  });
+
+  it('keep the trailing zeros of prices with five decimals', async () => {
+    const { symbol: base, seller } = await newStock({ traded: false });
+    const [quote, symbol] = [`${base}Q`, `${base}F`];
+    await operate('POST', '/v1/assets', { symbol: quote, decimals: 5 });
+    await operate('POST', '/v1/instruments', {
+      symbol,
+      base,
+      quote,
+      tickSize: '0.00001',
+      lotSize: '1',
+      referencePrice: '1.20000',
+    });
+    await operate('PUT', `/v1/instruments/${symbol}/phase`, { phase: 'continuous', immediately: true });
+    await seller.api.sell(symbol, 7, { price: '1.20000' });
+    const { page } = await open({ path: `?panels=book,ladder,depth#${symbol}` });
+
+    await expect(cell(page, '1.20000', ASK)).toHaveText('7');
+    await expect(rows(page, 'book').first()).toContainText('1.20000');
+    await panel(page, 'depth').getByRole('img').press('ArrowRight');
+    await expect(panel(page, 'depth')).toContainText('Asks 7 up to 1.20000');
   });
 
   it('say if an instrument has no book', async () => {
