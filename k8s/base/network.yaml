@@ -41,7 +41,7 @@ spec:
           endPort: 60999
 ---
 # DNS, and the API server for the list of members. The address of the API server differs between clusters, so only its
-# ports are set.
+# ports are set. Port 443 also serves the webhooks of alerts, which the gateway itself keeps out of private networks.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -139,7 +139,7 @@ spec:
         - protocol: TCP
           port: http
 ---
-# The gateway reads the books of other venues from web.
+# The gateway reads the books of other venues from web, and has its alerts checked there.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,3 +1,4 @@
+import { Alerts } from './alerts.ts';
 import { channelAt } from './channel.ts';
 import { Chat } from './chat.ts';
 import { systemClock, type Clock } from './clock.ts';
@@ -71,6 +72,7 @@ export interface Options {
 export class Bourse {
   /** Signs users in and out, for pages. */
   readonly session: Session;
+  readonly alerts: Alerts = new Alerts(this);
   readonly chat: Chat = new Chat(this);
   readonly firm: Firm = new Firm(this);
   readonly preferences: Preferences = new Preferences(this);

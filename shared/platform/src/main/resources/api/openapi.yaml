@@ -36,6 +36,7 @@ tags:
   - {name: MarketData, description: 'Order books, trades and candles of the exchange'}
   - {name: Market, description: 'The trading day and the state of the whole market'}
   - {name: Analysis, description: 'States, candles, signals and news of the analysed instruments'}
+  - {name: Alerts, description: 'Alerts on prices and signals, what has fired, and the webhook that gets it'}
   - {name: Chat, description: 'Rooms and messages of the trading desk'}
   - {name: Reports, description: 'Reports of trades, tax, settlement, compliance and risk'}
   - {name: History, description: 'SQL queries of past days'}
@@ -777,6 +778,123 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Preference'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/alerts:
+    get:
+      operationId: alerts
+      tags: [Alerts]
+      summary: List your alerts and what has fired
+      description: 'Roles: trader, operator, auditor. Your last 100 firings are kept, or 20 until you are verified.'
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {name: version, in: query, schema: {type: string, minLength: 1, maxLength: 20}, description: 'The version of your last answer. If nothing has changed, the answer has no other field'}
+      responses:
+        '200':
+          description: Your alerts, firings and webhook
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlertList'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/alerts/{id}:
+    put:
+      operationId: setAlert
+      tags: [Alerts]
+      summary: Create or change an alert
+      description: 'Roles: trader, operator, auditor. It waits from now on. You can have 100 alerts, or 20 until you are verified. An API key needs the scope trade.'
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Id that you choose}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewAlert'}
+      responses:
+        '200':
+          description: The alert
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Alert'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      operationId: deleteAlert
+      tags: [Alerts]
+      summary: Delete an alert
+      description: 'Roles: trader, operator, auditor. An unknown id is no error.'
+      x-roles: [trader, operator, auditor]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: '1 to 64 letters, digits, points, hyphens and underscores'}, description: Id that you choose}
+      responses:
+        '200':
+          description: Your alerts, firings and webhook afterwards
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlertList'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/firings/seen:
+    put:
+      operationId: markFiringsSeen
+      tags: [Alerts]
+      summary: Mark firings as seen
+      description: 'Roles: trader, operator, auditor. The page announces the others when you return.'
+      x-roles: [trader, operator, auditor]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SeenFirings'}
+      responses:
+        '200':
+          description: Your alerts, firings and webhook afterwards
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlertList'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/webhook:
+    put:
+      operationId: setWebhook
+      tags: [Alerts]
+      summary: Set the webhook for your alerts
+      description: 'Roles: trader, operator, auditor. API keys cannot make this call. Each call creates a new secret, which only its answer has.'
+      x-roles: [trader, operator, auditor]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewAlertWebhook'}
+      responses:
+        '200':
+          description: The webhook with its secret
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlertWebhook'}
+        default: {$ref: '#/components/responses/Refused'}
+    delete:
+      operationId: deleteWebhook
+      tags: [Alerts]
+      summary: Delete your webhook
+      description: 'Roles: trader, operator, auditor. API keys cannot make this call. Firings that wait for it are not sent.'
+      x-roles: [trader, operator, auditor]
+      responses:
+        '200':
+          description: Your alerts, firings and webhook afterwards
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlertList'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/webhook/test:
+    post:
+      operationId: testWebhook
+      tags: [Alerts]
+      summary: Send a test to your webhook
+      description: 'Roles: trader, operator, auditor. API keys cannot make this call. It sends a message of the type alert.test once.'
+      x-roles: [trader, operator, auditor]
+      responses:
+        '200':
+          description: How the request has ended
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WebhookOutcome'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/keys:
     get:
@@ -3339,6 +3457,26 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VenueBooks'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/analysis/checks:
+    x-group: web
+    post:
+      operationId: checkConditions
+      tags: [Analysis]
+      summary: Check whether prices were reached or signals were given
+      description: No login needed. It searches the kept trades, candles and signals, and stores nothing. A gateway outside the cluster checks its alerts with it.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MarketConditions'}
+      responses:
+        '200':
+          description: One result for each condition, in their order
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConditionResults'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/chat/rooms:
     x-group: web
@@ -6883,6 +7021,136 @@ components:
         class: {type: string, description: 'New class of the instrument, such as NEW_HIGH'}
         strength: {type: integer, format: int64, description: 'In 1/10,000. Each engine defines its meaning'}
         price: {$ref: '#/components/schemas/DecimalText', description: Price of that trade. Missing if the engine did not use it}
+    AlertPrice:
+      description: a decimal number as text with up to 24 digits on each side of the point
+      type: string
+      pattern: '^-?\d{1,24}(\.\d{1,24})?$'
+    NewAlert:
+      type: object
+      additionalProperties: false
+      required: [symbol, type]
+      properties:
+        symbol: {$ref: '#/components/schemas/InstrumentSymbol'}
+        type: {type: string, enum: [price, signal]}
+        price: {$ref: '#/components/schemas/AlertPrice'}
+        direction: {type: string, enum: [rises, falls], description: 'Without it, the way from the last price to that of the alert'}
+        engine: {type: string, minLength: 1, maxLength: 64, description: Only signals of this engine}
+        class: {type: string, minLength: 1, maxLength: 64, description: 'Only signals of this class, such as NEW_HIGH'}
+        repeat: {type: boolean, description: 'Whether an alert on signals stays, and fires at most once in a minute'}
+      examples: [{symbol: ACME, type: price, price: '105.00'}]
+    Alert:
+      type: object
+      required: [id, symbol, type]
+      properties:
+        id: {type: string}
+        symbol: {type: string, description: It follows a change of the symbol}
+        type: {type: string, enum: [price, signal]}
+        price: {$ref: '#/components/schemas/DecimalText', description: 'It follows splits'}
+        direction: {type: string, enum: [rises, falls]}
+        engine: {type: string}
+        class: {type: string}
+        repeat: {type: boolean}
+      examples: [{id: acme-high, symbol: ACME, type: price, direction: rises, price: '105.00'}]
+    Firing:
+      type: object
+      required: [id, number, alert, time, delivery, seen]
+      properties:
+        id: {type: string, description: The header webhook-id of its webhook}
+        number: {type: integer, format: int64, description: Counts your firings from 1}
+        alert: {$ref: '#/components/schemas/Alert'}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the trade or the signal'}
+        price: {$ref: '#/components/schemas/DecimalText', description: 'Price of the trade or the signal'}
+        signal: {$ref: '#/components/schemas/Signal'}
+        delivery: {$ref: '#/components/schemas/FiringDelivery'}
+        seen: {type: boolean}
+    FiringDelivery:
+      type: object
+      required: [status, attempts]
+      properties:
+        status: {type: string, enum: [none, pending, delivered, failed], description: none if you had no webhook}
+        attempts: {type: integer, format: int64}
+        result: {type: string, description: How the last attempt has ended}
+    AlertList:
+      type: object
+      required: [version]
+      properties:
+        version: {type: string}
+        alerts: {type: array, items: {$ref: '#/components/schemas/Alert'}, description: 'Those that wait, newest first'}
+        firings: {type: array, items: {$ref: '#/components/schemas/Firing'}, description: Newest first}
+        webhook: {$ref: '#/components/schemas/AlertWebhook'}
+        maxAlerts: {type: integer, format: int64}
+      examples: [{version: '7', alerts: [{id: acme-high, symbol: ACME, type: price, direction: rises, price: '105.00'}], firings: [], maxAlerts: 100}]
+    SeenFirings:
+      type: object
+      additionalProperties: false
+      required: [number]
+      properties:
+        number: {type: integer, format: int64, minimum: 1, description: This firing and all before it}
+      examples: [{number: 3}]
+    NewAlertWebhook:
+      type: object
+      additionalProperties: false
+      required: [url]
+      properties:
+        url: {type: string, minLength: 1, maxLength: 1000, description: An https address on port 443 of a public host}
+      examples: [{url: 'https://example.com/hooks/bourse'}]
+    AlertWebhook:
+      type: object
+      required: [origin]
+      properties:
+        origin: {type: string, description: 'The URL without its path, which can be a secret'}
+        secret: {type: string, description: Signs each request as Standard Webhooks describes}
+        last: {$ref: '#/components/schemas/WebhookOutcome'}
+      examples: [{origin: 'https://example.com'}]
+    WebhookOutcome:
+      type: object
+      required: [time, delivered, result]
+      properties:
+        time: {$ref: '#/components/schemas/Timestamp'}
+        delivered: {type: boolean, description: Whether the receiver has answered with a status from 200 to 299}
+        result: {type: string, description: 'The status, or why there is none'}
+      examples: [{time: 1700000000000000, delivered: true, result: Status 204}]
+    MarketCondition:
+      type: object
+      additionalProperties: false
+      required: [symbol, type]
+      properties:
+        symbol: {$ref: '#/components/schemas/InstrumentSymbol'}
+        type: {type: string, enum: [price, signal, present], description: 'present is never met. Its result has the last price, and the times for a condition that starts now'}
+        price: {type: string, maxLength: 100, pattern: '^-?\d+(\.\d+)?$', description: a decimal number as text}
+        direction: {type: string, enum: [rises, falls]}
+        engine: {type: string, minLength: 1, maxLength: 64}
+        class: {type: string, minLength: 1, maxLength: 64}
+        startTime: {$ref: '#/components/schemas/Timestamp', description: 'Earlier trades and signals do not count'}
+        searchTime: {$ref: '#/components/schemas/Timestamp', description: 'That of the last result, so that the search goes on from there'}
+        splitTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last split that the price includes'}
+    MarketConditions:
+      type: object
+      additionalProperties: false
+      required: [conditions]
+      properties:
+        conditions: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/MarketCondition'}}
+      examples: [{conditions: [{symbol: ACME, type: price, direction: rises, price: '105.00', startTime: 1700000000000000}]}]
+    ConditionResult:
+      type: object
+      required: [status]
+      properties:
+        status: {type: string, enum: [waiting, met, split, unknown, unavailable], description: 'With split, convert the price and ask again. unknown concerns the symbol'}
+        symbol: {type: string, description: The present symbol}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'When the condition was met'}
+        price: {$ref: '#/components/schemas/DecimalText', description: 'The price that has met it, or the last one for the type present'}
+        signal: {$ref: '#/components/schemas/Signal'}
+        nextTime: {$ref: '#/components/schemas/Timestamp', description: 'The startTime of a condition that starts now'}
+        searchTime: {$ref: '#/components/schemas/Timestamp', description: 'How far the search has come'}
+        splitTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of the last split, 0 if there was none'}
+        newShares: {type: integer, format: int64}
+        oldShares: {type: integer, format: int64}
+    ConditionResults:
+      type: object
+      required: [results]
+      properties:
+        results: {type: array, items: {$ref: '#/components/schemas/ConditionResult'}}
+      examples: [{results: [{status: met, symbol: ACME, time: 1700000060000000, price: '105.02'}]}]
     SignalExplanation:
       type: object
       required: [verdict, published, states]

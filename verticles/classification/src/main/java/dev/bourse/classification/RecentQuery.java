@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param limit most signals to return, 1 to {@link #MAX_LIMIT}
  * @param instrument id of the instrument, null for all
  * @param engine id of the engine, null for all
+ * @param from earlier signals are left out, in milliseconds since 1970
  */
 record RecentQuery(
-        int limit, @Nullable Integer instrument, @Nullable String engine) {
+        int limit, @Nullable Integer instrument, @Nullable String engine, long from) {
     static final int MAX_LIMIT = 10_000;
     private static final int DEFAULT_LIMIT = 100;
 
@@ -37,11 +38,15 @@ record RecentQuery(
         if (engine != null && !(engine instanceof String)) {
             throw rejection(query, "engine", "the id of an engine, a text");
         }
-        return new RecentQuery(number, (Integer) instrument, (String) engine);
+        if (!(query.getValue("from", 0) instanceof Number from)) {
+            throw rejection(query, "from", "milliseconds since 1970");
+        }
+        return new RecentQuery(number, (Integer) instrument, (String) engine, from.longValue());
     }
 
     boolean matches(Signal signal) {
         return (instrument == null || signal.instrument() == instrument)
+                && signal.cause().time() >= from
                 && (engine == null || signal.source().engine().equals(engine));
     }
 

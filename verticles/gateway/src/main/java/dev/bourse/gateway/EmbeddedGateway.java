@@ -8,6 +8,7 @@ import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -18,6 +19,8 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The gateway of a simulated market inside another program, on that program's Vert.x and exchange. It uses no file and
@@ -40,8 +43,14 @@ public final class EmbeddedGateway {
      *
      * @param outputs is closed with the gateway
      * @param clock the market's time of day, which may stand still or run fast
+     * @param web finds the group web with the market's analysis, once an alert needs it
      */
-    public record Core(Exchange commands, Outputs outputs, FollowedOutputs.Source readers, Clock clock) {}
+    public record Core(
+            Exchange commands,
+            Outputs outputs,
+            FollowedOutputs.Source readers,
+            Clock clock,
+            Supplier<Future<Origin>> web) {}
 
     /** Timeouts and rate limits go on while the market stands still. */
     private record MarketTimeOfDay(Clock market, Clock wall) implements Clock {
@@ -90,7 +99,8 @@ public final class EmbeddedGateway {
                 new ModelSnapshots(GatewayGroup.NAME, SnapshotOptions.none()),
                 core.readers(),
                 new MarketTimeOfDay(core.clock(), wall));
-        GatewayServer server = new GatewayServer(options, stores, contract, access, wall, telemetry);
+        GatewayServer server =
+                new GatewayServer(options, stores, contract, access, wall, telemetry, Optional.of(core.web()));
         EmbeddedGateway gateway = new EmbeddedGateway(server, options, stores);
         return vertx.deployVerticle(server)
                 .compose(deployed -> gateway.parts()

@@ -1,6 +1,7 @@
 package dev.bourse.gateway;
 
 import dev.bourse.exchange.follow.SnapshotOptions;
+import dev.bourse.gateway.alerts.WebhookTargets;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.market.MarketDefinition;
 import dev.bourse.gateway.model.ReadModel;
@@ -32,6 +33,7 @@ import java.util.Optional;
  * @param model options of the commands and the model
  * @param routing options of other venues and of parent orders
  * @param services the bank and the identity service
+ * @param webhooks where the webhooks of alerts may go
  * @param redis has the shared configuration and the reports of all processes
  * @param warmUp {@code gateway.warm-up}: for how long the gateway trades on a market of its own before it listens
  * @param servesApi false if the gateway only lends its {@link GatewayParts} to another protocol
@@ -49,6 +51,7 @@ public record GatewayOptions(
         ModelOptions model,
         RoutingOptions routing,
         ServiceOptions.Both services,
+        WebhookTargets webhooks,
         Optional<RedisAddress> redis,
         Duration warmUp,
         boolean servesApi) {
@@ -92,6 +95,7 @@ public record GatewayOptions(
                 model(settings, storage.folder()),
                 RoutingOptions.from(settings),
                 ServiceOptions.Both.from(settings),
+                WebhookTargets.from(settings),
                 RedisAddress.from(settings),
                 settings.duration("gateway.warm-up", "0ms", "0ms", "1m"),
                 /* servesApi= */ true);
@@ -128,6 +132,7 @@ public record GatewayOptions(
                 new ModelOptions(withoutEvents, model.queue(), snapshots),
                 routing,
                 services,
+                webhooks,
                 redis,
                 Duration.ZERO,
                 /* servesApi= */ false);

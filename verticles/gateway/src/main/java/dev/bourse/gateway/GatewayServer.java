@@ -5,6 +5,7 @@ import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.accounts.AccountsFeature;
+import dev.bourse.gateway.alerts.AlertsFeature;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Audit;
 import dev.bourse.gateway.call.Calls;
@@ -45,6 +46,7 @@ import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.management.ProcessSurvey;
@@ -65,6 +67,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and connects the components of the gateway on one context. Starts to listen after the users are loaded. */
@@ -82,6 +85,7 @@ public final class GatewayServer extends VerticleBase {
     private final Telemetry telemetry;
     private final SecureRandom random;
     private final Optional<Node> node;
+    private final Optional<Supplier<Future<Origin>>> web;
     private @Nullable OutputQueue queue;
     private @Nullable ExchangeService exchangeService;
     private @Nullable Authentication authentication;
@@ -140,6 +144,7 @@ public final class GatewayServer extends VerticleBase {
         this.telemetry = telemetry;
         this.random = random;
         this.node = node;
+        web = options.routing().web().map(origin -> () -> Future.succeededFuture(origin));
     }
 
     /** A gateway that keeps nothing outside its process. */
@@ -149,8 +154,10 @@ public final class GatewayServer extends VerticleBase {
             Contract contract,
             ExchangeAccess access,
             Clock clock,
-            Telemetry telemetry) {
+            Telemetry telemetry,
+            Optional<Supplier<Future<Origin>>> web) {
         this.options = options;
+        this.web = web;
         this.stores = stores;
         this.access = access;
         this.clock = clock;
@@ -308,6 +315,7 @@ public final class GatewayServer extends VerticleBase {
         AccountsFeature accounts =
                 new AccountsFeature(gateway, identity.changes(), stores, options.services(), maxUnverifiedBytes);
         RecordedTrades trades = new RecordedTrades(context, gateway.exchange(), access.readers());
+        AlertsFeature alerts = new AlertsFeature(gateway, options.webhooks(), stores.alerts(), secret, web, node);
         // One entry for each folder.
         List<Feature> features = List.of(
                 trading,
@@ -317,6 +325,7 @@ public final class GatewayServer extends VerticleBase {
                 new FirmsFeature(gateway, identity),
                 new MarketFeature(gateway, redis, trades),
                 routing,
+                alerts,
                 new ConsoleFeature(gateway, redis, survey, stores.proposals()));
         Calls calls = new Calls(
                         gateway.exchange(),
@@ -345,6 +354,7 @@ public final class GatewayServer extends VerticleBase {
                         .compose(loaded -> applyFile())
                         .onSuccess(loaded -> routing.start())
                         .onSuccess(loaded -> accounts.start())
+                        .onSuccess(loaded -> alerts.start())
                         .compose(loaded -> whenDurable(kept -> identity.ensureOperator(kept.folder()))));
     }
 

@@ -17,6 +17,7 @@ import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractCalls;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -166,7 +167,8 @@ class EmbeddedGatewayIT {
                         EmbeddedGateway.options(TestGateway.UNLIMITED),
                         contract,
                         stores,
-                        new EmbeddedGateway.Core(core, lasting, core::read, market),
+                        new EmbeddedGateway.Core(
+                                core, lasting, core::read, market, () -> Future.failedFuture("no analysis")),
                         () -> wallNanos,
                         telemetry)
                 .await();

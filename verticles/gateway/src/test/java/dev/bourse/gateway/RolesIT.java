@@ -89,6 +89,7 @@ class RolesIT {
         Map<String, List<String>> expected = new TreeMap<>();
         for (Made made : calls()) {
             boolean personal = made.operation().toLowerCase(Locale.ROOT).contains("preference");
+            personal |= made.path().startsWith("/v1/alerts") || made.path().startsWith("/v1/firings");
             // Its entry is that of the read.
             personal |= made.operation().equals("recordRead");
             if (!personal && made.roles().contains("operator") && !made.roles().contains("public")) {

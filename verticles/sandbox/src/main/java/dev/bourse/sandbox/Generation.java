@@ -11,6 +11,7 @@ import dev.bourse.marketdata.EmbeddedMarketData;
 import dev.bourse.marketdata.rest.MarketDataApi;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
@@ -89,8 +90,12 @@ final class Generation implements Backends {
 
     private Future<Void> deploy(Saved from) {
         Vertx vertx = shared.vertx();
-        EmbeddedGateway.Core core =
-                new EmbeddedGateway.Core(market, market.outputs(), market, () -> market.now() * 1_000);
+        EmbeddedGateway.Core core = new EmbeddedGateway.Core(
+                market,
+                market.outputs(),
+                market,
+                () -> market.now() * 1_000,
+                () -> port(Door.PAGE).map(port -> Origin.parse("http://127.0.0.1:" + port)));
         return EmbeddedGateway.deploy(
                         vertx, shared.gateway(), shared.gatewayContract(), from.stores(), core, Clock.SYSTEM, telemetry)
                 .compose(deployed -> {

@@ -69,6 +69,7 @@ final class StateQueries {
                 case "latest" -> message.reply(partition.latest().batch(last));
                 case "bars" -> message.reply(bars(query));
                 case "state" -> message.reply(values(query));
+                case "check" -> message.reply(check(query.getJsonArray("conditions", new JsonArray())));
                 case "closes" -> ClosesQuery.answer(message, partition, last.watermark());
                 case "closed" -> message.reply(closed(query, last.watermark()).batch(last));
                 case "request" -> {
@@ -79,7 +80,8 @@ final class StateQueries {
                     message.fail(
                             400,
                             "op: '" + query.getString("op")
-                                    + "' is not allowed, allowed are latest, bars, state, closes, closed and request");
+                                    + "' is not allowed, allowed are latest, bars, state, check, closes, closed and"
+                                    + " request");
             }
         } catch (Rejection rejection) {
             message.fail(rejection.code(), rejection.getMessage());
@@ -87,6 +89,19 @@ final class StateQueries {
             LOG.debug("state: rejecting a query that has a field of the wrong type", notThatType);
             message.fail(400, "a field has the wrong type: " + query.encode());
         }
+    }
+
+    /** An instrument can be so new that this process does not know it yet. */
+    private JsonArray check(JsonArray conditions) {
+        JsonArray results = new JsonArray();
+        for (int index = 0; index < conditions.size(); index++) {
+            JsonObject condition = conditions.getJsonObject(index);
+            results.add(partition
+                    .find(condition.getInteger("instrument"))
+                    .map(state -> PriceCheck.answer(state, condition))
+                    .orElseGet(() -> JsonObject.of("status", "unavailable")));
+        }
+        return results;
     }
 
     /** The states of some instruments at the close of a bar, once they have reached it. */

@@ -3,6 +3,7 @@ package dev.bourse.web;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.instrument.Universe;
+import dev.bourse.platform.cluster.ConditionChecks;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpListener;
@@ -166,7 +167,12 @@ public final class WebServer extends VerticleBase {
                 .compose(
                         loaded -> vertx.executeBlocking(() -> StaticFileHandler.load(WebServer.class.getClassLoader())))
                 .compose(files -> rest.router(
-                                vertx, stream, chat, options.queries().maxInFlight(), node.clock())
+                                vertx,
+                                stream,
+                                chat,
+                                new ConditionChecks(node, context),
+                                options.queries().maxInFlight(),
+                                node.clock())
                         .compose(api -> listen(router(files, api, bridge))));
     }
 

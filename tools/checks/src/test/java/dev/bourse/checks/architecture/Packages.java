@@ -107,6 +107,7 @@ final class Packages {
             "gateway.json",
             "gateway.trading",
             "gateway.accounts",
+            "gateway.alerts",
             "gateway.users",
             "gateway.firms",
             "gateway.proposals",

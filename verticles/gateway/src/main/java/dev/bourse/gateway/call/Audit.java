@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * before it is executed, and is rejected if it cannot be recorded. Runs on the gateway's context.
  */
 public final class Audit {
-    private static final Pattern SECRET = Pattern.compile("(?i)password|secret|token|signature|content|^code$");
+    private static final Pattern SECRET = Pattern.compile("(?i)password|secret|token|signature|content|^code$|^url$");
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
     private static final int MAX_NAME_LENGTH = 64;
     private static final int MAX_REMEMBERED = 100_000;
@@ -70,6 +70,9 @@ public final class Audit {
     private static final Set<Call> PERSONAL = EnumSet.of(
             Call.PREFERENCES, Call.PREFERENCE, Call.SAVE_PREFERENCE, Call.MERGE_PREFERENCE, Call.DELETE_PREFERENCE);
 
+    /** A page repeats them, and they concern only the caller. Those for the webhook are recorded. */
+    private static final Set<Call> OF_ALERTS =
+            EnumSet.of(Call.ALERTS, Call.SET_ALERT, Call.DELETE_ALERT, Call.MARK_FIRINGS_SEEN);
     /** A console repeats these calls each second. They read no data of users. */
     private static final Set<Call> MONITORING = EnumSet.of(
             Call.OVERVIEW,
@@ -151,7 +154,10 @@ public final class Audit {
     /** Executes a call, and records it if it belongs in the log. */
     Future<Reply> record(Call call, Request request, Supplier<Future<Reply>> answer) {
         Principal principal = request.principal();
-        if (PERSONAL.contains(call) || call == Call.RECORD_READ || !isRecorded(call, principal)) {
+        if (PERSONAL.contains(call)
+                || OF_ALERTS.contains(call)
+                || call == Call.RECORD_READ
+                || !isRecorded(call, principal)) {
             return answer.get();
         }
         AuditEntry entry = entry(call, request);

@@ -1,6 +1,7 @@
 package dev.bourse.gateway.memory;
 
 import dev.bourse.gateway.access.Scope;
+import dev.bourse.gateway.port.AlertStore;
 import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.gateway.port.DeliveryStore;
 import dev.bourse.gateway.port.DestinationStore;
@@ -46,6 +47,7 @@ public final class MemoryStores implements GatewayStores {
     private final MemoryDestinationStore destinations = new MemoryDestinationStore();
     private final MemoryDeliveryStore deliveries = new MemoryDeliveryStore();
     private final MemoryParentStore parents = new MemoryParentStore();
+    private final MemoryAlertStore alerts = new MemoryAlertStore(users);
     private final MemoryAuditLog audit;
     private final MemoryProposalStore proposals;
 
@@ -102,6 +104,7 @@ public final class MemoryStores implements GatewayStores {
         copy.destinations.copyFrom(destinations);
         copy.deliveries.copyFrom(deliveries);
         copy.parents.copyFrom(parents);
+        copy.alerts.copyFrom(alerts);
         copy.audit.copyFrom(audit);
         copy.proposals.copyFrom(proposals);
         return copy;
@@ -161,6 +164,11 @@ public final class MemoryStores implements GatewayStores {
     @Override
     public DeliveryStore deliveries() {
         return deliveries;
+    }
+
+    @Override
+    public AlertStore alerts() {
+        return alerts;
     }
 
     @Override

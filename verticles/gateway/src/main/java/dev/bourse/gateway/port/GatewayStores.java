@@ -35,6 +35,9 @@ public interface GatewayStores {
     /** The layouts and other documents of users. */
     PreferenceStore preferences();
 
+    /** The alerts of users. */
+    AlertStore alerts();
+
     /** The orders that algorithms execute. */
     ParentStore parents();
 

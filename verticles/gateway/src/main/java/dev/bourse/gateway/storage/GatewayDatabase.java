@@ -2,6 +2,7 @@ package dev.bourse.gateway.storage;
 
 import dev.bourse.database.Database;
 import dev.bourse.gateway.audit.AuditEntry;
+import dev.bourse.gateway.port.AlertStore;
 import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.gateway.port.DeliveryStore;
 import dev.bourse.gateway.port.DestinationStore;
@@ -200,6 +201,11 @@ public final class GatewayDatabase implements GatewayStores {
     @Override
     public PreferenceStore preferences() {
         return new DatabasePreferenceStore(tables);
+    }
+
+    @Override
+    public AlertStore alerts() {
+        return new DatabaseAlertStore(tables);
     }
 
     public MarketStore market() {

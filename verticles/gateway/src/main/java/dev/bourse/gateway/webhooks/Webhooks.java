@@ -8,14 +8,10 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -23,7 +19,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -185,30 +180,15 @@ public final class Webhooks {
         }
 
         private Future<HttpClientResponse> post(Webhook webhook, JsonObject data) {
-            String body = new JsonObject()
-                    .put("type", webhook.type())
-                    .put(
-                            "timestamp",
-                            Instant.EPOCH
-                                    .plus(webhook.timeMicros(), ChronoUnit.MICROS)
-                                    .toString())
-                    .put("data", data)
-                    .encode();
-            long seconds = gateway.clock().millis() / 1_000;
-            String signatures = service.secrets().stream()
-                    .map(secret -> secret.sign(webhook.id(), seconds, body))
-                    .collect(Collectors.joining(" "));
-            RequestOptions options = new RequestOptions()
-                    .setMethod(HttpMethod.POST)
-                    .setAbsoluteURI(url.toString())
-                    .setFollowRedirects(false)
-                    .setConnectTimeout(LEASE_MILLIS - TIMEOUT_MILLIS)
-                    .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
-                    .putHeader("webhook-id", webhook.id())
-                    .putHeader("webhook-timestamp", String.valueOf(seconds))
-                    .putHeader("webhook-signature", signatures);
+            SignedMessage message = SignedMessage.of(webhook.id(), webhook.type(), webhook.timeMicros(), data);
+            RequestOptions options = message.sign(
+                    new RequestOptions()
+                            .setAbsoluteURI(url.toString())
+                            .setConnectTimeout(LEASE_MILLIS - TIMEOUT_MILLIS),
+                    service.secrets(),
+                    gateway.clock().millis());
             return http.request(options)
-                    .compose(request -> request.send(body)
+                    .compose(request -> request.send(message.body())
                             .compose(response -> response.end().map(response))
                             .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                             .onFailure(late -> request.reset()));

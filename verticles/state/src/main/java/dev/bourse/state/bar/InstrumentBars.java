@@ -9,6 +9,7 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -228,6 +229,27 @@ public final class InstrumentBars {
      */
     public Optional<List<Bar>> newest(BarSize size, int limit) {
         return find(size).map(series -> series.newest(limit)).or(() -> joined(size, limit));
+    }
+
+    /**
+     * The bars of time that begin at {@code start} or later, and end after {@code from}, both in milliseconds. Longer
+     * ones are included only if the shorter ones do not reach back so far.
+     */
+    public List<Bar> since(long start, long from) {
+        List<Bar> found = new ArrayList<>();
+        for (BarSeries series : ofRules()) {
+            if (series.size().isTime()) {
+                boolean isRecent = !series.open.isEmpty() && series.open.getFirst().start <= from;
+                (isRecent ? series.open : series.unpack())
+                        .stream()
+                                .filter(bar -> bar.start >= start && bar.end > from)
+                                .forEach(bar -> found.add(bar.toBar(bar.start * 1_000, series.scale())));
+                if (series.keptFrom() / 1_000 < from) {
+                    break;
+                }
+            }
+        }
+        return found;
     }
 
     private Optional<List<Bar>> joined(BarSize size, int limit) {

@@ -3,6 +3,7 @@ package dev.bourse.state.instrument;
 import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.Split;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
@@ -123,6 +124,16 @@ public final class InstrumentState {
     /** Whether a split at this time or a later one was applied. */
     public boolean hasSplitSince(long time) {
         return units.hasSplitSince(time);
+    }
+
+    /** The newest split that was applied. */
+    public Optional<Split> lastSplit() {
+        return units.lastSplit();
+    }
+
+    /** Searches the kept trades and bars. */
+    public PriceSearch search() {
+        return new PriceSearch(trades.ticks(), bars, scale().price(), instrument.priceDecimals());
     }
 
     /** Ticks that never arrived, by gaps in the sequences. */

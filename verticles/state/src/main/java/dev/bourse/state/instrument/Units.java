@@ -10,6 +10,7 @@ import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
+import java.util.Optional;
 
 /**
  * The units of one instrument's state, which change with its decimals and with splits. Converts each tick to them, and
@@ -113,6 +114,10 @@ final class Units {
         price = 0;
         size = 0;
         admit(decimals - instrument.priceDecimals(), sizes.extra());
+    }
+
+    Optional<Split> lastSplit() {
+        return splitTime < 0 ? Optional.empty() : Optional.of(new Split(splitTime * 1_000, newShares, oldShares));
     }
 
     /** Whether a split at this time or a later one was applied. */

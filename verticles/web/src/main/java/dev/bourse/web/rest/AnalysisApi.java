@@ -6,6 +6,7 @@ import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
 import dev.bourse.platform.bus.SignalRequest;
+import dev.bourse.platform.cluster.ConditionChecks;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
@@ -38,15 +39,18 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -73,6 +77,9 @@ public final class AnalysisApi {
 
     /** The history answers eight requests of a kind at a time, and charts need the others. */
     private static final FairPool.Shares HISTORY = new FairPool.Shares(5, 2, 2);
+
+    /** A check asks many owners at once. A gateway makes one at a time, and one for each alert that is being set. */
+    private static final FairPool.Shares CHECKS = FairPool.Shares.inParts(32, PARTS);
 
     private static final int MAX_WAITING = 512;
     /** A search reads all instruments or news, on the thread that also forwards orders. */
@@ -113,7 +120,8 @@ public final class AnalysisApi {
      *
      * @param maxQueries queries to other groups at a time
      */
-    public Future<Router> router(Vertx vertx, AnalysisStream stream, ChatService chat, int maxQueries, Clock clock) {
+    public Future<Router> router(
+            Vertx vertx, AnalysisStream stream, ChatService chat, ConditionChecks checks, int maxQueries, Clock clock) {
         return Contract.readAll(vertx).map(all -> {
             Contract contract = Contract.of(all, GROUP);
             SignalExplanations explanations = new SignalExplanations(owners, history);
@@ -123,6 +131,7 @@ public final class AnalysisApi {
                     .put("analysisState", answering(this::state))
                     .put("analysisCandles", answering(request -> candles(vertx, request)))
                     .put("venueBooks", answering(this::books))
+                    .put("checkConditions", answering(request -> check(checks, request)))
                     .put("listNews", answering(news::list))
                     .put("sendNews", answering(news::accept))
                     .put(
@@ -135,6 +144,7 @@ public final class AnalysisApi {
             router.get("/asyncapi.json")
                     .handler(Responses.constant(Contract.sockets().document()));
             router.post(PREFIX + "/news").handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
+            router.post(PREFIX + "/checks").handler(BodyHandler.create(false).setBodyLimit(2 * MAX_BODY_BYTES));
             router.post(ChatService.PREFIX + "/*")
                     .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
             router.get(PREFIX + "/stream").handler(stream.start(vertx, contract));
@@ -158,6 +168,8 @@ public final class AnalysisApi {
                 queries);
         ContractRouter.Service explanations =
                 ContractRouter.sharing(new FairPool("explanations", EXPLANATIONS), address, past);
+        ContractRouter.Service checks =
+                ContractRouter.sharing(new FairPool("checks of conditions", CHECKS), address, operations);
         TokenBuckets<Party> rates = new TokenBuckets<>(SEARCHES_PER_SECOND, SEARCH_BURST, MAX_ADDRESSES);
         ContractRouter.Service searches = (operation, context) -> {
             rates.admit(address.apply(context), clock.monotonicNanos());
@@ -166,6 +178,7 @@ public final class AnalysisApi {
         return (operation, context) -> (switch (operation) {
                     case "explainSignal" -> explanations;
                     case "analysisCandles", "signals" -> past;
+                    case "checkConditions" -> checks;
                     case "analysisState", "venueBooks" -> queries;
                     case "analysisInstruments", "listNews" -> searches;
                     default -> operations;
@@ -263,6 +276,27 @@ public final class AnalysisApi {
         Instrument instrument = instrument(request.required("symbol"));
         return owners.venueBooks(instrument.id(), request.number("depth", 20))
                 .map(books -> JsonObject.of("symbol", instrument.symbol(), "books", books));
+    }
+
+    private static Future<JsonObject> check(ConditionChecks checks, ApiRequest request) {
+        List<JsonObject> conditions = new ArrayList<>();
+        for (Object sent : (List<?>)
+                Objects.requireNonNull(Objects.requireNonNull(request.body()).get("conditions"))) {
+            JsonObject condition = new JsonObject();
+            ((Map<?, ?>) sent)
+                    .forEach((name, value) -> condition.put(
+                            String.valueOf(name),
+                            String.valueOf(name).endsWith("Time")
+                                    ? new BigDecimal(String.valueOf(value)).longValue()
+                                    : value));
+            if (condition.getString("type").equals("price")
+                    && !(condition.containsKey("price") && condition.containsKey("direction"))) {
+                throw Problem.of(ErrorCode.MISSING_FIELD, "A condition of the type price needs price and direction")
+                        .field("conditions");
+            }
+            conditions.add(condition);
+        }
+        return checks.check(conditions).map(results -> JsonObject.of("results", new JsonArray(results)));
     }
 
     private Future<JsonObject> signals(ApiRequest request) {

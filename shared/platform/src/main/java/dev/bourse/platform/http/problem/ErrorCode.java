@@ -53,6 +53,8 @@ public enum ErrorCode {
     TOO_MANY_ATTEMPTS(429, "Too many passwords or codes were tried. The header Retry-After has the seconds to wait"),
     TOO_MANY_SUBSCRIPTIONS(400, "The connection has reached its maximum number of subscriptions"),
     TOO_MANY_PREFERENCES(409, "A user can have 64 preferences with 1 MiB in all, or 32 KiB until verified"),
+    TOO_MANY_ALERTS(409, "A user can have 100 alerts, or 20 until verified"),
+    NO_WEBHOOK(404, "The user has no webhook"),
     TOO_MANY_KEYS(409, "The user has the maximum number of API keys. Revoke one first"),
     TOO_MANY_USERS(503, "The gateway has reached its maximum number of users"),
 

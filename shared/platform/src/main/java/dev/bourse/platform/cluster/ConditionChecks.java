@@ -1,0 +1,129 @@
+package dev.bourse.platform.cluster;
+
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.http.SignalDocument;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Asks the owners of states and signals whether conditions were met. Conditions and results are the documents
+ * {@code MarketCondition} and {@code ConditionResult} of the API. An owner that does not answer fails only its own
+ * conditions.
+ */
+public final class ConditionChecks {
+    /** The most conditions of one call. */
+    public static final int MAX_CONDITIONS = 100;
+
+    private static final long TIMEOUT_MILLIS = 2_000;
+    private static final int MAX_SIGNALS = 200;
+
+    private final Node node;
+    private final Context context;
+
+    private record Check(Instrument instrument, JsonObject condition, JsonObject result) {
+        long fromMillis() {
+            return Math.ceilDiv(
+                    Math.max(condition.getLong("startTime", 0L), condition.getLong("searchTime", 0L)), 1_000);
+        }
+    }
+
+    /** @param context calls this, and gets the answers */
+    public ConditionChecks(Node node, Context context) {
+        this.node = node;
+        this.context = context;
+    }
+
+    /** One result for each condition. */
+    public Future<List<JsonObject>> check(List<JsonObject> conditions) {
+        Universe universe = node.instruments().universe();
+        List<JsonObject> results = new ArrayList<>();
+        Map<Integer, List<Check>> pricesByPartition = new HashMap<>();
+        Map<Integer, List<Check>> signalsByInstrument = new HashMap<>();
+        for (JsonObject condition : conditions) {
+            Optional<Instrument> found = universe.bySymbol(condition.getString("symbol"));
+            JsonObject result = new JsonObject().put("status", found.isPresent() ? "unavailable" : "unknown");
+            results.add(result);
+            found.ifPresent(instrument -> {
+                int id = instrument.id();
+                List<Check> together = condition.getString("type").equals("signal")
+                        ? signalsByInstrument.computeIfAbsent(id, first -> new ArrayList<>())
+                        : pricesByPartition.computeIfAbsent(node.partitions().of(id), first -> new ArrayList<>());
+                together.add(new Check(instrument, condition, result.put("symbol", instrument.symbol())));
+            });
+        }
+        List<Future<?>> answers = new ArrayList<>();
+        pricesByPartition.forEach((partition, checks) -> answers.add(checkPrices(partition, checks)));
+        signalsByInstrument.forEach((instrument, checks) -> answers.add(checkSignals(instrument, checks)));
+        return Future.join(answers).transform(answered -> Future.succeededFuture(results));
+    }
+
+    private Future<?> checkPrices(int partition, List<Check> checks) {
+        JsonArray conditions = new JsonArray();
+        checks.forEach(check -> conditions.add(
+                check.condition().copy().put("instrument", check.instrument().id())));
+        return this.<JsonArray>ask(
+                        Stage.STATES.query(partition), JsonObject.of("op", "check", "conditions", conditions))
+                .andThen(answer -> {
+                    for (int index = 0; answer.succeeded() && index < checks.size(); index++) {
+                        checks.get(index).result().mergeIn(answer.result().getJsonObject(index));
+                    }
+                });
+    }
+
+    private Future<?> checkSignals(int instrument, List<Check> checks) {
+        long from = checks.stream().mapToLong(Check::fromMillis).min().orElseThrow();
+        JsonObject query = JsonObject.of("op", "recent", "instrument", instrument, "limit", MAX_SIGNALS, "from", from);
+        return this.<SignalBatch>ask(Stage.SIGNALS.query(node.partitions().of(instrument)), query)
+                .andThen(answer -> {
+                    if (answer.succeeded()) {
+                        checks.forEach(check -> search(check, answer.result().signals()));
+                    }
+                });
+    }
+
+    private static void search(Check check, List<Signal> oldestFirst) {
+        long from = check.fromMillis();
+        for (Signal signal : oldestFirst) {
+            if (signal.cause().time() >= from && matches(check.condition(), signal)) {
+                JsonObject document = SignalDocument.of(signal);
+                check.result()
+                        .put("status", "met")
+                        .put("time", document.getLong("time"))
+                        .put("signal", document);
+                Optional.ofNullable(document.getString("price"))
+                        .ifPresent(price -> check.result().put("price", price));
+                return;
+            }
+        }
+        long searched =
+                oldestFirst.isEmpty() ? from : oldestFirst.getLast().cause().time();
+        check.result().put("status", "waiting").put("searchTime", Math.max(from, searched) * 1_000);
+    }
+
+    private static boolean matches(JsonObject condition, Signal signal) {
+        String engine = signal.source().engine();
+        return condition.getString("engine", engine).equals(engine)
+                && condition.getString("class", signal.signalClass()).equals(signal.signalClass());
+    }
+
+    private <T> Future<T> ask(String address, JsonObject query) {
+        return Future.future(answered -> node.vertx()
+                .eventBus()
+                .<T>request(address, query, new DeliveryOptions().setSendTimeout(TIMEOUT_MILLIS))
+                .map(Message::body)
+                .onComplete(answer -> context.runOnContext(back -> answered.handle(answer))));
+    }
+}

@@ -1,0 +1,145 @@
+package dev.bourse.gateway.alerts;
+
+import dev.bourse.exchange.protocol.ActionKind;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.market.bar.Split;
+import dev.bourse.platform.cluster.ConditionChecks;
+import dev.bourse.platform.telemetry.Counter;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the analysis about all waiting alerts, round after round. The analysis searches its past trades and signals, so
+ * a slow round or a restart delays an alert, but does not lose it. Runs on the gateway's context.
+ */
+final class AlertWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(AlertWatch.class);
+    /** Between the batches of a round, so that more alerts take more time, and not more of the processor. */
+    private static final long PAUSE_MILLIS = 25;
+
+    private final FeatureContext gateway;
+    private final AlertBooks books;
+    private final AnalysisChecks analysis;
+    private final Supplier<String> ids;
+    private final Counter fired;
+    private final Counter unchecked;
+    /** Up to when nothing has met each alert. It only saves the analysis work. */
+    private Map<Waiting, Long> searched = new HashMap<>();
+
+    private int count;
+    private boolean failing;
+
+    private record Waiting(String user, Alert alert) {}
+
+    AlertWatch(FeatureContext gateway, AlertBooks books, AnalysisChecks analysis, Supplier<String> ids) {
+        this.gateway = gateway;
+        this.books = books;
+        this.analysis = analysis;
+        this.ids = ids;
+        fired = gateway.telemetry().counter("alerts.fired", "alerts that this gateway has fired");
+        unchecked = gateway.telemetry()
+                .counter(
+                        "alerts.unchecked",
+                        "checks of alerts that the analysis has not answered, and that are repeated");
+        gateway.telemetry().gauge("alerts.waiting", "alerts of all users that wait", () -> count);
+    }
+
+    Future<?> round() {
+        List<Waiting> all = books.active().stream()
+                .flatMap(book -> book.getValue().alerts().stream().map(alert -> new Waiting(book.getKey(), alert)))
+                .toList();
+        count = all.size();
+        Map<Waiting, Long> before = searched;
+        searched = new HashMap<>();
+        all.forEach(waiting -> searched.put(waiting, before.getOrDefault(waiting, 0L)));
+        return all.isEmpty() ? Future.succeededFuture() : checkFrom(all, 0);
+    }
+
+    private Future<Void> checkFrom(List<Waiting> all, int first) {
+        int end = Math.min(all.size(), first + ConditionChecks.MAX_CONDITIONS);
+        return check(all.subList(first, end))
+                .transform(checked -> end == all.size()
+                        ? Future.succeededFuture()
+                        : gateway.vertx().timer(PAUSE_MILLIS).compose(paused -> checkFrom(all, end)));
+    }
+
+    private Future<?> check(List<Waiting> batch) {
+        return analysis.check(batch.stream()
+                        .map(waiting -> AlertJson.condition(waiting.alert(), searched.getOrDefault(waiting, 0L)))
+                        .toList())
+                .andThen(answer -> {
+                    if (answer.failed()) {
+                        unchecked.add(batch.size());
+                    }
+                    if (answer.failed() && !failing) {
+                        LOG.warn(
+                                "alerts wait, because the analysis does not answer: {}",
+                                answer.cause().getMessage());
+                    }
+                    failing = answer.failed();
+                })
+                .compose(results -> Future.join(IntStream.range(0, batch.size())
+                        .mapToObj(index -> take(batch.get(index), results.get(index)))
+                        .toList()));
+    }
+
+    private Future<?> take(Waiting waiting, JsonObject result) {
+        Alert alert = waiting.alert();
+        String symbol = result.getString("symbol", alert.symbol());
+        if (!symbol.equals(alert.symbol())) {
+            return replace(waiting, alert.named(symbol));
+        }
+        switch (result.getString("status")) {
+            case "met" -> {
+                return fire(waiting, AlertJson.cause(result));
+            }
+            case "split" -> {
+                return gateway.exchange().caughtUp().compose(current -> replace(waiting, afterSplits(alert, result)));
+            }
+            case "waiting" -> searched.put(waiting, result.getLong("searchTime", 0L));
+            case "unavailable" -> unchecked.increment();
+            default -> {
+                // The instrument was removed. The alert waits for its return.
+            }
+        }
+        return Future.succeededFuture();
+    }
+
+    private Future<?> fire(Waiting waiting, Firing.Cause cause) {
+        String id = ids.get();
+        return books.change(waiting.user(), book -> book.fire(waiting.alert(), cause, id, books.limits(waiting.user())))
+                .onSuccess(change -> fired.add(change.after().equals(change.before()) ? 0 : 1));
+    }
+
+    private Future<?> replace(Waiting waiting, Alert next) {
+        return books.change(waiting.user(), book -> book.replace(waiting.alert(), next));
+    }
+
+    /** The analysis remembers only the last split. The exchange knows all of those that it has made. */
+    private Alert afterSplits(Alert alert, JsonObject result) {
+        Split last = new Split(result.getLong("splitTime"), result.getLong("newShares"), result.getLong("oldShares"));
+        ReadModel model = gateway.exchange().model();
+        List<Split> splits = model.instrument(alert.symbol()).stream()
+                .flatMap(listed -> model.actions().before(Long.MAX_VALUE).stream()
+                        .filter(action -> action.isApplied(ActionKind.SPLIT)
+                                && action.asset() == listed.base().id()))
+                .filter(action -> action.timeMicros() / 1_000 > alert.splitTime() / 1_000
+                        && action.timeMicros() / 1_000 <= last.time() / 1_000)
+                .map(action -> new Split(
+                        last.time(), action.terms().newShares(), action.terms().oldShares()))
+                .toList();
+        Alert converted = alert;
+        for (Split split : splits.isEmpty() ? List.of(last) : splits) {
+            converted = converted.after(split);
+        }
+        return converted;
+    }
+}
