@@ -1,30 +1,28 @@
-import type { Priced } from '../actions/terms.ts';
+import type { Schema } from '../../../clients/typescript/src/bourse.ts';
 import { compare, decimal } from '../format/decimal.ts';
 
-/** All alerts fit into one preference and one query of rows. */
-export const MOST_ALERTS = 100;
+export type AnyAlert = Schema<'Alert'>;
+export type Firing = Schema<'Firing'>;
+export type AlertList = Schema<'AlertList'>;
 
-/** Prices are decimal texts. */
-export interface Alert extends Priced {
+/** An alert that waits for a price, which is a decimal text. */
+export interface Alert {
   readonly id: string;
+  readonly symbol: string;
   readonly price: string;
   readonly direction: 'rises' | 'falls';
-  /** Milliseconds since 1970. An alert fires once. */
+  /** Only those that release 0.2.0 has saved can have it. */
   readonly firedAt?: number;
 }
-
-/** The last price with the extremes of the session. */
-export type Prices = Readonly<Record<'last' | 'high' | 'low', string>>;
 
 /** The way from the last price to that of an alert. */
 export function directionTo(price: string, last: string): Alert['direction'] {
   return compare(decimal(price), decimal(last)) >= 0 ? 'rises' : 'falls';
 }
 
-/** An update has only the newest price. A new extreme of the session also shows a price between two updates. */
-export function isReached(alert: Alert, now: Prices, before: Prices | undefined): boolean {
-  const [extreme, way] = alert.direction === 'rises' ? (['high', 1] as const) : (['low', -1] as const);
-  const beyond = (price: string, mark: string): number => way * compare(decimal(price), decimal(mark));
-  const isNewExtreme = before !== undefined && beyond(now[extreme], before[extreme]) > 0;
-  return beyond(now[isNewExtreme ? extreme : 'last'], alert.price) >= 0;
+/** The alerts of a list that wait for a price. */
+export function onPrices({ alerts = [] }: AlertList): readonly Alert[] {
+  return alerts.flatMap(({ id, symbol, price, direction }) =>
+    price === undefined || direction === undefined ? [] : [{ id, symbol, price, direction }],
+  );
 }

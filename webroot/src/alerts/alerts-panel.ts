@@ -1,57 +1,112 @@
-import { html } from 'lit';
+import { html, nothing, render } from 'lit';
+import { trading } from '../account/trading.ts';
 import { formatDecimal } from '../format/number.ts';
-import { formatMinute } from '../format/time.ts';
-import { humanise } from '../format/word.ts';
+import { formatRecent } from '../format/time.ts';
 import { icon, iconButton } from '../kit/controls.ts';
 import { DataTable, type Column } from '../kit/table.ts';
+import { marketTime } from '../market-time.ts';
 import { showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
-import { editAlert } from './alert-dialog.ts';
-import type { Alert } from './alert.ts';
-import { alerts, alertSound, chime, removeAlert } from './service.ts';
+import { accountNeeded, openAlertForm } from './alert-form.ts';
+import type { AnyAlert, Firing } from './alert.ts';
+import { alertSound, chime } from './announcer.ts';
+import { alertList, removeAlert } from './service.ts';
+import { openWebhookDialog } from './webhook-dialog.ts';
+import { conditionText, deliveryText, reasonOf } from './wording.ts';
 
-const COLUMNS: readonly Column<Alert>[] = [
-  { title: 'Symbol', text: ({ symbol }) => symbol },
-  { title: 'Condition', text: ({ direction, price }) => `${humanise(direction)} to ${formatDecimal(price)}` },
-  { title: 'Fired', text: ({ firedAt }) => (firedAt === undefined ? 'Not yet' : formatMinute(firedAt)) },
+/** An alert that waits, or one that has fired. */
+interface Row {
+  readonly alert: AnyAlert;
+  readonly firing?: Firing;
+}
+
+const { session } = trading;
+
+const COLUMNS: readonly Column<Row>[] = [
+  { title: 'Symbol', text: ({ alert }) => alert.symbol },
+  {
+    title: 'Condition',
+    wrap: true,
+    text: ({ alert }) => conditionText(alert),
+    cell: ({ alert, firing }) => [conditionText(alert), note(firing && reasonOf(firing))],
+  },
+  {
+    title: 'Fired',
+    wrap: true,
+    text: ({ firing }) => String(firing?.time ?? ''),
+    cell: ({ firing }) => (firing === undefined ? html`<span class="quiet">Not yet</span>` : fired(firing)),
+  },
   {
     title: '',
     numeric: true,
-    cell: (alert) => [
-      iconButton('edit', 'Set again', () => editAlert(alert)),
-      iconButton('trash', 'Remove', () => removeAlert(alert)),
-    ],
+    cell: ({ alert, firing }) => {
+      const { id: _, ...again } = alert;
+      return firing === undefined
+        ? [
+            iconButton('edit', 'Change', () => openAlertForm(alert)),
+            iconButton('trash', 'Remove', () => removeAlert(alert)),
+          ]
+        : alert.repeat
+          ? nothing
+          : iconButton('refresh', 'Set again', () => openAlertForm(again));
+    },
   },
 ];
 
-/** The price alerts of all instruments. */
+/** The user's alerts of all instruments, and below them what has fired. */
 export function mount(panel: Panel): void {
-  const table = new DataTable<Alert>({
-    label: 'Price alerts',
+  const table = new DataTable<Row>({
+    label: 'Alerts',
     columns: COLUMNS,
-    key: ({ id }) => id,
-    empty: 'No alerts. An alert tells you when a price is reached.',
-    activate: ({ symbol }) => panel.select(symbol),
+    key: ({ alert, firing }) => (firing === undefined ? `waits ${alert.id}` : firing.id),
+    empty: 'No alerts. An alert tells you when a price is reached or a signal is given, even if this page is closed.',
+    activate: ({ alert }) => panel.select(alert.symbol),
     tools: () => tools(panel.symbol.value),
   });
-  panel.root.append(table.element);
-  panel.status('ready');
+  table.element.classList.add('alerts');
+  const draw = (): void => {
+    const { alerts = [], firings = [] } = alertList.value ?? {};
+    const isVisitor = session.state === 'out' || session.state === 'enrolling';
+    const own = alertList.value === undefined ? nothing : table.element;
+    table.setRows([
+      ...alerts.map((alert) => ({ alert })),
+      ...firings.map((firing) => ({ alert: firing.alert, firing })),
+    ]);
+    render(isVisitor ? html`<div class="account-notice">${accountNeeded()}</div>` : own, panel.root);
+    panel.status(isVisitor || alertList.value !== undefined ? 'ready' : 'loading');
+  };
   panel.whileVisible((until) => {
     showFeedStatus(panel, until);
-    alerts.watch((rows) => table.setRows(rows), until);
+    session.watch(draw, until);
+    alertList.watch(draw, until);
     alertSound.watch(table.refresh, until);
     panel.symbol.watch(table.refresh, until);
   });
+}
+
+function fired(firing: Firing): unknown {
+  const { time, price, delivery } = firing;
+  const when = formatRecent(Math.floor(time / 1_000), marketTime());
+  const at = price === undefined ? '' : ` at\u00a0${formatDecimal(price)}`;
+  return [when + at, note(deliveryText(firing), delivery.status === 'failed' ? 'error' : 'quiet')];
+}
+
+function note(text: string | undefined, tone = 'quiet'): unknown {
+  return text === undefined ? nothing : html`<small class=${tone}>${text}</small>`;
 }
 
 function tools(symbol: string | undefined): unknown {
   const switchSound = (): void => {
     alertSound.set(!alertSound.value);
     if (alertSound.value) {
-      chime('rises');
+      chime();
     }
   };
-  return html`${symbol && html`<button type="button" class="button" @click=${() => editAlert({ symbol })}>${icon('plus')}Alert for ${symbol}</button>`}
+  const isFailing = alertList.value?.webhook?.last?.delivered === false;
+  return html`${symbol && html`<button type="button" class="button" title="Alert for ${symbol}" @click=${() => openAlertForm({ symbol })}>${icon('plus')}New alert</button>`}
+    <button type="button" class="button" @click=${openWebhookDialog}>
+      Webhook${isFailing ? html`<span class="error">fails</span>` : alertList.value?.webhook && icon('check')}
+    </button>
     <label><input type="checkbox" .checked=${alertSound.value} @change=${switchSound} />Sound</label>
     <span class="quiet" ?hidden=${globalThis.Notification?.permission !== 'denied'}
       >The browser blocks notifications</span

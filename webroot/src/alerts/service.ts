@@ -1,109 +1,87 @@
-import { keepConverted, loadActions, pricingTime } from '../actions/applied.ts';
-import { formatDecimal } from '../format/number.ts';
-import type { MarketWindow } from '../frame/market.ts';
-import { closeOn } from '../kit/schedule.ts';
+/* The page's copy of the user's alerts, which wait and fire on the server. */
+import { messageOf } from '../account/problem-text.ts';
+import { trading } from '../account/trading.ts';
+import { poll } from '../kit/schedule.ts';
 import { toast } from '../kit/toast.ts';
-import { during } from '../kit/value.ts';
-import { decimalText } from '../market/scaled.ts';
-import { preference } from '../account/preferences.ts';
-import { feed } from '../shell/services.ts';
-import { isReached, type Alert, type Prices } from './alert.ts';
+import { during, Value, type Readable } from '../kit/value.ts';
+import { onPrices, type Alert, type AlertList } from './alert.ts';
 
-/** The user's alerts, newest first. */
-export const alerts = preference<readonly Alert[]>('alerts', []);
-export const alertSound = preference('alert-sound', true);
+const PAUSE = 1_000;
+/** While no alert waits, the page asks only each so many times. */
+const IDLE_TURNS = 3;
 
-/** Frequencies of the chime in hertz. */
-const NOTES = { rises: [660, 990], falls: [990, 660] };
-let audio: AudioContext | undefined;
+const { bourse, session } = trading;
+const list = new Value<AlertList | undefined>(undefined);
+const waiting = new Value<readonly Alert[]>([]);
+/** Counts what makes an answer that is on its way outdated. */
+let changes = 0;
 
-/** Adds an alert, or replaces the one with its id. */
-export function saveAlert(set: Alert): void {
-  const alert = { ...set, pricedAt: pricingTime() };
-  const index = alerts.value.findIndex(({ id }) => id === alert.id);
-  alerts.set(index < 0 ? [alert, ...alerts.value] : alerts.value.with(index, alert));
-}
+/** Alerts, firings and webhook. Undefined until they are loaded, and for a visitor. */
+export const alertList: Readable<AlertList | undefined> = list;
+/** The alerts that wait for a price, newest first. */
+export const alerts: Readable<readonly Alert[]> = waiting;
 
-export function removeAlert(alert: Alert): void {
-  alerts.set(alerts.value.filter(({ id }) => id !== alert.id));
-}
-
-/** Follows the prices of all waiting alerts, whichever panels are open. */
-export function watchAlerts(): void {
-  keepConverted(alerts, (alert, convert) => ({ ...alert, price: convert(alert.price) }));
-  during(alerts, (all, until) => {
-    const waiting = all.filter(({ firedAt }) => firedAt === undefined);
-    const symbols = [...new Set(waiting.map(({ symbol }) => symbol))];
-    let before = new Map<string, Prices>();
-    let isFiring = false;
-    // The price may have jumped because of a split. The alerts are converted then, which ends this watch.
-    const fire = async (reached: readonly Alert[]): Promise<void> => {
-      isFiring = true;
-      await loadActions();
-      if (!until.aborted) {
-        alerts.set(all.map((alert) => (reached.includes(alert) ? { ...alert, firedAt: feed.time } : alert)));
-        reached.forEach(announce);
-      }
-    };
-    const check = (market: MarketWindow): void => {
-      const now = pricesOf(market);
-      const reached = waiting.filter((alert) => {
-        const prices = now.get(alert.symbol);
-        return prices !== undefined && isReached(alert, prices, before.get(alert.symbol));
-      });
-      before = now;
-      if (reached.length > 0 && !isFiring) {
-        void fire(reached);
-      }
-    };
-    if (symbols.length > 0) {
-      closeOn(until, feed.rows({ symbols }, check));
-    }
-  });
-}
-
-function pricesOf({ columns, count }: MarketWindow): Map<string, Prices> {
-  const prices = new Map<string, Prices>();
-  for (let place = 0; place < count; place++) {
-    const last = columns.last[place] as number;
-    const text = (units = last): string =>
-      decimalText(Number.isNaN(units) ? last : units, columns.priceDecimals[place] as number);
-    if (columns.version[place] !== 0 && !Number.isNaN(last)) {
-      prices.set(columns.symbol[place] as string, {
-        last: text(),
-        high: text(columns.high[place]),
-        low: text(columns.low[place]),
-      });
-    }
-  }
-  return prices;
-}
-
-function announce({ id, symbol, direction, price }: Alert): void {
-  const text = `${symbol} has ${direction === 'rises' ? 'risen' : 'fallen'} to ${formatDecimal(price)}`;
-  toast(text, 'warning');
+/** Makes a change on the server. When it resolves, the page has the list after it. */
+export async function changeAlerts<T>(call: Promise<T>): Promise<T> {
+  changes++;
   try {
-    if (alertSound.value) {
-      chime(direction);
-    }
-    if (globalThis.Notification?.permission === 'granted') {
-      // With a tag, several windows cause one notification.
-      new Notification('Price alert', { body: text, tag: id }).onclick = () => focus();
-    }
-  } catch (error) {
-    console.warn('the browser refused a sound or a notification:', error);
+    return await call;
+  } finally {
+    changes++;
+    await load().catch(() => {});
   }
 }
 
-export function chime(direction: Alert['direction']): void {
-  const context = (audio ??= new AudioContext());
-  void context.resume();
-  NOTES[direction].forEach((frequency, index) => {
-    const start = context.currentTime + index * 0.14;
-    const [note, volume] = [new OscillatorNode(context, { frequency }), new GainNode(context)];
-    volume.gain.setValueAtTime(0.2, start).exponentialRampToValueAtTime(0.001, start + 0.5);
-    note.connect(volume).connect(context.destination);
-    note.start(start);
-    note.stop(start + 0.5);
+/** Moves an alert to another price. */
+export function saveAlert(alert: Alert): void {
+  const { id, symbol, price, direction } = alert;
+  waiting.set(waiting.value.map((each) => (each.id === id ? alert : each)));
+  changeAlerts(bourse.alerts.set(id, { symbol, type: 'price', price, direction })).catch(refused);
+}
+
+export function removeAlert({ id }: Pick<Alert, 'id'>): void {
+  waiting.set(waiting.value.filter((each) => each.id !== id));
+  changeAlerts(bourse.alerts.delete(id)).catch(refused);
+}
+
+/** Follows the alerts of whoever is signed in, whichever panels are open. */
+export function watchAlerts(): void {
+  const user = new Value('');
+  session.watch(() => user.set(session.state === 'in' ? session.user : ''));
+  list.watch(showWaiting);
+  during(user, (name, until) => {
+    changes++;
+    list.set(undefined);
+    if (name !== '') {
+      let turn = 0;
+      const isDue = (): boolean =>
+        (list.value?.alerts?.length ?? 1) > 0 || (!document.hidden && ++turn % IDLE_TURNS === 0);
+      // The status line tells if the server is away.
+      poll(
+        PAUSE,
+        () => (isDue() ? load(list.value?.version) : undefined),
+        until,
+        () => {},
+      );
+      void import('./announcer.ts').then(({ announce }) => announce(list, until));
+      void import('./earlier.ts').then(({ importEarlierAlerts }) => importEarlierAlerts(until));
+    }
   });
+}
+
+async function load(version?: string): Promise<void> {
+  const asked = changes;
+  const answer = await bourse.alerts.list(version);
+  if (asked === changes && answer.alerts !== undefined) {
+    list.set(answer);
+  }
+}
+
+function showWaiting(): void {
+  waiting.set(list.value === undefined ? [] : onPrices(list.value));
+}
+
+function refused(error: unknown): void {
+  showWaiting();
+  toast(`The alert was not changed. ${messageOf(error)}`, 'error');
 }

@@ -30,7 +30,7 @@ const ALL = [...OF_TRADER, ...OF_OPERATOR];
 
 /** The panels that can be in each state. */
 const MATRIX = {
-  loading: ALL.filter((id) => id !== 'alerts'),
+  loading: ALL,
   empty: [...ANALYSIS, ...BOOKS, ...ACCOUNT, ...LISTS, 'alerts'],
   ready: ALL,
   disconnected: ALL,

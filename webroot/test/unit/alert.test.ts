@@ -1,23 +1,27 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { directionTo, isReached, type Alert } from '../../src/alerts/alert.ts';
+import { directionTo, type Firing } from '../../src/alerts/alert.ts';
+import { conditionText, deliveryText, firingText } from '../../src/alerts/wording.ts';
 
-const SESSION = { last: '100.00', high: '110.00', low: '90.00' };
-const at = (price: string): Alert => ({ id: '', symbol: 'A', price, direction: directionTo(price, SESSION.last) });
+const FIRING: Firing = {
+  id: 'f',
+  number: 1,
+  alert: { id: 'a', symbol: 'ACME', type: 'price', direction: 'falls', price: '1050.00' },
+  time: 0,
+  price: '1049.98',
+  delivery: { status: 'pending', attempts: 1, result: 'Status 500' },
+  seen: false,
+};
 
 describe('an alert', () => {
-  it('fires when the last price reaches or passes it', () => {
-    const firing = (price: string): string[] =>
-      ['98.00', '99.00', '100.99', '101.00', '102.00'].filter((last) =>
-        isReached(at(price), { ...SESSION, last }, SESSION),
-      );
-
-    assert.deepEqual(firing('101'), ['101.00', '102.00']);
-    assert.deepEqual(firing('99.005'), ['98.00', '99.00']);
+  it('waits in the direction from the last price to its own', () => {
+    assert.deepEqual([directionTo('101', '100.00'), directionTo('99.995', '100.00')], ['rises', 'falls']);
   });
 
-  it('fires for a new high between two updates, but not for an earlier high', () => {
-    assert.equal(isReached(at('111'), { ...SESSION, high: '112.00' }, SESSION), true);
-    assert.equal(isReached(at('105'), SESSION, undefined), false);
+  it('tells its level, and then the price that has fired it and what became of its webhook', () => {
+    assert.deepEqual(
+      [conditionText(FIRING.alert), firingText(FIRING), deliveryText(FIRING)],
+      ['Falls to 1,050.00', 'ACME has fallen to 1,049.98', 'Webhook tries again: Status 500'],
+    );
   });
 });

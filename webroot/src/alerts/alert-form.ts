@@ -1,0 +1,135 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Schema } from '../../../clients/typescript/src/bourse.ts';
+import { readNumber } from '../account/entered-number.ts';
+import { messageOf } from '../account/problem-text.ts';
+import { signInButtons } from '../account/sign-in-dialog.ts';
+import { trading } from '../account/trading.ts';
+import { newClientId } from '../client-id.ts';
+import { text } from '../format/decimal.ts';
+import { fieldText, formatDecimal } from '../format/number.ts';
+import { humanise } from '../format/word.ts';
+import { field, segments } from '../kit/controls.ts';
+import { openDialog } from '../kit/dialog.ts';
+import { toast } from '../kit/toast.ts';
+import { fetchSignals } from '../rest.ts';
+import { configuration } from '../shell/services.ts';
+import type { AnyAlert } from './alert.ts';
+import { changeAlerts } from './service.ts';
+import { conditionText } from './wording.ts';
+import './alerts.css';
+
+type Draft = Pick<AnyAlert, 'symbol'> & Partial<AnyAlert>;
+
+const TYPES = [
+  { value: 'price', label: 'Price' },
+  { value: 'signal', label: 'Signal' },
+] as const;
+/** The classes of the built-in engines. Those of other engines are offered once they have given a signal. */
+const CLASSES: Readonly<Record<string, string>> = {
+  NEW_HIGH: 'New high',
+  NEW_LOW: 'New low',
+  ABOVE: 'Short average crosses above the long one',
+  BELOW: 'Short average crosses below the long one',
+  HIGH: 'Far above the average',
+  LOW: 'Far below the average',
+};
+const SEARCHED_SIGNALS = 200;
+
+const { bourse, session } = trading;
+
+/** Tells a visitor how to get alerts. */
+export function accountNeeded(): TemplateResult {
+  return configuration.value.trading
+    ? html`<p>Alerts need an account, because they wait on the server and also fire while this page is closed.</p>
+        <div class="actions">${signInButtons()}</div>`
+    : html`<p>Alerts need an account, and this server has no exchange that keeps accounts.</p>`;
+}
+
+export async function openAlertForm(draft: Draft): Promise<void> {
+  const { symbol, id = newClientId(), engine } = draft;
+  const input = Object.assign(document.createElement('input'), {
+    value: fieldText(draft.price ?? ''),
+    autofocus: true,
+    maxLength: 40,
+  });
+  let { type = 'price', class: chosen = '', repeat = false } = draft;
+  let classes = [...Object.keys(CLASSES), chosen];
+  let error: string | undefined;
+  let isBusy = false;
+  let redraw = (): void => {};
+
+  const entered = (): Schema<'NewAlert'> | undefined => {
+    const number = readNumber(input.value);
+    return type === 'signal'
+      ? { symbol, type, repeat, ...(chosen && { class: chosen }), ...(engine && { engine }) }
+      : number && { symbol, type, price: text(number) };
+  };
+  const submit = async (event: Event, close: () => void): Promise<void> => {
+    event.preventDefault();
+    const alert = entered();
+    error = alert === undefined ? `Enter a price such as ${formatDecimal('101.25')}.` : undefined;
+    if (alert !== undefined && !isBusy) {
+      isBusy = true;
+      void globalThis.Notification?.requestPermission();
+      try {
+        const set = await changeAlerts(bourse.alerts.set(id, alert));
+        close();
+        toast(`Alert for ${set.symbol} is set. ${conditionText(set)}`);
+      } catch (refusal) {
+        [error, isBusy] = [messageOf(refusal), false];
+      }
+    }
+    redraw();
+  };
+  const choose = (next: typeof type): void => {
+    [type, error] = [next, undefined];
+    redraw();
+  };
+  const onSignal = (): TemplateResult => {
+    const options = [...new Set(['', ...classes])].map(
+      (name) =>
+        html`<option value=${name} ?selected=${name === chosen}>
+          ${name === '' ? 'Any signal' : (CLASSES[name] ?? humanise(name))}
+        </option>`,
+    );
+    const select = html`<select @change=${(event: Event) => (chosen = (event.target as HTMLSelectElement).value)}>
+      ${options}
+    </select>`;
+    return html`${field('Signal', select, { error, hint: 'Fires with the next such signal, even if this page is closed.' })}
+      <label class="alert-choice">
+        <input type="checkbox" .checked=${repeat} @change=${() => (repeat = !repeat)} />Each time, at most once a minute
+      </label>`;
+  };
+
+  const open = new AbortController();
+  const closed = openDialog(`Alert for ${symbol}`, (close, update) => {
+    redraw = update;
+    const hint = 'Fires once when a trade reaches this price, even if this page is closed.';
+    return session.state !== 'in'
+      ? html`<div class="stack alert-form">${accountNeeded()}</div>`
+      : html`<form class="stack alert-form" @submit=${(event: Event) => submit(event, close)}>
+          ${segments({ label: 'Alert on', options: TYPES, value: type, change: choose })}
+          ${type === 'price' ? field('Price', input, { hint, error }) : onSignal()}
+          <div class="actions">
+            <button class="button primary" aria-disabled=${isBusy || nothing}>Set alert</button>
+          </div>
+        </form>`;
+  });
+  session.watch(() => {
+    const hadInput = input.isConnected;
+    redraw();
+    if (!hadInput) {
+      input.focus();
+    }
+  }, open.signal);
+  input.select();
+  fetchSignals(SEARCHED_SIGNALS).then(
+    (signals) => {
+      classes = [...classes, ...signals.map((signal) => signal.class)];
+      redraw();
+    },
+    () => {},
+  );
+  await closed;
+  open.abort();
+}
