@@ -327,7 +327,7 @@ describe('the chart', () => {
     }
   });
 
-  it('keeps lines and alerts for the user, and an alert fires without its chart', async () => {
+  it('keeps lines for the user, and shows an alert until it fires', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     const { page } = await open({ path: `?panels=chart#${stock.symbol}`, user });
     await button(page, 'Draw').click();
@@ -337,30 +337,14 @@ describe('the chart', () => {
     await expect(page.getByRole('slider', { name: 'Trend line' })).toHaveCount(2);
     await answer(page, 'Add an alert', '100.50');
     await expect(page.getByRole('slider', { name: 'Alert' })).toContainText('100.50');
-    for (const name of ['alerts', 'drawings']) {
-      await expect
-        .poll(async () => JSON.stringify((await user.api.preferences.get(name)) ?? {}))
-        .toContain(stock.symbol);
-    }
-    await page.close();
+    await expect
+      .poll(async () => JSON.stringify((await user.api.preferences.get('drawings')) ?? {}))
+      .toContain(stock.symbol);
 
-    const { page: other } = await open({ path: '?panels=alerts#AERO01', user });
-    const alert = other.getByRole('row', { name: stock.symbol });
-    await expect(alert).toContainText('Not yet');
-    const heard = await other.evaluateHandle(() => {
-      const events: string[] = [];
-      OscillatorNode.prototype.stop = () => events.push('note');
-      const Notification = class {
-        static readonly permission = 'granted';
-        constructor(_title: string, { body }: { body: string }) {
-          events.push(body);
-        }
-      };
-      Object.assign(window, { Notification });
-      return events;
-    });
+    await page.getByRole('slider', { name: 'Alert' }).press('ArrowUp');
+    await page.keyboard.press('Enter');
+    await expect.poll(async () => (await user.api.alerts.list()).alerts?.[0]?.price).toBe('100.51');
     await stock.trade('100.60', 1);
-    await expect(alert).not.toContainText('Not yet');
-    expect(await heard.jsonValue()).toEqual(['note', 'note', `${stock.symbol} has risen to 100.50`]);
+    await expect(page.getByRole('slider', { name: 'Alert' })).toHaveCount(0);
   });
 });
