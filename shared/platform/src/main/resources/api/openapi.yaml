@@ -4589,6 +4589,7 @@ components:
         trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
         postOnly: {type: boolean, description: 'Whether the order is rejected if it would trade at once. Default: false'}
         sellShort: {type: boolean, description: 'Whether a sell may sell shares that the account does not have. Default: false'}
+        reduceOnly: {type: boolean, description: 'Whether the order is an exit, which shrinks with its position and ends with it. Default: false'}
         selfTradePrevention:
           description: Order to cancel if the new order would trade with another order of your account
           type: string
@@ -4782,6 +4783,7 @@ components:
         selfTradePrevention: {type: string, enum: [cancel-incoming, cancel-both], description: Missing for the default cancel-resting}
         selfTradeScope: {type: string, enum: [firm], description: Missing for the default account}
         triggerAtOnce: {type: boolean, description: True if the stop order was allowed to trigger on arrival. Otherwise missing}
+        reduceOnly: {type: boolean, description: True if the order follows its position. Otherwise missing}
         quantity: {$ref: '#/components/schemas/DecimalText', description: 'Total quantity, in units of the base asset'}
         filledQuantity: {$ref: '#/components/schemas/DecimalText'}
         remainingQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity}
@@ -4880,6 +4882,7 @@ components:
         selfTradePrevention: {type: string, enum: [cancel-incoming, cancel-both], description: Missing for the default cancel-resting}
         selfTradeScope: {type: string, enum: [firm], description: Missing for the default account}
         triggerAtOnce: {type: boolean, description: True if the stop order was allowed to trigger on arrival. Otherwise missing}
+        reduceOnly: {type: boolean, description: True if the order follows its position. Otherwise missing}
         match: {type: string, description: Number of the match. The executions of both orders have it}
         value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fee'}
         fee: {$ref: '#/components/schemas/DecimalText', description: In the quote asset}

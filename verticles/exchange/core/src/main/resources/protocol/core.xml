@@ -263,6 +263,10 @@
             <validValue name="INVALID_TIMELINE" description="The number of a timeline is not above the current one or is above 500, or its id is not above 0">163</validValue>
             <validValue name="OTHER_STORE" description="Another store of this kind belongs to the exchange. Its id is in allowed">164</validValue>
             <validValue name="STORE_BEHIND" description="The store has less progress than it had before, which is in allowed">165</validValue>
+            <validValue name="INVALID_REDUCE_ONLY" sinceVersion="3" description="An order of this kind cannot be reduce-only">224</validValue>
+            <validValue name="EXCEEDS_POSITION" sinceVersion="3" description="An exit order is larger than its position, which is in allowed">225</validValue>
+            <validValue name="POSITION_IN_ORDERS" sinceVersion="3" description="A reduce-only order cannot wait, and other orders close its position already">226</validValue>
+            <validValue name="MAX_EXITS" sinceVersion="3" description="The position has 100 exit orders">227</validValue>
         </enum>
         <enum name="ActionKind" encodingType="uint8" description="Kind of a corporate action">
             <validValue name="SPLIT" description="A split, or a reverse split">0</validValue>
@@ -300,6 +304,8 @@
             <validValue name="MAX_TRADES" description="An IOC or market order has spent the budget of trades of its command">12</validValue>
             <validValue name="TICK_SIZE" description="The new tick table of the instrument does not allow a price of the order">28</validValue>
             <validValue name="PRICE_COLLAR" description="An order without a limit found no further order to trade with inside the collar">90</validValue>
+            <validValue name="POSITION_CLOSED" sinceVersion="3" description="Nothing is left of the position of an exit order">91</validValue>
+            <validValue name="EXIT_REACHED" sinceVersion="3" description="The market has reached an exit order, which needs the same part of the position">92</validValue>
         </enum>
         <enum name="AdjustmentCause" encodingType="uint8" description="Why a balance changed without an order or a transfer">
             <validValue name="SPLIT" description="The number of shares changed in a split">1</validValue>
@@ -616,6 +622,7 @@
         <field name="sellShort" id="49" type="Flag" sinceVersion="3" description="YES: a sell may sell shares that the account does not have"/>
         <field name="triggerAtOnce" id="33" type="Flag" sinceVersion="3" description="YES: a stop price that the last price has reached triggers the order, which is otherwise rejected"/>
         <field name="selfTradeScope" id="34" type="SelfTradeScope" sinceVersion="3" description="Whose orders self-trade prevention avoids"/>
+        <field name="reduceOnly" id="35" type="Flag" sinceVersion="3" description="YES: the order only makes a position smaller, and follows it"/>
     </sbe:message>
     <sbe:message name="SetCancelTimer" id="27" description="Starts, restarts or removes a timer that cancels the orders of an account, or of one of its connections">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -1152,7 +1159,7 @@
         <field name="stopPrice" id="12" type="int64" description="Stop price in ticks if the order waits for one, otherwise 0"/>
         <field name="side" id="13" type="Side" description="Side of the order"/>
         <field name="keptPriority" id="14" type="Flag" description="Whether the order kept its priority"/>
-        <field name="automatic" id="15" type="Flag" description="YES: a trailing stop moved, an exit order grew, a stop leg replaced its limit leg, or the order entered or left an auction"/>
+        <field name="automatic" id="15" type="Flag" description="YES: a trailing stop moved, an exit order grew, shrank, was suspended or resumed, a stop leg replaced its limit leg, or the order entered or left an auction"/>
     </sbe:message>
     <sbe:message name="OrderRested" id="117" description="The open quantity of an order was added to the end of its price level. For an iceberg order, this output repeats for each new part. A market order in an auction has the price 0">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
@@ -1278,6 +1285,7 @@
         <field name="sellShort" id="49" type="Flag" sinceVersion="3" description="Whether the order is a short sale"/>
         <field name="triggerAtOnce" id="16" type="Flag" sinceVersion="3" description="Whether the stop order was allowed to trigger on arrival"/>
         <field name="selfTradeScope" id="17" type="SelfTradeScope" sinceVersion="3" description="Whose orders self-trade prevention avoids"/>
+        <field name="reduceOnly" id="18" type="Flag" sinceVersion="3" description="Whether the order only makes a position smaller, and follows it"/>
     </sbe:message>
     <sbe:message name="FillPreviewed" id="126" description="One of the first ten price levels at which the order of a dry run would trade">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>

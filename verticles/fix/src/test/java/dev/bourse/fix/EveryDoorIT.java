@@ -81,8 +81,9 @@ class EveryDoorIT {
                             + " stopLimitPrice=96.00",
                     "54=2|40=2|59=1|44=104|38=1|8020=Y|99=97|8021=96"),
             new Example(
-                    "side=sell orderType=stop timeInForce=ioc quantity=1 stopPrice=98.00 trailingDistance=3.00",
-                    "54=2|40=3|59=3|38=1|99=98|211=3"),
+                    "side=sell orderType=stop timeInForce=ioc quantity=1 stopPrice=98.00 trailingDistance=3.00"
+                            + " reduceOnly=true",
+                    "54=2|40=3|59=3|38=1|99=98|211=3|8067=Y"),
             new Example(
                     "side=sell orderType=stop-limit timeInForce=gtc price=97.00 quantity=1 stopPrice=98.00"
                             + " trailingBps=300 triggerAtOnce=true selfTradeScope=firm",

@@ -180,14 +180,15 @@ public final class Broker {
      */
     public boolean step(long until) {
         liquidateIfRuined();
+        orders.followPositions();
         InFlight next = inFlight.peek();
-        if (next == null || next.arrival() > until) {
-            return exchange.step(until);
-        }
-        if (!exchange.step(next.arrival())) {
+        boolean due = next != null && next.arrival() <= until;
+        boolean acted = exchange.step(due ? nextArrival() : until);
+        if (due && !acted) {
             arrive(inFlight.remove());
         }
-        return true;
+        orders.followPositions();
+        return due || acted;
     }
 
     /** When the next command arrives, or {@link Long#MAX_VALUE} if none is on its way. */

@@ -351,6 +351,7 @@ final class FileVenue implements OrderRoute {
 
     /** An order that was placed, changed or triggered at a limit through the market must not rest there. */
     private void withdrawTakers() {
+        broker.orders().followPositions();
         for (OwnOrder order : List.copyOf(open)) {
             if (order.isInCore() && order.fresh && isMarketable(order)) {
                 broker.orders().withdraw(order);
@@ -408,6 +409,7 @@ final class FileVenue implements OrderRoute {
             fillPrice = null;
             book.clear();
         }
+        broker.orders().followPositions();
     }
 
     /** The nearest tick that is not better than a recorded price for an order. */

@@ -57,6 +57,16 @@ final class OwnOrder {
         return terms.isBuy();
     }
 
+    /** Whether it follows the position. */
+    boolean isExit() {
+        return parent != 0 || terms.reducesOnly();
+    }
+
+    /** Whether it must not trade more than the position. */
+    boolean onlyCloses() {
+        return isExit() || !(isBuy() || mayGoShort);
+    }
+
     boolean isInCore() {
         return coreId != 0;
     }

@@ -22,6 +22,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -65,6 +66,8 @@ final class OwnOrders extends OutputObserver {
     private long bracketsOf;
     private long numbers;
     private long cut;
+    /** The instruments whose orders have not followed a fill yet. */
+    private final BitSet filled = new BitSet();
 
     OwnOrders(
             SimulatedExchange exchange,
@@ -102,18 +105,61 @@ final class OwnOrders extends OutputObserver {
         of(order.instrumentId()).add(order);
         if (repeated) {
             refuse(order, RejectReason.DUPLICATE_CLIENT_ORDER_ID);
-        } else if (!order.mayGoShort && !order.isBuy() && isOversold(order.instrumentId())) {
+        } else if (order.isExit() && order.remaining > closable(order)) {
+            refuse(order, RejectReason.EXCEEDS_POSITION);
+        } else if (order.onlyCloses() && !order.isExit() && isOversold(order.instrumentId())) {
             refuse(order, RejectReason.INSUFFICIENT_SHARES);
         } else {
             routes.apply(order.instrumentId()).enter(order);
         }
     }
 
-    /** An order for an amount has no quantity yet, and counts as one lot. */
+    /**
+     * Lets exits follow the fills since the last call, by the rules of the exchange. The core cannot do that here,
+     * because its account does not have the position. Call it between two commands.
+     */
+    void followPositions() {
+        for (int id = filled.nextSetBit(0); id >= 0; id = filled.nextSetBit(0)) {
+            filled.clear(id);
+            long ofBrackets = 0;
+            for (OwnOrder order : List.copyOf(of(id)).reversed()) {
+                if (order.isExit()) {
+                    shrink(order, closable(order) - (order.parent == 0 ? 0 : ofBrackets));
+                    ofBrackets += order.parent == 0 ? 0 : order.remaining;
+                }
+            }
+            for (OwnOrder order : List.copyOf(of(id)).reversed()) {
+                if (order.onlyCloses() && !order.isExit() && isOversold(id)) {
+                    withdraw(order);
+                    end(order, Event.CANCELLED, word(CancelReason.EXIT_REACHED));
+                }
+            }
+        }
+    }
+
+    private void shrink(OwnOrder exit, long lots) {
+        if (lots <= 0) {
+            withdraw(exit);
+            end(exit, Event.CANCELLED, word(CancelReason.POSITION_CLOSED));
+        } else if (lots < exit.remaining && exit.isInCore()) {
+            replaceInCore(exit, 0, exit.filled + lots, 0, OrderChange.NONE);
+        } else if (lots < exit.remaining) {
+            changed(exit, exit.terms.price(), lots, 0);
+        }
+    }
+
+    /** The lots of the position that an order of this side would close. */
+    private long closable(OwnOrder order) {
+        Holding holding = account.holding(order.instrumentId());
+        long position = holding.lots(holding.position());
+        return Math.max(0, order.isBuy() ? -position : position);
+    }
+
+    /** Exits give way to other sales. An order for an amount counts as one lot. */
     private boolean isOversold(int instrumentId) {
         Holding holding = account.holding(instrumentId);
         long offered = of(instrumentId).stream()
-                .filter(order -> !order.isBuy())
+                .filter(order -> !order.isBuy() && !order.isExit())
                 .mapToLong(order -> Math.max(1, order.remaining))
                 .sum();
         return offered > holding.lots(holding.position());
@@ -158,6 +204,7 @@ final class OwnOrders extends OutputObserver {
         NewOrder rest = route.forCore(order)
                 .clientOrderId("")
                 .set(OrderField.SELL_SHORT, 0)
+                .set(OrderField.REDUCE_ONLY, 0)
                 .build();
         order.filledBefore = order.filled;
         order.enteredTriggered = order.triggered;
@@ -212,6 +259,8 @@ final class OwnOrders extends OutputObserver {
         boolean grows = open > order.remaining || Math.abs(limit) > Math.abs(order.terms.price());
         if (grows && open > credit.affordable(order, at, byCoreId.values())) {
             refuseChange(order, RejectReason.INSUFFICIENT_FUNDS);
+        } else if (order.isExit() && open > closable(order)) {
+            refuseChange(order, RejectReason.EXCEEDS_POSITION);
         } else if (quantity > 0 && open <= 0) {
             withdraw(order);
             end(order, Event.CANCELLED, word(CancelReason.REPLACED_BELOW_FILLED));
@@ -400,13 +449,22 @@ final class OwnOrders extends OutputObserver {
             }
             brackets.put(order.coreId, order);
         }
-        order.filled += event.quantity();
-        order.remaining = event.remaining();
+        // One command can meet an exit and a sale of the same shares. The exchange would have offered only one.
+        long lots = order.onlyCloses() ? Math.min(event.quantity(), closable(order)) : event.quantity();
+        long dropped = event.quantity() - lots;
+        order.filled += lots;
+        order.filledBefore -= dropped;
+        order.remaining = event.remaining() + dropped;
+        filled.set(order.instrumentId());
         if (order.remaining == 0) {
             forget(order);
+        } else if (event.remaining() == 0) {
+            leaveCore(order);
         }
-        book(order, event.price(), event.quantity(), event.liquidity() != Liquidity.TAKER);
-        tell(order, Event.FILLED, "");
+        if (lots > 0) {
+            book(order, event.price(), lots, event.liquidity() != Liquidity.TAKER);
+            tell(order, Event.FILLED, "");
+        }
     }
 
     /** The fee of a whole order is rounded down once. Each fill pays what it adds. */

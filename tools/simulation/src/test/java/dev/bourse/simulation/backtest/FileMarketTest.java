@@ -109,6 +109,20 @@ class FileMarketTest implements BacktestListener {
     }
 
     @Test
+    void anExitShrinksWithItsPositionAndNeverSellsMore() {
+        place(bracket(atMarket(Side.BUY, 10), 110, 90));
+        bar(100, 100, 100, 100);
+        place(atMarket(Side.SELL, 3));
+        place(limit(Side.SELL, 5, 109));
+        bar(100, 100, 100, 100);
+        bar(120, 120, 120, 120);
+        bar(80, 80, 80, 80);
+
+        assertThat(events)
+                .containsExactly("1: 10 at 100", "3: -3 at 100", "4: -5 at 120", "2: -2 at 120", "2: position-closed");
+    }
+
+    @Test
     void anEntryWithinABarTakesNoProfitThatMayHaveComeBeforeIt() {
         place(bracket(limit(Side.BUY, 10, 95), 105, 80));
         bar(100, 110, 90, 101);

@@ -108,7 +108,7 @@ public final class UserDataStream implements EventStreams.EventSink {
             }
             case AccountEvent.Replaced replaced -> {
                 // Binance does not report how a stop trails, and the trigger has told of the change of legs.
-                if (!replaced.automatic() || order.placed().parentId() != 0) {
+                if (!replaced.automatic() || order.placed().isExit()) {
                     reportChange(live, event);
                 }
             }

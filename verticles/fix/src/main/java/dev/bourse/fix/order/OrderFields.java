@@ -85,6 +85,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     private static final int SELF_MATCH_PREVENTION = 8028;
     private static final int TRIGGER_AT_ONCE = 8065;
     private static final int SELF_MATCH_SCOPE = 8066;
+    private static final int REDUCE_ONLY = 8067;
 
     /** The fields of an order that the door obeys. */
     private static final Set<Integer> OBEYED = Stream.concat(
@@ -149,6 +150,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
             case STOP_LOSS_PRICE -> new Tag("StopLossPx", STOP_LOSS_PX);
             case STOP_LOSS_LIMIT_PRICE -> new Tag("StopLossLimitPx", STOP_LOSS_LIMIT_PX);
             case TRIGGER_AT_ONCE -> new Tag("TriggerAtOnce", TRIGGER_AT_ONCE);
+            case REDUCE_ONLY -> new Tag("ReduceOnly", REDUCE_ONLY);
             case SELF_TRADE_SCOPE -> new Tag("SelfMatchScope", SELF_MATCH_SCOPE);
             case OCO_STOP_PRICE, CONNECTION_ID, PARENT_ID ->
                 throw new IllegalArgumentException("no client sends " + field);

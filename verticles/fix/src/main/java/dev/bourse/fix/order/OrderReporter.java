@@ -273,6 +273,7 @@ public final class OrderReporter {
         }
         String original = rename(order, request);
         boolean hasGrown = !requested && event.quantity() > order.quantity;
+        String change = hasGrown ? "enlarged" : event.quantity() < order.quantity ? "reduced" : "moved";
         if (hasGrown) {
             orders.protect(order.parentId);
         }
@@ -282,7 +283,7 @@ public final class OrderReporter {
         if (requested) {
             reportReplace(order, original);
         } else {
-            report(reports.restated(order, hasGrown ? "enlarged" : "moved"));
+            report(reports.restated(order, change));
         }
     }
 

@@ -66,6 +66,7 @@ final class BinaryFields {
             case STOP_LOSS_PRICE -> steps(name, order.stopLossPrice(), step);
             case STOP_LOSS_LIMIT_PRICE -> steps(name, order.stopLossLimitPrice(), step);
             case SELL_SHORT -> flag(name, order.sellShortRaw());
+            case REDUCE_ONLY -> flag(name, order.reduceOnlyRaw());
             case TRIGGER_AT_ONCE -> flag(name, order.triggerAtOnceRaw());
             case SELF_TRADE_SCOPE ->
                 word(name, order.selfTradeScopeRaw(), SelfTradeScope.values(), SelfTradeScope::value);

@@ -30,6 +30,7 @@ public final class Rejections {
                             FIRM_MAX_ORDER_QUANTITY,
                             FIRM_MAX_POSITION,
                             FIRM_MAX_DAY_VOLUME,
+                            EXCEEDS_POSITION,
                             EXCEEDS_UNALLOCATED -> "at most " + instrument.lot().text(allowed);
                     case MAX_ORDER_VALUE, FIRM_MAX_ORDER_VALUE, KEY_MAX_ORDER_VALUE, KEY_MAX_DAY_VALUE ->
                         "at most " + instrument.quote().text(allowed);
@@ -103,7 +104,8 @@ public final class Rejections {
             case INVALID_STOP_PRICE, INVALID_OCO, STOP_WOULD_TRIGGER -> "stopPrice";
             case INVALID_TRIGGER_AT_ONCE -> "triggerAtOnce";
             case INVALID_SELF_TRADE_SCOPE -> "selfTradeScope";
-            case EXCEEDS_ORDER_AMOUNT -> "quantity";
+            case EXCEEDS_ORDER_AMOUNT, EXCEEDS_POSITION, POSITION_IN_ORDERS -> "quantity";
+            case INVALID_REDUCE_ONLY, MAX_EXITS -> "reduceOnly";
             case MIN_ORDER_VALUE, MAX_TRADES -> "quantity";
             case INVALID_DISPLAY_QUANTITY, MIN_DISPLAY_QUANTITY -> "displayQuantity";
             case INVALID_MINIMUM_QUANTITY, BELOW_MINIMUM_QUANTITY -> "minimumQuantity";

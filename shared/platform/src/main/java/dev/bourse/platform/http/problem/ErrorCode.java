@@ -238,6 +238,12 @@ public enum ErrorCode {
     STOP_WOULD_TRIGGER(422, "The last price has reached the stop price. Without triggerAtOnce, a stop order must wait"),
     INVALID_TRIGGER_AT_ONCE(
             400, "Only a stop or stop-limit order that waits for its stop price can have triggerAtOnce"),
+    INVALID_REDUCE_ONLY(
+            400,
+            "A reduce-only order cannot be post-only, an iceberg, a short sale or for an auction, and has no bracket and no minimum quantity"),
+    EXCEEDS_POSITION(422, "An exit order cannot be larger than its position"),
+    POSITION_IN_ORDERS(422, "Other open orders close the position already. Cancel them first"),
+    MAX_EXITS(422, "The position has 100 exit orders"),
     INVALID_SELF_TRADE_SCOPE(400, "Only an account of a firm can have the self-trade scope firm"),
     BRACKET_HAS_EXIT(409, "The bracket has an open exit order, which further fills join. Change that order instead"),
     EXCEEDS_ORDER_AMOUNT(

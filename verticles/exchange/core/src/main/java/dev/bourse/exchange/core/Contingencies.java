@@ -23,7 +23,7 @@ import dev.bourse.exchange.order.OrderOptions;
  *       its stop leg at the stop price. Its legs can therefore never trade more than its quantity together.
  *   <li>A <em>trailing stop</em> is a stop order of the book, which is replaced after each new best price.
  *   <li>A <em>bracket</em> order is a buy. What it has bought goes into an exit order, before any other command can use
- *       the shares. What only covers a short position needs no exit.
+ *       the shares. What only covers a short position needs no exit. {@link Exits} lets it follow the position.
  * </ul>
  */
 final class Contingencies {
@@ -62,13 +62,14 @@ final class Contingencies {
                 triggerStopLegs(instrument);
             } else if (bracket != null) {
                 protect(instrument, bracket);
-            } else if (low <= high) {
+            } else if (!state.exits.followNext(instrument, low, high)) {
+                if (low > high) {
+                    return;
+                }
                 // Trailing stops come last, so that a cascade moves each of them once.
                 moveTrailingStops(instrument, low, high);
                 low = Long.MAX_VALUE;
                 high = Long.MIN_VALUE;
-            } else {
-                return;
             }
         }
     }
@@ -102,7 +103,12 @@ final class Contingencies {
                 && !book.budget().isSpent();
     }
 
-    private void switchLegs(CoreInstrument instrument, ContingentOrder order) {
+    /** Lets the stop leg take over. That of a suspended exit waits until {@link Exits} has made room for it. */
+    void switchLegs(CoreInstrument instrument, ContingentOrder order) {
+        if (order.suspended) {
+            instrument.triggers().queueOf(order).remove(order);
+            return;
+        }
         instrument.book.budget().spend(1);
         instrument.book.find(order.id, terms);
         long stopPrice = order.options.ocoStopPrice();

@@ -13,6 +13,13 @@ final class ContingentOrder extends DueQueue.Entry {
     /** Lots that a bracket order has bought and that are in no exit order yet. Always 0 between two commands. */
     long unprotected;
 
+    /** The exits of the order's position, if it is one of them. */
+    @Nullable
+    PositionExits exits;
+
+    /** Whether the order is an exit that has made room for another order. */
+    boolean suspended;
+
     /** The neighbours among the open orders of the same connection. */
     @Nullable
     ContingentOrder newer;

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ContingentOrders {
     private final OrderRecords records;
     private final Accounts accounts;
+    private final Exits exits;
     private final Int2ObjectHashMap<ContingentOrder> byNumber = new Int2ObjectHashMap<>();
     private final ArrayDeque<ContingentOrder> unused = new ArrayDeque<>();
     /** Bracket orders with unprotected lots, in the order of their executions. They may have ended. */
@@ -28,7 +29,8 @@ final class ContingentOrders {
     /** The newest order of each connection, so that a cancel timer does not search all orders of its account. */
     private final Long2ObjectHashMap<ContingentOrder> byConnection = new Long2ObjectHashMap<>();
 
-    ContingentOrders(OrderRecords records, Accounts accounts) {
+    ContingentOrders(OrderRecords records, Accounts accounts, Exits exits) {
+        this.exits = exits;
         this.records = records;
         this.accounts = accounts;
     }
@@ -42,15 +44,21 @@ final class ContingentOrders {
         return Objects.requireNonNull(byNumber.get(number));
     }
 
+    /** Returns whether an open order is a suspended exit. */
+    boolean isSuspended(int number) {
+        return records.hasOptions(number) && get(number).suspended;
+    }
+
     /** Returns the start of a list with all orders of a connection, newest first. It may also have other orders. */
     @Nullable
     ContingentOrder newestOf(int account, long connectionId) {
         return byConnection.get(connectionKey(account, connectionId));
     }
 
-    void accepted(CoreInstrument instrument, int number, MutableOptions options) {
+    void accepted(CoreInstrument instrument, int number, MutableOptions options, boolean suspended) {
         ContingentOrder order = add(instrument, number);
         order.options.set(options);
+        order.suspended = suspended;
         index(instrument, order);
         if (options.isOco()) {
             instrument.triggers().awaitStop(order);
@@ -83,6 +91,7 @@ final class ContingentOrders {
     void refine(CoreInstrument instrument, int number, long factor) {
         ContingentOrder order = get(number);
         order.options.refine(factor);
+        exits.converted(order);
         if (order.options.isOco()) {
             instrument.triggers().awaitStop(order);
         } else if (order.options.isTrailing() && order.key != Long.MIN_VALUE) {
@@ -94,6 +103,7 @@ final class ContingentOrders {
     void adjusted(CoreInstrument instrument, int number, AdjustedOrder adjusted) {
         ContingentOrder order = get(number);
         order.options.set(adjusted.options);
+        exits.converted(order);
         if (order.options.isOco()) {
             instrument.triggers().awaitStop(order);
         } else if (order.options.isTrailing() && order.key != Long.MIN_VALUE && adjusted.hasChanged()) {
@@ -116,6 +126,7 @@ final class ContingentOrders {
         ContingentOrder order = Objects.requireNonNull(byNumber.remove(number));
         endWaiting(instrument, order);
         leaveConnection(order);
+        exits.remove(order);
         instrument.triggers().orders--;
         if (order.unprotected == 0) {
             unused.push(order);
@@ -143,6 +154,7 @@ final class ContingentOrders {
         if (snapshot.isLoading()) {
             byNumber.clear();
             byConnection.clear();
+            exits.clear();
         }
         List<Integer> numbers = byNumber.keySet().stream().sorted().toList();
         snapshot.objects("orders with options", numbers, int.class, number -> number, number -> number, number -> {
@@ -150,6 +162,9 @@ final class ContingentOrders {
             ContingentOrder order = snapshot.isLoading() ? add(instrument, number) : get(number);
             order.options.transfer(snapshot);
             order.exitId = snapshot.number("exit order", order.exitId);
+            if (snapshot.since(3) && order.options.isExit()) {
+                order.suspended = snapshot.flag("suspended", order.suspended);
+            }
             if (order.options.isOco() || order.options.isTrailing()) {
                 long price = snapshot.number("awaited price", order.key);
                 if (snapshot.isLoading()) {
@@ -161,11 +176,15 @@ final class ContingentOrders {
             byNumber.values().stream()
                     .sorted(Comparator.comparingLong(order -> order.id))
                     .forEach(order -> index(instruments.get(records.instrumentId(records.find(order.id))), order));
+            exits.loaded();
         }
     }
 
-    /** Counts the newest order if it is a trailing stop, and adds it to its connection if it has one. */
+    /** Counts the newest order if it is a trailing stop, and adds it to its position and its connection. */
     private void index(CoreInstrument instrument, ContingentOrder order) {
+        if (order.options.isExit()) {
+            exits.add(instrument, order);
+        }
         if (order.options.isTrailing()) {
             instrument.triggers().trailingStops.incrementAndGet(order.accountId);
         }

@@ -52,6 +52,7 @@ final class CoreState {
     final OrderRecords orders;
     final Expiries expiries;
     final ContingentOrders contingent;
+    final Exits exits = new Exits(this);
     final Contingencies contingencies = new Contingencies(this);
     final TermChanges termChanges = new TermChanges(this);
     final CancelTimers cancelTimers;
@@ -83,7 +84,7 @@ final class CoreState {
         store.followVersion(version::number);
         orders = new OrderRecords(accounts, clientOrderIds, store, expectedOrders);
         expiries = new Expiries(orders);
-        contingent = new ContingentOrders(orders, accounts);
+        contingent = new ContingentOrders(orders, accounts, exits);
         cancelTimers = new CancelTimers(this);
         fees = new Fees(this);
         money = new OrderMoney(this);
@@ -99,6 +100,15 @@ final class CoreState {
             amendments.begin();
             fixSessions.awaitImport();
         }
+    }
+
+    /** Does what a command leaves for its end. A cancellation for lack of collateral can let an exit resume. */
+    void settle() {
+        do {
+            exits.settle();
+            breaker.check();
+            shorts.settle();
+        } while (exits.hasChanges());
     }
 
     /** Returns the time of the next change that needs no command, or {@link Long#MAX_VALUE}. */

@@ -78,8 +78,7 @@ public final class ExchangeCore {
         if (state.nextMoment() <= numbering.timestamp && !beginsTimeline(buffer, offset, length)) {
             reader.passTime();
             state.backlog.runSlice();
-            state.breaker.check();
-            state.shorts.settle();
+            state.settle();
         }
         subject.set(0, 0, 0);
         subject.clientId.clear();
@@ -93,8 +92,7 @@ public final class ExchangeCore {
         if (reason != RejectReason.NULL_VAL) {
             outputs.rejected(templateId, reason, subject);
         }
-        state.breaker.check();
-        state.shorts.settle();
+        state.settle();
         assert state.invariants.holdAfterCommand();
     }
 

@@ -100,7 +100,7 @@ final class IncomingOrder {
             known = state.exposure(account, instrument);
         }
         state.exposures.addOrders(known, 1);
-        if (!order.isExit()) {
+        if (!order.isOfBracket()) {
             state.accountLimits.countOrder(account, state.numbering.timestamp);
         }
         int flags = (order.buy ? OrderRecords.BUY : 0)

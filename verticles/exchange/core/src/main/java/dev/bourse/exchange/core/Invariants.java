@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *       deposits minus its withdrawals.
  *   <li>An order has a limit on the grid, and holds what it needs. A balance holds what its orders, withdrawals,
  *       give-ups and collateral hold together.
+ *   <li>No exit order is larger than its position.
  *   <li>A short position is what its balance lacks. An account has the collateral that it needs, or no money available.
  *   <li>The balance of a firm is the sum of its accounts.
  *   <li>Each open order is in its book, and the books are {@link OrderBook#violation in order}.
@@ -111,6 +112,10 @@ final class Invariants {
         if (!instrument.book.grid().contains(orders.price(order))) {
             return "order " + orders.orderId(order) + " has the price " + orders.price(order)
                     + ", which is off the grid";
+        }
+        if (state.exits.isExit(order)
+                && state.store.openInAll(order) > state.exits.position(orders.account(order), instrument, buy)) {
+            return "the exit order " + orders.orderId(order) + " is larger than its position";
         }
         // The amount of a buy without a limit was fixed when it was accepted.
         long needed = buy && orders.price(order) == 0

@@ -86,8 +86,8 @@ final class KeyRisk {
         }
     }
 
-    void replaced(int order, long remaining) {
-        if (announced.keyId != 0) {
+    void replaced(int order, long remaining, boolean byCore) {
+        if (announced.keyId != 0 && !byCore) {
             ended(order);
             charge(order);
             return;
@@ -102,7 +102,7 @@ final class KeyRisk {
         Charge charge = byOrder.get(order);
         if (charge != null && adjustment.isSplit()) {
             charge.ofLot = adjustment.priceUp(charge.ofLot);
-            replaced(order, remaining);
+            replaced(order, remaining, /* byCore= */ true);
         }
     }
 

@@ -61,6 +61,9 @@ final class OrderAdmission {
 
     /** Returns the allowed value, if a limit caused the rejection. */
     long allowed(RejectReason reason, OrderIntent order, CoreInstrument instrument) {
+        if (reason == RejectReason.EXCEEDS_POSITION) {
+            return state.exits.position(account, instrument, order.buy);
+        }
         if (reason == RejectReason.OFF_TICK) {
             return ticks.step();
         }
@@ -276,14 +279,32 @@ final class OrderAdmission {
         if (reason != RejectReason.NULL_VAL) {
             return reason;
         }
-        if (!order.buy) {
-            held = instrument.baseUnits(order.quantity);
-            if (held >= 0 && order.sellsShort()) {
-                long worth = ShortPositions.saleValue(instrument, order.price, order.stopPrice, order.quantity);
-                return state.shortAdmission.checkSale(account, instrument, -1, order.quantity, worth);
+        if (order.hasOptions && order.options.reducesOnly()) {
+            reason = state.exits.admit(order, account, instrument);
+            if (reason != RejectReason.NULL_VAL) {
+                return reason;
             }
-            return held < 0 ? RejectReason.VALUE_OVERFLOW : enough(base, held, RejectReason.INSUFFICIENT_SHARES);
         }
+        return order.buy ? checkMoney(order, instrument, value) : checkShares(order, instrument, base);
+    }
+
+    /** A sell may use the shares that only exits hold. */
+    private RejectReason checkShares(OrderIntent order, CoreInstrument instrument, int base) {
+        held = order.suspended ? 0 : instrument.baseUnits(order.quantity);
+        if (held < 0) {
+            return RejectReason.VALUE_OVERFLOW;
+        }
+        if (order.sellsShort()) {
+            long worth = ShortPositions.saleValue(instrument, order.price, order.stopPrice, order.quantity);
+            return state.shortAdmission.checkSale(account, instrument, -1, order.quantity, worth);
+        }
+        long missing = held - state.balances.available(base);
+        return missing <= 0 || order.suspended || missing <= state.exits.releasable(account, instrument, -1)
+                ? RejectReason.NULL_VAL
+                : RejectReason.INSUFFICIENT_SHARES;
+    }
+
+    private RejectReason checkMoney(OrderIntent order, CoreInstrument instrument, long value) {
         held = state.fees.cost(account, instrument, value, order.hasPrice() || order.isMarketInAuction());
         if (held < 0 || instrument.baseUnits(order.quantity) < 0) {
             return RejectReason.VALUE_OVERFLOW;
@@ -297,10 +318,6 @@ final class OrderAdmission {
         int quote = exposure == Exposures.NONE
                 ? state.balances.find(account, instrument.quoteAssetId)
                 : state.exposures.quoteBalance(exposure);
-        return enough(quote, held, RejectReason.INSUFFICIENT_FUNDS);
-    }
-
-    private RejectReason enough(int balance, long amount, RejectReason otherwise) {
-        return state.balances.available(balance) >= amount ? RejectReason.NULL_VAL : otherwise;
+        return state.balances.available(quote) >= held ? RejectReason.NULL_VAL : RejectReason.INSUFFICIENT_FUNDS;
     }
 }

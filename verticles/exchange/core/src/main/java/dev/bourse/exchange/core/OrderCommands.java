@@ -59,6 +59,7 @@ final class OrderCommands {
             return RejectReason.INVALID_LIMIT;
         }
         if (command.triggerAtOnceRaw() > Flag.YES.value()
+                || command.reduceOnlyRaw() > Flag.YES.value()
                 || command.selfTradeScopeRaw() > SelfTradeScope.FIRM.value()) {
             return RejectReason.MALFORMED;
         }
@@ -86,6 +87,7 @@ final class OrderCommands {
         fill(request, orders.nextOrderId(), intent, instrument);
         request.displayedOnly = dryRunFlag != 0;
         RejectReason reason = admission.check(intent, subject.clientId, instrument, request);
+        request.suspended = intent.suspended;
         if (reason == RejectReason.NULL_VAL && hasKey) {
             reason = key.checkNew(admission.account(), instrument, intent, request, admission.held());
             if (reason != RejectReason.NULL_VAL) {
@@ -110,6 +112,11 @@ final class OrderCommands {
 
     private RejectReason enter(OrderIntent intent, CoreInstrument instrument, CommandSubject subject) {
         state.settlement.begin(instrument);
+        if (state.exits.areInTheWay(admission.account(), instrument, intent.buy, intent.quantity)
+                && !intent.suspended
+                && ProtocolReasons.of(instrument.book.preview().check(request)) == RejectReason.NULL_VAL) {
+            state.exits.makeRoom(admission.account(), instrument, intent.buy, intent.quantity, -1);
+        }
         state.settlement
                 .incoming()
                 .place(intent, subject.clientId, admission.held(), admission.account(), admission.exposure());
@@ -166,6 +173,7 @@ final class OrderCommands {
         }
         int account = orders.account(order);
         state.settlement.begin(instrument);
+        makeRoom(instrument, order, change.quantity() - terms.filled - terms.remaining);
         state.settlement
                 .incoming()
                 .replace(terms.remaining, change.quantity(), change.stopPrice(), /* byCore= */ false);
@@ -183,6 +191,17 @@ final class OrderCommands {
             return RejectReason.PHASE_REFUSES_ORDERS;
         }
         return reason;
+    }
+
+    /** Exits only give way to a change that the book will accept, because a rejected command changes nothing. */
+    private void makeRoom(CoreInstrument instrument, int order, long moreLots) {
+        int account = orders.account(order);
+        if (moreLots > 0
+                && state.exits.areInTheWay(account, instrument, orders.isBuy(order), moreLots)
+                && !state.contingent.isSuspended(order)
+                && instrument.book.mayGrow(orders.orderId(order), change.price())) {
+            state.exits.makeRoom(account, instrument, orders.isBuy(order), moreLots, order);
+        }
     }
 
     private dev.bourse.exchange.matching.RejectReason replaceWithPeak(

@@ -15,7 +15,7 @@ import org.agrona.collections.Int2IntHashMap;
  * <p>For a buy with a limit, the held amount is the value of its open quantity at its limit, plus the higher of its two
  * fees. This fee includes the remainder of the previous fees, and is at least the unpaid minimum. For a market or
  * budget buy, the held amount is fixed when the order is accepted, and the rest is released when it ends. For a sell,
- * the held amount is its open quantity.
+ * the held amount is its open quantity, unless it is a suspended exit.
  *
  * <p>If a tick is worth a fraction of a unit, a buy order pays the exact value of all its fills, rounded up once. So
  * its held amount covers any sequence of fills, and no buyer gains by buying single lots.
@@ -40,9 +40,10 @@ final class OrderMoney {
 
     /** Returns the amount that an open order must hold for lots at its highest limit, or {@link Money#OVERFLOW}. */
     long required(CoreInstrument instrument, int order, long price, long lots) {
-        return orders.isBuy(order)
-                ? fees.cost(order, openValue(instrument, order, price, lots))
-                : instrument.baseUnits(lots);
+        if (orders.isBuy(order)) {
+            return fees.cost(order, openValue(instrument, order, price, lots));
+        }
+        return contingent.isSuspended(order) ? 0 : instrument.baseUnits(lots);
     }
 
     /** Returns what a buy order still has to pay for lots at a price, without fee, or {@link Money#OVERFLOW}. */

@@ -1,10 +1,12 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.matching.OrderBook;
+import java.util.ArrayDeque;
+import java.util.List;
 import org.agrona.collections.Int2IntCounterMap;
 
 /**
- * The one-cancels-other orders and trailing stops of an instrument, by the price that each waits for. Not thread-safe.
+ * The one-cancels-other orders, trailing stops and suspended exits of an instrument, by the price that each waits for. Not thread-safe.
  */
 final class PriceTriggers {
     /** Stop legs that wait for a trade at their key or above. */
@@ -17,6 +19,15 @@ final class PriceTriggers {
     /** Trailing stops that wait like {@link #falling}. */
     final DueQueue<ContingentOrder> trailingBuys = new DueQueue<>();
 
+    /** By side: positions that wait for the stop price of a suspended exit, with keys like those of stop legs. */
+    final List<DueQueue<PositionExits.Watch>> suspendedStops = List.of(new DueQueue<>(), new DueQueue<>());
+
+    /** By side: positions that wait for a trade beyond the limit of a suspended exit. */
+    final List<DueQueue<PositionExits.Watch>> suspendedLimits = List.of(new DueQueue<>(), new DueQueue<>());
+
+    /** The exits that have yet to follow a change. Always empty between two commands. */
+    final ArrayDeque<PositionExits> changedExits = new ArrayDeque<>();
+
     /** Number of trailing stops by account. */
     final Int2IntCounterMap trailingStops = new Int2IntCounterMap(0);
 
@@ -27,7 +38,23 @@ final class PriceTriggers {
 
     long high = Long.MIN_VALUE;
 
-    void traded(long price) {
+    /** Range of the trades that suspended limits have not seen yet, without a repeated last trade. */
+    long executedLow = Long.MAX_VALUE;
+
+    long executedHigh = Long.MIN_VALUE;
+
+    void executed(long price) {
+        executedLow = Math.min(executedLow, price);
+        executedHigh = Math.max(executedHigh, price);
+        traded(price);
+    }
+
+    void clearExecutions() {
+        executedLow = Long.MAX_VALUE;
+        executedHigh = Long.MIN_VALUE;
+    }
+
+    private void traded(long price) {
         low = Math.min(low, price);
         high = Math.max(high, price);
     }

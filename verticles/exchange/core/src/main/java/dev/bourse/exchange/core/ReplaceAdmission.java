@@ -61,6 +61,9 @@ final class ReplaceAdmission {
 
     /** Returns the allowed value, if a limit caused the rejection. */
     long allowed(RejectReason reason, CoreInstrument instrument, int order) {
+        if (reason == RejectReason.EXCEEDS_POSITION) {
+            return state.exits.position(state.orders.account(order), instrument, state.orders.isBuy(order));
+        }
         if (reason == RejectReason.OFF_TICK) {
             return ticks.step();
         }
@@ -253,9 +256,17 @@ final class ReplaceAdmission {
         if (firm != Ledger.NONE && reason == RejectReason.NULL_VAL) {
             reason = state.firmRisk.checkChange(firm, instrument, buy, quantity, atRisk, moreLots);
         }
-        if (reason != RejectReason.NULL_VAL) {
-            return reason;
+        if (reason == RejectReason.NULL_VAL && moreLots > 0 && state.version.since(3) && state.exits.isExit(order)) {
+            reason = state.exits.checkGrowth(order, instrument, lots, moreLots);
         }
+        return reason == RejectReason.NULL_VAL ? checkFunds(instrument, order, lots, required) : reason;
+    }
+
+    private RejectReason checkFunds(CoreInstrument instrument, int order, long lots, long required) {
+        OrderRecords orders = state.orders;
+        int account = orders.account(order);
+        int exposure = orders.exposure(order);
+        boolean buy = orders.isBuy(order);
         if (buy && state.accounts.isWatched(account)) {
             return state.shortAdmission.checkBuy(account, instrument, order, lots, required);
         }
@@ -264,7 +275,10 @@ final class ReplaceAdmission {
             return state.shortAdmission.checkSale(account, instrument, order, lots, worth);
         }
         int balance = buy ? state.exposures.quoteBalance(exposure) : state.exposures.baseBalance(exposure);
-        if (required - orders.held(order) <= Math.max(0, state.balances.available(balance))) {
+        long more = required - orders.held(order);
+        long available = state.balances.available(balance);
+        if (more <= Math.max(0, available)
+                || (!buy && more <= available + state.exits.releasable(account, instrument, order))) {
             return RejectReason.NULL_VAL;
         }
         return buy ? RejectReason.INSUFFICIENT_FUNDS : RejectReason.INSUFFICIENT_SHARES;

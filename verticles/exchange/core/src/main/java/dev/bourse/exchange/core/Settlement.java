@@ -61,6 +61,14 @@ final class Settlement implements MatchListener {
         cancelReason = reason;
     }
 
+    /** Cancels an order of the current book for a reason of the core. */
+    void cancel(long orderId, int accountId, dev.bourse.exchange.protocol.CancelReason reason) {
+        var before = cancelReason;
+        cancelReason = reason;
+        instrument().book.cancel(orderId, accountId);
+        cancelReason = before;
+    }
+
     /** Returns the id of the last match, or 0. */
     long lastMatch() {
         return matches;
@@ -86,9 +94,10 @@ final class Settlement implements MatchListener {
         }
         outputs.accepted(intent, incoming.clientOrderId(), order.orderId(), incoming.held());
         if (intent.hasOptions) {
-            state.contingent.accepted(instrument(), number, intent.options);
+            state.contingent.accepted(instrument(), number, intent.options, intent.suspended);
             optionOutputs.optionsSet(order.orderId(), intent.options);
         }
+        changedPosition(number);
     }
 
     /** Does nothing, because the command that called the book reports the rejection. */
@@ -155,7 +164,8 @@ final class Settlement implements MatchListener {
             state.contingent.replaced(instrument(), number, incoming.stopPriceAfter());
         }
         money.change(instrument(), number, order.price(), incoming.remainingBefore(), remaining);
-        state.keyRisk.replaced(number, remaining);
+        state.keyRisk.replaced(number, remaining, incoming.isAutomatic());
+        changedPosition(number);
         if (isWatched(number)) {
             state.shortPositions.replaced(instrument(), number, remaining, incoming);
         }
@@ -184,6 +194,7 @@ final class Settlement implements MatchListener {
         int number = order.user();
         long quantity = order.remaining();
         money.release(number, quantity);
+        changedPosition(number);
         if (isWatched(number)) {
             state.shortPositions.reduced(instrument(), number, quantity, 0);
         }
@@ -250,14 +261,21 @@ final class Settlement implements MatchListener {
             state.firmRisk.traded(instrument, order, lots, value, fee);
         }
         outputs.executed(matches, order, price, lots, remaining, value, fee, buy, liquidity);
+        changedPosition(order);
         if (instrument.hasTriggers()) {
-            instrument.triggers().traded(price);
+            instrument.triggers().executed(price);
             if (orders.hasOptions(order)) {
                 state.contingent.executed(order, lots);
             }
         }
         if (remaining == 0) {
             end(order);
+        }
+    }
+
+    private void changedPosition(int order) {
+        if (state.exits.exist()) {
+            state.exits.changed(orders.account(order), instrument().baseAssetId);
         }
     }
 

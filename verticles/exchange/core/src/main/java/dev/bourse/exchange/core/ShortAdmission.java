@@ -52,7 +52,8 @@ final class ShortAdmission {
         long moreLots = lots - positions.lots(order);
         long moreUnits = moreLots * instrument.lotBaseUnits;
         long moreValue = value - positions.amount(order);
-        long available = available(account, instrument.baseAssetId) - moreUnits;
+        long released = moreLots > 0 ? state.exits.releasable(account, instrument, order) : 0;
+        long available = available(account, instrument.baseAssetId) + released - moreUnits;
         if (value == Money.OVERFLOW
                 || moreValue > ShortPositions.MAX_VALUE - sums.saleValue
                 || (moreLots > 0 && available < -MAX_UNITS)) {

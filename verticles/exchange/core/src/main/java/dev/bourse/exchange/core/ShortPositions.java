@@ -170,7 +170,8 @@ final class ShortPositions {
         int account = state.orders.account(order);
         ShortPosition position = find(account, instrument.baseAssetId);
         if (position != null && change.isAutomatic()) {
-            setPart(position, order, lots(order), amount(order));
+            long left = Math.min(lots, lots(order));
+            setPart(position, order, left, left == 0 ? 0 : Money.share(amount(order), left, lots(order)));
         } else if (position != null && state.orders.isBuy(order)) {
             cover(position, instrument, order, lots);
         } else if (position != null && lots(order) != 0) {

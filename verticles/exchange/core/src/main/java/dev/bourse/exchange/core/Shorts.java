@@ -93,6 +93,7 @@ final class Shorts {
 
     /** Call it after a transfer or an allocation has changed an available balance. */
     void transferred(int account, int assetId) {
+        state.exits.changed(account, assetId);
         if (accounts.isWatched(account)) {
             ShortPosition position = positions.find(account, assetId);
             if (position != null) {

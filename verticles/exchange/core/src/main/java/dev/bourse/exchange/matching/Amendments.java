@@ -119,6 +119,9 @@ final class Amendments {
             cancelAll(order, CancelReason.REPLACED_BELOW_FILLED);
             return RejectReason.NONE;
         }
+        if (OrderFlags.isSuspended(flags)) {
+            return replaceSuspended(order, flags, price, left, stopPrice);
+        }
         return (flags & OrderFlags.WAITING) != 0
                 ? replaceWaiting(order, flags, price, left, stopPrice)
                 : replaceResting(
@@ -143,6 +146,31 @@ final class Amendments {
             requeue(order, flags, after.price, after.remaining, after.stopPrice);
         }
         return reason;
+    }
+
+    /** Returns why an open order could not get a larger quantity at a price, or NONE. */
+    RejectReason checkGrowth(long orderId, long price) {
+        int flags = store.flags(store.find(orderId));
+        return (flags & OrderFlags.WAITING) == 0 ? placeable(flags, price) : takesOrders();
+    }
+
+    /** A suspended order has no place that it could lose. */
+    private RejectReason replaceSuspended(int order, int flags, long price, long left, long stopPrice) {
+        boolean waits = (flags & OrderFlags.WAITING) != 0;
+        boolean onlyShrinks = left <= store.remaining(order)
+                && price == store.records[order + PRICE]
+                && (!waits || stopPrice == store.detail(order, STOP_PRICE));
+        if (!onlyShrinks && takesOrders() != RejectReason.NONE) {
+            return RejectReason.PHASE;
+        }
+        state.unlink(order, flags);
+        store.records[order + PRICE] = price;
+        if (waits) {
+            store.setDetail(order, STOP_PRICE, stopPrice);
+        }
+        entry.suspend(order, flags, left);
+        notifyReplaced(order, left, onlyShrinks);
+        return RejectReason.NONE;
     }
 
     private RejectReason replaceResting(int order, int flags, long price, long left) {

@@ -203,11 +203,11 @@ final class AuctionOrders {
         entry.rest(order, flags & ~NO_LIMIT, quantity);
     }
 
-    /** Adds the orders that have all of some flags to the selected ones. */
+    /** Adds the orders that have all of some flags, and are not suspended, to the selected ones. */
     private void select(PriceLevels levels, int flags) {
         for (int level = levels.best(); level != 0; level = levels.after(level)) {
             for (int order = levels.head(level); order != 0; order = levels.behind(order)) {
-                if ((store.flags(order) & flags) == flags) {
+                if ((store.flags(order) & flags) == flags && !OrderFlags.isSuspended(store.flags(order))) {
                     selected.addInt(order);
                 }
             }

@@ -32,7 +32,54 @@ public final class AutomaticChanges {
         int flags = store.flags(order);
         long quantity = store.remaining(order) + by;
         takeOut(order, store.records[order + OrderStore.PRICE], quantity);
-        if ((flags & OrderFlags.WAITING) == 0) {
+        enter(order, flags, quantity);
+    }
+
+    /** Takes from the open quantity of an order, which keeps its place, its stop price and at least one lot. */
+    public void reduce(long orderId, long by, long stopPrice) {
+        int order = store.find(orderId);
+        long[] records = store.records;
+        long quantity = records[order + OrderStore.FILLED] + store.remaining(order) - by;
+        amendments.replace(
+                orderId, records[order + OrderStore.ACCOUNT], records[order + OrderStore.PRICE], quantity, stopPrice);
+    }
+
+    /** Returns whether an order waits for its stop price or rests with its own limit, and is not suspended yet. */
+    public boolean canSuspend(long orderId) {
+        int flags = store.flags(store.find(orderId));
+        if ((flags & (OrderFlags.PARKED | OrderFlags.PAUSED | OrderFlags.STOP_LOSS | OrderFlags.ICEBERG)) != 0) {
+            return false;
+        }
+        return (flags & OrderFlags.WAITING) != 0 || (OrderFlags.rests(flags) && (flags & OrderFlags.NO_LIMIT) == 0);
+    }
+
+    /** Takes an order out of the book. It stays open and can be changed, but neither trades nor triggers by itself. */
+    public void suspend(long orderId) {
+        int order = store.find(orderId);
+        long quantity = store.remaining(order);
+        takeOut(order, store.records[order + OrderStore.PRICE], quantity);
+        entry.suspend(order, store.flags(order), quantity);
+    }
+
+    /** Enters a suspended order again, like a new one. */
+    public void resume(long orderId) {
+        int order = store.find(orderId);
+        int flags = store.flags(order) & ~OrderFlags.PARKED;
+        long quantity = store.remaining(order);
+        takeOut(order, store.records[order + OrderStore.PRICE], quantity);
+        store.setUserAndFlags(order, store.user(order), flags);
+        enter(order, flags, quantity);
+    }
+
+    /** Gives a budget to changes that no other call of the book has caused. */
+    public void renewBudget() {
+        state.budget.renew();
+    }
+
+    private void enter(int order, int flags, long quantity) {
+        if (OrderFlags.isSuspended(flags)) {
+            entry.suspend(order, flags, quantity);
+        } else if ((flags & OrderFlags.WAITING) == 0) {
             entry.enter(order, flags, quantity);
         } else if ((flags & OrderFlags.PAUSED) != 0) {
             entry.pause(order, flags, quantity);
@@ -51,16 +98,16 @@ public final class AutomaticChanges {
     }
 
     /**
-     * Turns a resting order without hidden quantity into a triggered stop order. The phase must be continuous.
+     * Turns a resting order without hidden quantity, or a suspended one, into a triggered stop order. The phase must be continuous.
      *
      * @param price new limit, or 0 for a market order
      */
     public void trigger(long orderId, long stopPrice, long price) {
         int order = store.find(orderId);
-        int flags = store.flags(order);
+        int flags = store.flags(order) & ~OrderFlags.PARKED;
         long quantity = store.remaining(order);
         takeOut(order, price, quantity);
-        if ((flags & OrderFlags.EXPIRES) == 0) {
+        if ((flags & (OrderFlags.EXPIRES | OrderFlags.WAITING)) == 0) {
             store.addDetails(order);
         }
         store.setDetail(order, OrderStore.STOP_PRICE, stopPrice);

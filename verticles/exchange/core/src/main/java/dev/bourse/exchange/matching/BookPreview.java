@@ -26,6 +26,7 @@ public final class BookPreview {
     public boolean waits(OrderRequest request) {
         boolean stop = request.type == OrderType.STOP || request.type == OrderType.STOP_LIMIT;
         return state.phase != Phase.CONTINUOUS
+                || request.suspended
                 || request.timeInForce.isForAuction()
                 || (stop && !state.isReached(request.side.code(), request.stopPrice));
     }

@@ -83,7 +83,7 @@ final class BookSnapshots {
         int flags = store.flags(order);
         terms.set(records[order + PRICE], records[order + FILLED], store.remaining(order));
         terms.displayQuantity = store.peak(order);
-        terms.parked = (flags & OrderFlags.PARKED) != 0;
+        terms.parked = (flags & OrderFlags.PARKED) != 0 && !OrderFlags.isSuspended(flags);
         if ((flags & OrderFlags.PAUSED) != 0) {
             terms.setWaiting((flags & OrderFlags.NO_LIMIT) != 0 ? OrderType.STOP : OrderType.LIMIT, 0);
         } else if ((flags & OrderFlags.WAITING) != 0) {
@@ -127,7 +127,7 @@ final class BookSnapshots {
             state.expiries.add(order);
         }
         int side = image.side.code();
-        if ((flags & OrderFlags.WAITING) != 0) {
+        if ((flags & OrderFlags.WAITING) != 0 && !image.parked) {
             long key = image.paused ? BookState.PAUSED_KEY : BookState.stopKey(side, image.stopPrice);
             state.stops[side].append(order, key, image.displayed, image.hidden);
         } else if ((flags & OrderFlags.ASIDE) != 0) {

@@ -24,7 +24,7 @@ final class BookState {
 
     /** The market orders of the running auction, indexed by {@link Side#code}. */
     final PriceLevels[] markets;
-    /** The orders that wait for their auction, indexed by {@link Side#code}. */
+    /** The orders that wait for their auction or are suspended, indexed by {@link Side#code}. */
     final PriceLevels[] parked;
 
     /** False if no order in {@link #sides} changes with an auction. It saves a search, and is no state. */
@@ -170,7 +170,7 @@ final class BookState {
         if ((flags & OrderFlags.ASIDE) == 0) {
             return sides;
         }
-        return (flags & OrderFlags.WAITING) != 0 ? stops : (flags & OrderFlags.PARKED) != 0 ? parked : markets;
+        return (flags & OrderFlags.PARKED) != 0 ? parked : (flags & OrderFlags.WAITING) != 0 ? stops : markets;
     }
 
     /** Returns the open quantity of the market orders of a side. */

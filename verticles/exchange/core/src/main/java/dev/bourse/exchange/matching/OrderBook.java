@@ -131,6 +131,11 @@ public final class OrderBook {
         return reportRejection(reason, orderId, accountId);
     }
 
+    /** Returns whether {@link #replace} would accept a larger quantity at a price for an open order. */
+    public boolean mayGrow(long orderId, long price) {
+        return amendments.checkGrowth(orderId, price) == RejectReason.NONE;
+    }
+
     /** Cancels all orders of an account in this book and returns their number. Takes O(orders of the book). */
     public int cancelAccount(long accountId) {
         return massCancel.ofAccount(accountId);

@@ -41,7 +41,9 @@ final class OrderEntry {
         }
         store.setUserAndFlags(order, request.user, flags);
         listener.accepted(state.view(order, request.price, request.quantity));
-        if ((flags & OrderFlags.WAITING) != 0) {
+        if (request.suspended) {
+            suspend(order, flags, request.quantity);
+        } else if ((flags & OrderFlags.WAITING) != 0) {
             enterStop(order, flags, request.quantity);
         } else if (request.type == OrderType.MARKET
                 && (state.phase != Phase.CONTINUOUS || request.timeInForce.isForAuction())) {
@@ -74,6 +76,13 @@ final class OrderEntry {
     void resume(int order, int pausedFlags, long quantity) {
         long collar = (pausedFlags & OrderFlags.NO_LIMIT) == 0 ? 0 : store.detail(order, STOP_PRICE);
         endWaiting(order, pausedFlags, quantity, collar);
+    }
+
+    /** Adds an order to the suspended ones, which neither trade nor trigger. */
+    void suspend(int order, int flags, long quantity) {
+        store.setUserAndFlags(order, store.user(order), flags | OrderFlags.PARKED);
+        store.records[order + OPEN] = quantity;
+        state.parked[flags & OrderFlags.SIDE].append(order, BookState.QUEUE_KEY, quantity, 0);
     }
 
     /** Adds an order to the end of the paused ones. */

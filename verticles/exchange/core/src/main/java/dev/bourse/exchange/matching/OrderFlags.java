@@ -18,7 +18,7 @@ final class OrderFlags {
     /** The order has met the end of a {@link Budget}. It is also {@link #WAITING}, but for no stop price. */
     static final int PAUSED = 1 << 13;
 
-    /** The order waits outside the book for its auction. */
+    /** The order waits outside the book for its auction, or is {@link #isSuspended suspended}. */
     static final int PARKED = 1 << 14;
 
     /** A triggered stop order rests at the edge of the band, and loses this limit when an auction begins. */
@@ -69,6 +69,11 @@ final class OrderFlags {
     /** Returns whether the rest of the order may stay in the book. GTC, DAY and GTD have the codes 0 to 2. */
     static boolean rests(int flags) {
         return timeInForceCode(flags) <= TimeInForce.GTD.code();
+    }
+
+    /** Returns whether an order is {@link #PARKED} until its owner resumes it, and not until an auction. */
+    static boolean isSuspended(int flags) {
+        return (flags & PARKED) != 0 && timeInForceCode(flags) < TimeInForce.OPG.code();
     }
 
     /** Returns whether an order that is not waiting can only trade in an auction. */

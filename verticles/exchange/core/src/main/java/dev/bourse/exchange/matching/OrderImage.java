@@ -49,7 +49,7 @@ public final class OrderImage {
      */
     public boolean paused;
 
-    /** Whether the order waits outside the book for its auction. */
+    /** Whether the order waits outside the book for its auction, or is suspended. */
     public boolean parked;
     /** Whether it is a triggered stop order that rests at the band, and becomes a market order in an auction. */
     public boolean stopLoss;

@@ -34,6 +34,9 @@ public final class OrderRequest {
     public long expiry;
     /** Whether the order is rejected if it would trade at once. */
     public boolean postOnly;
+
+    /** Whether the order begins {@link AutomaticChanges#suspend suspended}. */
+    public boolean suspended;
     /** What happens if the order would trade with an order of the same account. */
     public SelfTradePrevention selfTradePrevention = SelfTradePrevention.NONE;
     /** Orders of the same group count as orders of the same account for self-trade prevention. 0 is no group. */

@@ -30,6 +30,9 @@ final class Refinement {
             }
             for (int order : takeOut(state.parked[side])) {
                 store.records[order + PRICE] *= factor;
+                if ((store.flags(order) & OrderFlags.WAITING) != 0) {
+                    refineWaiting(order, side);
+                }
                 append(state.parked[side], order, BookState.QUEUE_KEY);
             }
         }

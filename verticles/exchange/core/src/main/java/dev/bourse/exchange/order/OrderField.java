@@ -177,7 +177,13 @@ public enum OrderField {
             "selfTradeScope",
             List.of(SelfTradeScope.ACCOUNT, SelfTradeScope.FIRM),
             PlaceOrderWithOptionsEncoder.selfTradeScopeEncodingOffset(),
-            OrderOptionsSetEncoder.selfTradeScopeEncodingOffset());
+            OrderOptionsSetEncoder.selfTradeScopeEncodingOffset()),
+    /** The order is an exit: it only makes a position smaller, and follows it. */
+    REDUCE_ONLY(
+            "reduceOnly",
+            Unit.FLAG,
+            PlaceOrderWithOptionsEncoder.reduceOnlyEncodingOffset(),
+            OrderOptionsSetEncoder.reduceOnlyEncodingOffset());
 
     /** All fields. */
     public static final List<OrderField> ALL = List.of(values());

@@ -46,6 +46,9 @@ public final class OrderIntent {
     /** Whether the order will wait for an auction, or for the end of the running one. Its admission sets this. */
     public boolean inAuction;
 
+    /** Whether the order is an exit whose position other orders need. Its admission sets this. */
+    public boolean suspended;
+
     /** Reads a command. Returns false if an enumeration has an unknown code. */
     public boolean read(PlaceOrderDecoder command) {
         accountId = command.accountId();
@@ -69,6 +72,7 @@ public final class OrderIntent {
                 || postOnlyCode > MAX_FLAG) {
             return false;
         }
+        suspended = false;
         buy = side == 0;
         postOnly = postOnlyCode == 1;
         readKinds(typeCode, timeInForceCode, selfTradeCode);
@@ -133,7 +137,7 @@ public final class OrderIntent {
     }
 
     /** Returns whether the core placed the order to sell what a bracket order has bought. */
-    public boolean isExit() {
+    public boolean isOfBracket() {
         return hasOptions && options.parentId() != 0;
     }
 }

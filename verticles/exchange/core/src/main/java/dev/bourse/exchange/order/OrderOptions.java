@@ -63,6 +63,15 @@ public interface OrderOptions {
         return get(OrderField.SELF_TRADE_SCOPE) != 0;
     }
 
+    default boolean reducesOnly() {
+        return get(OrderField.REDUCE_ONLY) != 0;
+    }
+
+    /** Returns whether the order follows its position. */
+    default boolean isExit() {
+        return reducesOnly() || parentId() != 0;
+    }
+
     default boolean isOco() {
         return ocoStopPrice() != 0;
     }

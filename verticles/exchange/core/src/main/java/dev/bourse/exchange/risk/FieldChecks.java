@@ -50,12 +50,25 @@ public final class FieldChecks {
         if (options.isTrailing() && !(order.isStop() && isTrailValid(options))) {
             return RejectReason.INVALID_TRAIL;
         }
+        if (options.reducesOnly() && !canReduceOnly(order)) {
+            return RejectReason.INVALID_REDUCE_ONLY;
+        }
         if (options.triggersAtOnce() && !order.isStop()) {
             return RejectReason.INVALID_TRIGGER_AT_ONCE;
         }
         return options.isBracket() && (!order.buy || options.isOco())
                 ? RejectReason.INVALID_BRACKET
                 : RejectReason.NULL_VAL;
+    }
+
+    /** An exit must be able to leave the book and to return at any time. */
+    private static boolean canReduceOnly(OrderIntent order) {
+        return !order.postOnly
+                && order.displayQuantity == 0
+                && order.minimumQuantity == 0
+                && !order.timeInForce.isForAuction()
+                && !order.options.sellsShort()
+                && !order.options.isBracket();
     }
 
     private static boolean isAmountValid(OrderIntent order) {

@@ -13,7 +13,7 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * Turns a quarter of the orders of any generator into one-cancels-other, bracket and trailing stop orders, orders for
- * an amount, and dry runs. Half of the stops may trigger at once. The core rejects some of them. Not thread-safe.
+ * an amount, and dry runs. Half of the stops may trigger at once, and half of such sells only reduce. The core rejects some of them. Not thread-safe.
  */
 public final class RandomOptions {
     private static final int MAX_DISTANCE = 8;
@@ -52,6 +52,7 @@ public final class RandomOptions {
             case 3 -> trail(options, random);
             default -> options.amount(order.quantity() * Math.max(100, price)).quantity(0);
         }
+        options.reduceOnly(kind != 2 && worse < 0 && order.quantity() % 2 == 0 ? Flag.YES : Flag.NO);
         options.dryRun(random.nextInt(10) == 0 ? Flag.YES : Flag.NO);
         return CommandWriter.PLACE_WITH_OPTIONS;
     }

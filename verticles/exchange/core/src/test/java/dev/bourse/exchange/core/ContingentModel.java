@@ -171,8 +171,13 @@ final class ContingentModel implements OutputListener {
             order.spent = Long.MIN_VALUE;
             order.followed = order.seen;
             order.prices.clear();
-        } else if (event.quantity() != order.quantity) {
+        } else if (event.quantity() < order.quantity) {
+            assertThat(order.options.isExit()).as("only an exit shrinks").isTrue();
+        } else if (event.quantity() > order.quantity) {
             unprotected.merge(order.options.parentId(), order.quantity - event.quantity(), Long::sum);
+        } else if (order.options.isExit() && stop == order.stop) {
+            // It is suspended or resumes, and must react to the same prices as before.
+            return;
         } else if (!order.waits) {
             assertThat(stop)
                     .as("the stop of an order that enters or leaves an auction")

@@ -36,6 +36,7 @@ final class LedgerModel implements OutputConsumer {
         long ocoStop;
 
         long ocoLimit;
+        boolean exit;
         BigInteger held = BigInteger.ZERO;
         /** The fee of everything the order traded, in ten thousandths of a unit. */
         BigInteger feeParts = BigInteger.ZERO;
@@ -83,6 +84,7 @@ final class LedgerModel implements OutputConsumer {
                         optionsSet.wrapAndApplyHeader(buffer, offset, header).orderId());
                 order.ocoStop = optionsSet.ocoStopPrice();
                 order.ocoLimit = optionsSet.ocoLimitPrice();
+                order.exit = optionsSet.parentId() != 0 || optionsSet.reduceOnly() == Flag.YES;
                 holdAccepted(order);
             }
             case OrderAdjustedDecoder.TEMPLATE_ID ->
@@ -156,7 +158,7 @@ final class LedgerModel implements OutputConsumer {
     }
 
     private void holdAccepted(Order order) {
-        boolean byFormula = !order.buy || order.price.signum() != 0;
+        boolean byFormula = order.buy ? order.price.signum() != 0 : !(order.exit && acceptedHeld == 0);
         hold(order, byFormula ? required(order, acceptedQuantity) : BigInteger.valueOf(acceptedHeld));
         if (order.held.longValueExact() != acceptedHeld) {
             throw new AssertionError("held " + acceptedHeld + ", must be " + order.held);
@@ -205,7 +207,7 @@ final class LedgerModel implements OutputConsumer {
         order.ocoStop = event.stopPrice();
         order.ocoLimit = event.ocoLimitPrice();
         order.price = BigInteger.valueOf(event.price());
-        if (!order.buy || event.price() != 0) {
+        if (order.buy ? event.price() != 0 : order.held.signum() != 0) {
             hold(order, required(order, event.remaining()));
         }
     }
@@ -216,7 +218,8 @@ final class LedgerModel implements OutputConsumer {
         order.ocoLimit = hasStopLeg ? order.ocoLimit + event.stopPrice() - order.ocoStop : 0;
         order.ocoStop = event.stopPrice();
         order.price = BigInteger.valueOf(event.price());
-        boolean byFormula = !order.buy || event.price() != 0;
+        // A suspended exit holds no shares.
+        boolean byFormula = order.buy ? event.price() != 0 : !(order.exit && event.held() == 0);
         hold(order, byFormula ? required(order, event.remaining()) : BigInteger.valueOf(event.held()));
     }
 

@@ -128,6 +128,7 @@ class ShortSalePropertiesTest {
                         .stopLossLimitPrice(price + (buy ? -15 : 15));
             default -> {}
         }
+        options.reduceOnly(random.nextInt(4) == 0 ? Flag.YES : Flag.NO);
         return CommandWriter.PLACE_WITH_OPTIONS;
     }
 

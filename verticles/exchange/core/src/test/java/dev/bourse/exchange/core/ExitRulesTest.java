@@ -1,0 +1,273 @@
+package dev.bourse.exchange.core;
+
+import static dev.bourse.exchange.core.TestExchange.ACME;
+import static dev.bourse.exchange.core.TestExchange.ACME_USD;
+import static dev.bourse.exchange.core.TestExchange.ALICE;
+import static dev.bourse.exchange.core.TestExchange.BOB;
+import static dev.bourse.exchange.core.TestExchange.USD;
+import static dev.bourse.exchange.core.TestExchange.reason;
+import static dev.bourse.exchange.protocol.Side.BUY;
+import static dev.bourse.exchange.protocol.Side.SELL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.OrderType;
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TimeInForce;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The examples of "Exits follow the position" in {@code docs/concepts/orders.md}, in cents. Sam has no shares. */
+class ExitRulesTest {
+    private static final int SAM = 3;
+
+    private TestExchange exchange = new TestExchange();
+
+    @BeforeEach
+    void beginWithVersion3() {
+        begin(3);
+    }
+
+    @Test
+    void aSaleUsesTheSharesOfAnExitWhichShrinksAndEndsWithThePosition() {
+        buyWithBracket(10, 1100, 900);
+        exchange.buy(BOB, 10, 1000);
+
+        exchange.sell(SAM, 5, 1000);
+        assertThat(exchange.openOrders(SAM)).containsExactly("SELL 5 at 1100 stop 900");
+        assertThat(exchange.held(SAM, ACME)).isEqualTo(5);
+        assertThat(reason(exchange.sell(SAM, 6, 1000))).isEqualTo("INSUFFICIENT_SHARES");
+
+        assertThat(exchange.sell(SAM, 5, 1000).getLast()).endsWith("reason=POSITION_CLOSED");
+        assertThat(exchange.openOrders(SAM)).isEmpty();
+    }
+
+    @Test
+    void theRulesOfVersion2RefuseThatSale() {
+        begin(2);
+        buyWithBracket(10, 1100, 900);
+
+        assertThat(reason(exchange.sell(SAM, 5, 1000))).isEqualTo("INSUFFICIENT_SHARES");
+    }
+
+    @Test
+    void aCancelledSaleLeavesTheWholeExitInTheBook() {
+        buyWithBracket(10, 1100, 900);
+        exchange.sell(SAM, 10, 1050);
+        restart();
+
+        exchange.cancel(SAM, exchange.lastOrderId);
+        exchange.buy(BOB, 20, 1100);
+
+        assertThat(position()).isZero();
+    }
+
+    @Test
+    void aStopLossTakesItsSharesBackFromARestingSale() {
+        for (long takeProfit : new long[] {0, 1100}) {
+            begin(3);
+            buyWithBracket(10, takeProfit, 950);
+            exchange.sell(SAM, 4, 1050);
+            restart();
+            exchange.buy(BOB, 20, 940);
+
+            assertThat(trade(950)).anyMatch(output -> output.endsWith("reason=EXIT_REACHED"));
+            assertThat(position()).isZero();
+            assertThat(exchange.openOrders(SAM)).isEmpty();
+        }
+    }
+
+    @Test
+    void oneBuyerCannotGetTheSameSharesFromASaleAndFromItsExit() {
+        buyWithBracket(10, 1060, 900);
+        exchange.sell(SAM, 6, 1050);
+
+        exchange.buy(BOB, 30, 1070);
+
+        assertThat(position()).isZero();
+        assertThat(exchange.openOrders(BOB)).containsExactly("BUY 20 at 1070");
+    }
+
+    @Test
+    void aTradeBeyondTheTakeProfitWinsOverASaleAtAHigherPrice() {
+        buyWithBracket(10, 1050, 900);
+        exchange.sell(SAM, 5, 1090);
+
+        trade(1050);
+        assertThat(exchange.openOrders(SAM)).hasSize(2);
+        trade(1051);
+
+        assertThat(exchange.openOrders(SAM)).containsExactly("SELL 10 at 1050 stop 900");
+        assertThat(exchange.held(SAM, ACME)).isEqualTo(10);
+    }
+
+    @Test
+    void theExitOfTheOldestBracketShrinksFirst() {
+        buyWithBracket(10, 1100, 900);
+        buyWithBracket(10, 1090, 910);
+        exchange.buy(BOB, 13, 1000);
+
+        exchange.sell(SAM, 13, 1000);
+
+        assertThat(exchange.openOrders(SAM)).containsExactly("SELL 7 at 1090 stop 910");
+    }
+
+    @Test
+    void aDryRunAndARejectedSaleLeaveTheExitAlone() {
+        buyWithBracket(10, 1100, 900);
+
+        assertThat(exchange.placeWith(SAM, SELL, 5, 1000, order -> order.dryRun(Flag.YES)))
+                .singleElement()
+                .asString()
+                .startsWith("OrderPreviewed");
+        assertThat(reason(exchange.place(SAM, SELL, 5, 1000, order -> order.timeInForce(TimeInForce.FOK))))
+                .isEqualTo("CANNOT_FILL");
+    }
+
+    @Test
+    void aSaleInAnAuctionCountsItsSharesOnce() {
+        buyWithBracket(10, 1010, 900);
+        exchange.phase(Phase.OPENING_AUCTION);
+        exchange.sell(SAM, 4, 1000);
+        exchange.buy(BOB, 20, 1000);
+
+        exchange.phase(Phase.CONTINUOUS);
+
+        assertThat(exchange.openOrders(SAM)).containsExactly("SELL 6 at 1010 stop 900");
+    }
+
+    @Test
+    void aStopAndATargetThatOnlyReduceShareOnePosition() {
+        exchange.deposit(SAM, ACME, 10);
+        assertThat(reason(target(SELL, 11, 1050))).isEqualTo("EXCEEDS_POSITION");
+        target(SELL, 10, 1050);
+        stop(SELL, 10, 950);
+
+        exchange.buy(BOB, 4, 1050);
+        assertThat(exchange.openOrders(SAM)).containsExactly("SELL 6 at 1050", "SELL 6 stop 950");
+
+        exchange.buy(BOB, 20, 940);
+        trade(950);
+        assertThat(position()).isZero();
+        assertThat(exchange.openOrders(SAM)).isEmpty();
+    }
+
+    @Test
+    void theExitOfAShortPositionFollowsItAndNeverBuysMore() {
+        exchange.buy(BOB, 10, 1000);
+        exchange.placeWith(SAM, SELL, 10, 1000, order -> order.sellShort(Flag.YES));
+        target(BUY, 10, 950);
+        exchange.buy(SAM, 4, 960);
+
+        exchange.sell(BOB, 2, 960);
+        assertThat(exchange.openOrders(SAM)).containsExactly("BUY 8 at 950", "BUY 2 at 960");
+
+        exchange.sell(BOB, 30, 940);
+        assertThat(position()).isZero();
+        assertThat(exchange.openOrders(SAM)).isEmpty();
+    }
+
+    @Test
+    void aShortSaleReversesThePositionAndEndsItsExit() {
+        buyWithBracket(10, 1100, 900);
+        exchange.buy(BOB, 20, 1000);
+
+        exchange.placeWith(SAM, SELL, 20, 1000, order -> order.sellShort(Flag.YES));
+
+        assertThat(position()).isEqualTo(-10);
+        assertThat(exchange.openOrders(SAM)).isEmpty();
+    }
+
+    @Test
+    void aWithdrawalOfFreedSharesShrinksASuspendedExit() {
+        buyWithBracket(10, 1100, 900);
+        exchange.sell(SAM, 4, 1050);
+
+        exchange.withdrawn(SAM, ACME, 3);
+
+        assertThat(exchange.openOrders(SAM)).containsExactly("SELL 7 at 1100 stop 900", "SELL 4 at 1050");
+    }
+
+    @Test
+    void noSequenceOfOrdersOversellsOrLeavesAReachedStopWaiting() {
+        for (int seed = 0; seed < 100; seed++) {
+            begin(3);
+            Random random = new Random(seed);
+            for (int step = 0; step < 200; step++) {
+                act(random);
+                long last = exchange.core.view().book(ACME_USD).lastPrice();
+                assertThat(position()).isNotNegative();
+                assertThat(exchange.openOrders(SAM))
+                        .filteredOn(order -> order.contains(" stop "))
+                        .allMatch(order -> Long.parseLong(order.replaceFirst(".* ", "")) < last);
+            }
+        }
+    }
+
+    private void act(Random random) {
+        long price = 1000 + random.nextInt(-20, 21);
+        long lots = 1 + random.nextInt(8);
+        switch (random.nextInt(10)) {
+            case 0, 1 ->
+                exchange.placeWith(
+                        SAM,
+                        BUY,
+                        lots,
+                        price,
+                        order -> order.takeProfitPrice(price + 15).stopLossPrice(price - 15));
+            case 2 -> exchange.sell(SAM, lots, price);
+            case 3 -> target(SELL, lots, price);
+            case 4 -> stop(SELL, lots, price - 10);
+            case 5 -> exchange.cancel(SAM, exchange.lastOrderId);
+            case 6 -> exchange.replace(SAM, exchange.lastOrderId, change -> change.quantity(2 * lots));
+            case 7 -> exchange.buy(BOB, lots, price);
+            case 8 -> exchange.sell(BOB, lots, price);
+            default -> restart();
+        }
+    }
+
+    private void begin(int version) {
+        exchange = TestExchange.openWithPriceLimits(version);
+        exchange.send(w -> w.openAccount(0, SAM));
+        exchange.send(w -> w.changeKyc(0, SAM, Kyc.VERIFIED));
+        exchange.deposit(SAM, USD, 1_000_000);
+        exchange.send(w -> w.setShortLimit(0, SAM, USD, 200_000));
+        trade(1000);
+    }
+
+    private void buyWithBracket(long lots, long takeProfit, long stopLoss) {
+        exchange.sell(BOB, lots, 1000);
+        exchange.placeWith(
+                SAM, BUY, lots, 1000, order -> order.takeProfitPrice(takeProfit).stopLossPrice(stopLoss));
+    }
+
+    private List<String> target(Side side, long lots, long price) {
+        return exchange.placeWith(SAM, side, lots, price, order -> order.reduceOnly(Flag.YES));
+    }
+
+    private void stop(Side side, long lots, long stopPrice) {
+        exchange.placeWith(
+                SAM,
+                side,
+                lots,
+                0,
+                order -> order.reduceOnly(Flag.YES).orderType(OrderType.STOP).stopPrice(stopPrice));
+    }
+
+    private List<String> trade(long price) {
+        exchange.buy(ALICE, 1, price);
+        return exchange.sell(ALICE, 1, price);
+    }
+
+    private long position() {
+        return exchange.available(SAM, ACME) + exchange.held(SAM, ACME);
+    }
+
+    private void restart() {
+        SnapshotBytes.restore(SnapshotBytes.of(exchange.core), exchange.core);
+    }
+}
