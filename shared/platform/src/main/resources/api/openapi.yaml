@@ -3849,6 +3849,31 @@ paths:
             text/csv:
               schema: {$ref: '#/components/schemas/Csv'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/reports/journal:
+    x-group: reporting
+    get:
+      operationId: journalReport
+      tags: [Reports]
+      x-roles: [trader, operator, auditor]
+      summary: Get the round trips and the equity curve of an account
+      description: >-
+        Roles: trader, operator, auditor. Traders see only their own account, other roles must name one. A round trip is a position from its first
+        share until it is flat. Profits are after fees and with dividends. Deposits and withdrawals change the equity, but never the profit.
+      parameters:
+        - {$ref: '#/components/parameters/ReportAccount'}
+        - {$ref: '#/components/parameters/ReportStart'}
+        - {$ref: '#/components/parameters/ReportEnd'}
+        - {name: limit, in: query, schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}, description: Maximum number of closed round trips. The results count all}
+        - {$ref: '#/components/parameters/ReportFormat'}
+      responses:
+        '200':
+          description: The open round trips, then those that ended in the period, newest first
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JournalReport'}
+            text/csv:
+              schema: {$ref: '#/components/schemas/Csv'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/reports/settlement:
     x-group: reporting
     get:
@@ -4848,7 +4873,7 @@ components:
         balances: {type: array, items: {$ref: '#/components/schemas/Balance'}, description: 'The balances that the event has changed, as they are afterwards. Only on request'}
         cause: {type: string, enum: [order, transfer, allocation, split, fraction, dividend, trade-cancelled, trade-corrected, collateral], description: Why the balances of the event balance have changed}
         event: {type: string, enum: [accepted, executed, replaced, triggered, cancelled, trade-cancelled, trade-corrected, balance, marked, collateral], description: 'The last three have no order, and are sent only with balances. The others have orderId, symbol and side'}
-        reduceOnly: {type: boolean, description: 'For the event collateral, whether the account may only reduce'}
+        reduceOnly: {type: boolean, description: 'True if the order follows its position. For the event collateral, whether the account may only reduce'}
         shortSales: {$ref: '#/components/schemas/ShortSales', description: 'For the event collateral, the state afterwards'}
         sequence: {type: integer, format: int64, description: Sequence of the event}
         time: {$ref: '#/components/schemas/Timestamp'}
@@ -4882,7 +4907,6 @@ components:
         selfTradePrevention: {type: string, enum: [cancel-incoming, cancel-both], description: Missing for the default cancel-resting}
         selfTradeScope: {type: string, enum: [firm], description: Missing for the default account}
         triggerAtOnce: {type: boolean, description: True if the stop order was allowed to trigger on arrival. Otherwise missing}
-        reduceOnly: {type: boolean, description: True if the order follows its position. Otherwise missing}
         match: {type: string, description: Number of the match. The executions of both orders have it}
         value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fee'}
         fee: {$ref: '#/components/schemas/DecimalText', description: In the quote asset}
@@ -7471,6 +7495,51 @@ components:
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
       examples: [{rows: [{symbol: ACME, quantity: '10', acquired: 1767627000000000, sold: 1767643200001000, asset: USD, cost: '1001.00', proceeds: '1048.95',
               gain: '47.95', kind: sale}], sequence: 101, time: 1767796800015000}]
+    JournalReport:
+      type: object
+      required: [rows, results, sequence, time]
+      properties:
+        rows: {type: array, items: {$ref: '#/components/schemas/RoundTrip'}}
+        results: {type: array, items: {$ref: '#/components/schemas/TradingResults'}, description: One for each currency in which the account has had a position}
+        sequence: {type: integer, format: int64, description: Sequence of the last change that the report includes}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that change'}
+      examples: [{rows: [{symbol: ACME, side: long, opened: 1767627000000000, closed: 1767643200001000, quantity: '10', entryPrice: '100.00', exitPrice: '105.00',
+              asset: USD, fees: '2.05', dividends: '0.00', profit: '47.95'}], results: [{asset: USD, roundTrips: 1, wins: 1, losses: 0, averageWin: '47.95',
+              maxDrawdown: '1.00', curve: [{time: 1767643200001000, equity: '10047.95', profit: '47.95'}]}], sequence: 101, time: 1767796800015000}]
+    RoundTrip:
+      type: object
+      required: [symbol, side, opened, quantity, entryPrice, asset, fees, dividends]
+      properties:
+        symbol: {type: string}
+        side: {type: string, enum: [long, short]}
+        opened: {$ref: '#/components/schemas/Timestamp', description: 'Time of the first share'}
+        closed: {$ref: '#/components/schemas/Timestamp', description: 'When the position was flat again. Missing while it is open'}
+        quantity: {$ref: '#/components/schemas/DecimalText', description: 'All shares that it has taken on, counted after its last split'}
+        entryPrice: {$ref: '#/components/schemas/DecimalText', description: 'Their average price, without fees'}
+        exitPrice: {$ref: '#/components/schemas/DecimalText', description: 'The average price at which they were given up. Missing while it is open'}
+        asset: {type: string, description: The currency}
+        fees: {$ref: '#/components/schemas/DecimalText', description: 'Of all its trades'}
+        dividends: {$ref: '#/components/schemas/DecimalText', description: 'Below 0 for a short position'}
+        profit: {$ref: '#/components/schemas/DecimalText', description: 'After fees and with dividends. Missing while it is open'}
+    TradingResults:
+      type: object
+      required: [asset, roundTrips, wins, losses, maxDrawdown, curve]
+      properties:
+        asset: {type: string, description: The currency}
+        roundTrips: {type: integer, format: int64, description: Round trips that ended in the period}
+        wins: {type: integer, format: int64, description: Those with a profit above 0}
+        losses: {type: integer, format: int64, description: Those with a profit below 0}
+        averageWin: {$ref: '#/components/schemas/DecimalText', description: 'Missing without a win'}
+        averageLoss: {$ref: '#/components/schemas/DecimalText', description: 'Below 0. Missing without a loss'}
+        maxDrawdown: {$ref: '#/components/schemas/DecimalText', description: 'The largest fall of the profit from an earlier point of the curve'}
+        curve: {type: array, items: {$ref: '#/components/schemas/EquityPoint'}, description: 'At most 241 points, oldest first'}
+    EquityPoint:
+      type: object
+      required: [time, equity, profit]
+      properties:
+        time: {$ref: '#/components/schemas/Timestamp'}
+        equity: {$ref: '#/components/schemas/DecimalText', description: 'The money, and the positions at their last prices'}
+        profit: {$ref: '#/components/schemas/DecimalText', description: 'Realised and unrealised, since the period began'}
     SettlementReport:
       type: object
       required: [rows, sequence, time]

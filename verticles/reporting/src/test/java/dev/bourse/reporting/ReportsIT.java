@@ -228,6 +228,7 @@ class ReportsIT {
                                                 "trades",
                                                 "orders",
                                                 "tax",
+                                                "journal",
                                                 "settlement",
                                                 "customers",
                                                 "execution",
@@ -384,7 +385,7 @@ class ReportsIT {
         Map<String, Integer> expected = new TreeMap<>();
         JsonObject document = Contract.read(vertx, ReportingApi.GROUP).await().document();
         for (ContractCalls.Made made : ContractCalls.all(document)) {
-            String target = made.target() + (made.operation().equals("taxReport") ? "?account=1" : "");
+            String target = made.target() + (made.operation().matches("(tax|journal)Report") ? "?account=1" : "");
             for (Role role : EnumSet.range(Role.PUBLIC, Role.AUDITOR)) {
                 Answer answer = get(target, role == Role.PUBLIC ? "" : token(role));
                 answered.put(made + " " + role, answer.status);

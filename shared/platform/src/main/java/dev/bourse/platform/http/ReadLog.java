@@ -31,6 +31,7 @@ public interface ReadLog {
             "orderHistory",
             "customerReport",
             "taxReport",
+            "journalReport",
             "settlementReport",
             "bestExecutionReport",
             "complianceReport",

@@ -204,6 +204,84 @@ final class Queries {
         ORDER BY time, output\
         """;
 
+    /**
+     * What has changed the equity of account $1 up to the time $2, in decimals. A trade has its latest terms. Moved
+     * shares have the price of the last trade since the last split, or else of the next one.
+     */
+    static final String JOURNAL = """
+        WITH units AS (
+          SELECT i.id, i.base, i.quote, i.lot_size, q.unit AS money
+          FROM reporting.instruments i JOIN reporting.assets q ON q.id = i.quote
+        ), paid AS (
+          SELECT * FROM reporting.transfers WHERE account = $1 AND state = 'paid'
+        ), deleted AS (
+          SELECT asset, sum(amount) AS amount FROM (
+            SELECT asset, amount FROM reporting.carried WHERE account = $1
+            UNION ALL
+            SELECT asset, -amount FROM reporting.ledger
+            WHERE account = $1 AND time < (SELECT carried_until FROM reporting.position)
+          ) entries GROUP BY asset
+        ), moved AS (
+          SELECT m.time, m.output, a.symbol, m.amount * a.unit AS amount,
+            CASE WHEN NOT EXISTS (SELECT FROM units WHERE quote = a.id)
+              THEN (SELECT min(id) FROM units WHERE base = a.id) END AS instrument
+          FROM (
+            SELECT time, output, asset, amount FROM paid
+            WHERE kind NOT IN ('split', 'fraction', 'dividend', 'trade-cancelled', 'trade-corrected')
+            UNION ALL
+            SELECT coalesce(least((SELECT min(time) FROM paid),
+              (SELECT min(time) FROM reporting.executions WHERE account = $1)), $2), 0, asset, amount
+            FROM deleted
+          ) m JOIN reporting.assets a ON a.id = m.asset WHERE m.amount <> 0
+        ), income AS (
+          SELECT t.time, t.output, t.kind, t.id, t.amount * q.unit AS amount, (
+            SELECT min(i.id) FROM reporting.adjusted_instruments a JOIN units i ON i.id = a.instrument
+            WHERE a.action = t.id AND i.quote = t.asset) AS instrument
+          FROM paid t JOIN reporting.assets q ON q.id = t.asset WHERE kind IN ('dividend', 'fraction')
+        )
+        SELECT time, kind, instrument, asset, quantity::text, amount::text, other::text FROM (
+          SELECT e.time, e.output, 'trade' AS kind, e.instrument, '' AS asset,
+            CASE WHEN e.buy THEN 1 ELSE -1 END * e.quantity * u.lot_size AS quantity, e.value * u.money AS amount,
+            e.fee * u.money AS other
+          FROM reporting.standing_executions e JOIN units u ON u.id = e.instrument WHERE e.account = $1
+          UNION ALL
+          SELECT time, output, 'money', 0, symbol, 0, amount, 0 FROM moved WHERE instrument IS NULL
+          UNION ALL
+          SELECT m.time, m.output, 'shares', m.instrument, '', m.amount, coalesce(
+            (SELECT e.price * reporting.tick_size(e.instrument, e.output) FROM reporting.executions e
+              WHERE e.instrument = m.instrument AND e.time <= m.time AND e.order_id <> 0 AND e.time >= (
+                SELECT coalesce(max(a.time), 0) FROM reporting.adjusted_instruments a
+                WHERE a.instrument = m.instrument AND a.new_shares <> a.old_shares AND a.output < m.output)
+              ORDER BY e.time DESC, e.output DESC LIMIT 1),
+            (SELECT e.price * reporting.tick_size(e.instrument, e.output) FROM reporting.executions e
+              WHERE e.instrument = m.instrument AND e.time > m.time AND e.order_id <> 0
+              ORDER BY e.time, e.output LIMIT 1), 0), 0
+          FROM moved m WHERE m.instrument IS NOT NULL
+          UNION ALL
+          SELECT time, output, kind, instrument, '', 0, amount, 0 FROM income
+          WHERE kind = 'dividend' AND instrument IS NOT NULL
+          UNION ALL
+          SELECT a.time, a.output, 'split', a.instrument, '', a.new_shares, coalesce(f.amount, 0), a.old_shares
+          FROM reporting.adjusted_instruments a
+          LEFT JOIN income f ON f.id = a.action AND f.instrument = a.instrument
+          WHERE a.new_shares <> a.old_shares
+        ) movements
+        WHERE time <= $2::bigint ORDER BY time, output\
+        """;
+
+    /** For each instrument in $1, the last trade up to the time at the same place in $2 that was not amended. */
+    static final String PRICES = """
+        SELECT last.time, (last.price * reporting.tick_size(wanted.instrument, last.output))::text AS price
+        FROM unnest($1::int[], $2::bigint[]) WITH ORDINALITY AS wanted (instrument, time, place)
+        LEFT JOIN LATERAL (
+          SELECT e.time, e.output, e.price FROM reporting.executions e
+          WHERE e.instrument = wanted.instrument AND e.time <= wanted.time AND e.order_id <> 0 AND NOT EXISTS (
+            SELECT FROM reporting.amended_trades a WHERE a.account = e.account AND a.match = e.match)
+          ORDER BY e.time DESC, e.output DESC LIMIT 1
+        ) last ON true
+        ORDER BY wanted.place\
+        """;
+
     /** The instrument that has a symbol, or else the one that had it. */
     static final String INSTRUMENT = """
         SELECT id FROM reporting.instruments

@@ -7,7 +7,9 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.reporting.rule.SettlementDate;
 import io.vertx.core.Future;
+import io.vertx.sqlclient.Cursor;
 import io.vertx.sqlclient.Pool;
+import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.SqlConnection;
 import io.vertx.sqlclient.Tuple;
 import java.time.Duration;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -22,6 +25,8 @@ import java.util.stream.Collectors;
 public final class Reports {
     /** Shorter than the time after which the proxy stops to wait for an answer. */
     static final Duration TIME_LIMIT = Duration.ofSeconds(25);
+
+    private static final int ROWS_AT_ONCE = 5_000;
 
     private final Pool database;
     private final TradingCalendar calendar;
@@ -138,6 +143,18 @@ public final class Reports {
                 .query("SET LOCAL statement_timeout = " + limit.toMillis())
                 .execute()
                 .compose(limited -> query.apply(connection)));
+    }
+
+    /** Reads the rows of a query in parts, so that they need not fit into memory. */
+    static Future<Void> forEachRow(SqlConnection connection, String query, Tuple values, Consumer<Row> action) {
+        return connection.prepare(query).compose(prepared -> read(prepared.cursor(values), action));
+    }
+
+    private static Future<Void> read(Cursor cursor, Consumer<Row> action) {
+        return cursor.read(ROWS_AT_ONCE).compose(rows -> {
+            rows.forEach(action);
+            return cursor.hasMore() ? read(cursor, action) : cursor.close();
+        });
     }
 
     static long micros(Instant time) {

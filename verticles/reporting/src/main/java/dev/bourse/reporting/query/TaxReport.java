@@ -8,9 +8,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import io.vertx.sqlclient.Cursor;
 import io.vertx.sqlclient.Row;
-import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -31,7 +29,6 @@ import java.util.function.Consumer;
 public final class TaxReport {
     private static final List<String> COLUMNS =
             List.of("symbol", "quantity", "acquired", "sold", "asset", "cost", "proceeds", "gain", "kind");
-    private static final int READ = 5_000;
     private static final int FRACTION_DIGITS = 6;
 
     private final Reports reports;
@@ -40,37 +37,13 @@ public final class TaxReport {
         this.reports = reports;
     }
 
-    private record Units(String symbol, String asset, BigDecimal base, BigDecimal quote) {}
-
     /** The gains that arose in a period, oldest first. */
     public Future<Table> of(int account, Filter filter) {
-        return reports.inTransaction(connection -> connection
-                .query(Queries.UNITS)
-                .execute()
-                .compose(units -> connection.prepare(Queries.MOVEMENTS).compose(prepared -> {
-                    Gains gains = new Gains(units(units), filter);
-                    return read(prepared.cursor(Tuple.of(account, filter.end())), gains)
-                            .map(done -> gains.table());
-                })));
-    }
-
-    private static Future<Void> read(Cursor cursor, Gains gains) {
-        return cursor.read(READ).compose(rows -> {
-            rows.forEach(gains::add);
-            return cursor.hasMore() ? read(cursor, gains) : cursor.close();
-        });
-    }
-
-    private static Map<Integer, Units> units(RowSet<Row> rows) {
-        Map<Integer, Units> units = new HashMap<>();
-        rows.forEach(row -> units.put(
-                row.getInteger(0),
-                new Units(
-                        row.getString(1),
-                        row.getString(2),
-                        new BigDecimal(row.getString(3)),
-                        new BigDecimal(row.getString(4)))));
-        return units;
+        return reports.inTransaction(connection -> InstrumentUnits.read(connection)
+                .map(units -> new Gains(units, filter))
+                .compose(gains -> Reports.forEachRow(
+                                connection, Queries.MOVEMENTS, Tuple.of(account, filter.end()), gains::add)
+                        .map(done -> gains.table())));
     }
 
     /** A row with the time at which its gain arose. */
@@ -78,12 +51,12 @@ public final class TaxReport {
 
     /** The holdings in all instruments, and their gains in the period. */
     private static final class Gains {
-        private final Map<Integer, Units> units;
+        private final Map<Integer, InstrumentUnits> units;
         private final Filter filter;
         private final Map<Integer, Holding> holdings = new TreeMap<>();
         private final List<Gain> rows = new ArrayList<>();
 
-        private Gains(Map<Integer, Units> units, Filter filter) {
+        private Gains(Map<Integer, InstrumentUnits> units, Filter filter) {
             this.units = units;
             this.filter = filter;
         }
@@ -119,7 +92,7 @@ public final class TaxReport {
 
     /** The lots of one instrument. They get the same calls as those of a gateway's position. */
     private static final class Holding {
-        private final Units units;
+        private final InstrumentUnits units;
         private final Consumer<Gain> gains;
         private final FifoLots lots = new FifoLots();
         /** By the id of a transfer that will be corrected: the first transfer of its chain. */
@@ -127,7 +100,7 @@ public final class TaxReport {
         /** No gain is final before this output, because it corrects a lot. */
         private long until;
 
-        private Holding(Units units, Consumer<Gain> gains) {
+        private Holding(InstrumentUnits units, Consumer<Gain> gains) {
             this.units = units;
             this.gains = gains;
         }
@@ -177,7 +150,7 @@ public final class TaxReport {
                 BigDecimal size = quantity(Math.abs(cut.parts()))
                         .divide(
                                 BigDecimal.valueOf(oldShares),
-                                units.base.scale() + FRACTION_DIGITS,
+                                units.base().scale() + FRACTION_DIGITS,
                                 RoundingMode.HALF_UP);
                 Sale sale = cut.parts() < 0
                         ? new Sale(time, cut.time(), 0, -money, -cut.cost(), true)
@@ -199,12 +172,12 @@ public final class TaxReport {
         }
 
         private void add(String kind, long time, BigDecimal quantity, Sale sale) {
-            JsonObject row = new JsonObject().put("symbol", units.symbol).put("quantity", quantity.toPlainString());
+            JsonObject row = new JsonObject().put("symbol", units.symbol()).put("quantity", quantity.toPlainString());
             if (sale.acquired() > 0) {
                 row.put("acquired", sale.acquired());
             }
             row.put("sold", sale.sold() > 0 ? sale.sold() : time)
-                    .put("asset", units.asset)
+                    .put("asset", units.asset())
                     .put("cost", money(sale.cost()))
                     .put("proceeds", money(sale.proceeds()))
                     .put("gain", money(sale.gain()))
@@ -213,11 +186,11 @@ public final class TaxReport {
         }
 
         private BigDecimal quantity(long baseUnits) {
-            return units.base.multiply(BigDecimal.valueOf(baseUnits));
+            return units.base().multiply(BigDecimal.valueOf(baseUnits));
         }
 
         private String money(long amount) {
-            return units.quote.multiply(BigDecimal.valueOf(amount)).toPlainString();
+            return units.quote().multiply(BigDecimal.valueOf(amount)).toPlainString();
         }
     }
 }

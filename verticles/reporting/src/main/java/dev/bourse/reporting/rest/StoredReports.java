@@ -7,6 +7,7 @@ import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.reporting.query.Filter;
+import dev.bourse.reporting.query.JournalReport;
 import dev.bourse.reporting.query.Reconciliation;
 import dev.bourse.reporting.query.Reports;
 import dev.bourse.reporting.query.Table;
@@ -52,6 +53,7 @@ public final class StoredReports {
                 .put("orderHistory", forAll(api, this::orders))
                 .put("customerReport", forAll(api, this::customers))
                 .put("taxReport", forAll(api, this::tax))
+                .put("journalReport", forAll(api, this::journal))
                 .put("settlementReport", forAll(api, this::settlement))
                 .put("bestExecutionReport", forAll(api, this::bestExecution))
                 .put("complianceReport", forStaff(api, this::compliance))
@@ -107,13 +109,25 @@ public final class StoredReports {
     }
 
     private Future<Reply> tax(ApiRequest request, OptionalInt account) {
-        int number = account.orElseThrow(
-                () -> Problem.of(ErrorCode.MISSING_PARAMETER, "taxReport needs the parameter account")
-                        .field("account"));
+        int number = required(account, "taxReport");
         return reports.requireAccount(number)
                 .compose(single -> filter(request, account, 0, MAX_ROWS))
                 .compose(filter -> new TaxReport(reports).of(number, filter))
                 .compose(table -> owner(request, number).compose(owner -> reply(request, table, owner)));
+    }
+
+    private Future<Reply> journal(ApiRequest request, OptionalInt account) {
+        int number = required(account, "journalReport");
+        return reports.requireAccount(number)
+                .compose(single -> filter(request, account, 0, PAGE))
+                .compose(filter -> new JournalReport(reports).of(number, filter))
+                .compose(journal -> reply(request, journal.roundTrips(), JsonObject.of("results", journal.results())));
+    }
+
+    private static int required(OptionalInt account, String operation) {
+        return account.orElseThrow(
+                () -> Problem.of(ErrorCode.MISSING_PARAMETER, operation + " needs the parameter account")
+                        .field("account"));
     }
 
     /** Only the gateway knows names. A report is also of use without one, for example after a restore. */
