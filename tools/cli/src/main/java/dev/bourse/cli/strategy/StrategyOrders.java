@@ -8,6 +8,7 @@ import dev.bourse.gateway.model.OrderSteps;
 import dev.bourse.gateway.model.Step;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
+import dev.bourse.gateway.order.RefusedOrder;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -141,11 +142,16 @@ final class StrategyOrders {
     }
 
     /** A rejection is explained as a running Bourse does it. */
-    private static String reason(OrderStatus status) {
+    private String reason(OrderStatus status) {
         RejectReason reason = REASONS.get(status.reason());
-        return reason == null || status.event() == OrderStatus.Event.CANCELLED
-                ? status.reason()
-                : text(Rejections.problem(reason));
+        if (reason == null || status.event() == OrderStatus.Event.CANCELLED) {
+            return status.reason();
+        }
+        // The status of a refused change has the terms from before it.
+        return text(RefusedOrder.of(status.order(), steps(status.order().instrumentId()), 0)
+                .problem(reason)
+                .filter(problem -> status.event() == OrderStatus.Event.REJECTED)
+                .orElseGet(() -> Rejections.problem(reason)));
     }
 
     private StrategyEvents begin(String kind, String name, String symbol, long time) {

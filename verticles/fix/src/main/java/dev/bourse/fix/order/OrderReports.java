@@ -11,6 +11,7 @@ import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.RequestTags;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Step;
+import dev.bourse.gateway.order.RefusedOrder;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -277,9 +278,23 @@ public final class OrderReports {
                     ErrorCode.EXCHANGE_UNAVAILABLE,
                     "The request did not reach the exchange in time, and was not executed");
         }
-        return order.instrument() == 0
-                ? Rejections.problem(event.reason())
-                : Rejections.problem(event.reason(), event.allowed(), instrument(order), order.buy());
+        if (order.instrument() == 0) {
+            return Rejections.problem(event.reason());
+        }
+        ListedInstrument instrument = instrument(order);
+        return refused(request, event.orderId(), instrument)
+                .map(refused -> Rejections.problem(event.reason(), event.allowed(), instrument, refused))
+                .orElseGet(() -> Rejections.problem(event.reason(), event.allowed(), instrument, order.buy()));
+    }
+
+    private Optional<RefusedOrder> refused(PendingRequest request, long orderId, ListedInstrument instrument) {
+        if (request.isOrder()) {
+            return Optional.of(RefusedOrder.of(request.placed(), instrument, instrument.lastPrice()));
+        }
+        return client.model()
+                .order(orderId)
+                .filter(open -> request.kind() == PendingRequest.Kind.REPLACE && client.mayRead(open.account()))
+                .map(open -> RefusedOrder.ofChange(open, request.command()));
     }
 
     /** Empty for a request that the client did not make. */

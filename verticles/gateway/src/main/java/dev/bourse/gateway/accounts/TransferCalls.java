@@ -148,6 +148,12 @@ final class TransferCalls {
         return exchange.submit(command).compose(answer -> {
             RejectReason reason = CommandOutcome.of(answer, 0).rejection().orElse(null);
             boolean repeated = reason == RejectReason.TRANSFER_REPEATED;
+            if (reason == RejectReason.INSUFFICIENT_FUNDS) {
+                throw Problem.of(
+                                ErrorCode.INSUFFICIENT_FUNDS,
+                                "The account's available balance does not cover the withdrawal")
+                        .field("amount");
+            }
             if (reason != null && !repeated) {
                 throw Rejections.problem(reason);
             }

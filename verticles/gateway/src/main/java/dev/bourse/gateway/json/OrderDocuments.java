@@ -20,6 +20,7 @@ import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
+import dev.bourse.gateway.order.RefusedOrder;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.Responses;
 import io.vertx.core.json.JsonArray;
@@ -94,12 +95,16 @@ public final class OrderDocuments {
     }
 
     /** The result of a dry run. A rejection of the order is a result, and not an error of the call. */
-    public static JsonObject preview(ListedInstrument instrument, boolean buy, CommittedAnswer answer) {
+    public static JsonObject preview(ListedInstrument instrument, NewOrder order, CommittedAnswer answer) {
         CommandOutcome outcome = CommandOutcome.of(answer, 0);
         return outcome.rejection()
-                .map(reason -> Rejections.problem(reason, outcome.allowed(), instrument, buy))
+                .map(reason -> Rejections.problem(
+                        reason,
+                        outcome.allowed(),
+                        instrument,
+                        RefusedOrder.of(order, instrument, instrument.lastPrice())))
                 .map(problem -> new JsonObject().put("accepted", false).put("problem", Responses.document(problem)))
-                .orElseGet(() -> wouldAccept(instrument, buy, answer));
+                .orElseGet(() -> wouldAccept(instrument, order.isBuy(), answer));
     }
 
     private static JsonObject wouldAccept(ListedInstrument instrument, boolean buy, CommittedAnswer answer) {

@@ -12,6 +12,7 @@ import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
+import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -89,8 +90,10 @@ final class ActionCalls {
     private Future<Reply> schedule(Request request) {
         Fields body = request.body();
         ListedInstrument instrument = exchange.model().listed(body.text("symbol", 16));
-        return exchange.reply(
-                exchange.commands().scheduleAction(instrument.id(), exDate(body), terms(body, instrument)), answer -> {
+        int exDate = exDate(body);
+        CorporateAction.Terms terms = terms(body, instrument);
+        Future<Reply> scheduled =
+                exchange.reply(exchange.commands().scheduleAction(instrument.id(), exDate, terms), answer -> {
                     long id = new ActionChangedDecoder()
                             .wrapAndApplyHeader(
                                     new UnsafeBuffer(answer.messages()),
@@ -99,6 +102,17 @@ final class ActionCalls {
                             .actionId();
                     return Reply.created(document(exchange.model().actions().get(id)));
                 });
+        String ofSplit = terms.newShares() == terms.oldShares()
+                ? "newShares and oldShares must differ, but both are " + terms.newShares()
+                : instrument.base().symbol() + " cannot be split, because it is the currency of an instrument";
+        return terms.kind() == ActionKind.SPLIT
+                ? Rejections.explain(scheduled, ErrorCode.INVALID_SPLIT, "newShares", ofSplit)
+                : Rejections.explain(
+                        scheduled,
+                        ErrorCode.INVALID_DIVIDEND,
+                        "amount",
+                        "The dividend " + body.all().get("amount")
+                                + (terms.amount() > 0 ? " must be below the market price" : " must be above 0"));
     }
 
     private Future<Reply> cancel(Request request) {

@@ -8,6 +8,7 @@ import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.MarketPlan;
 import dev.bourse.gateway.model.MarketPlan.Planned;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -55,8 +56,18 @@ final class CalendarCalls {
         rejectUnless(holiday, body, "date");
         long byMicros = later ? TimeUnit.SECONDS.toMicros(body.whole("seconds", 1, MAX_SECONDS)) : 0;
         int date = holiday ? Math.toIntExact(date(body).toEpochDay()) : 0;
-        return exchange.reply(
+        Future<Reply> changed = exchange.reply(
                 exchange.commands().overrideDay(action, date, byMicros, reason), answer -> Reply.ok(calendar()));
+        return Rejections.explain(changed, ErrorCode.INVALID_OVERRIDE, "action", brokenRule(action));
+    }
+
+    private static String brokenRule(DayOverride action) {
+        return switch (action) {
+            case OPEN -> "The market is open already";
+            case CLOSE -> "The market is closed already";
+            case EXTEND -> "The market has no close left today that could move this far before the day ends";
+            case HOLIDAY, NULL_VAL -> "The date has no session that has yet to begin";
+        };
     }
 
     private static void rejectUnless(boolean belongs, Fields body, String field) {

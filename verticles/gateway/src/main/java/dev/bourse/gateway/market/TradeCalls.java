@@ -105,6 +105,8 @@ final class TradeCalls {
                 Problem.of(
                         ErrorCode.TRADE_ALLOCATED,
                         "The block account " + rejected.accountId() + " has allocated the trade");
+            case INVALID_CORRECTION ->
+                Problem.of(ErrorCode.INVALID_CORRECTION, "The trade has this price and this quantity already");
             case TRADE_REVISED ->
                 Problem.of(
                                 ErrorCode.TRADE_REVISED,

@@ -1,10 +1,12 @@
 package dev.bourse.gateway.order;
 
+import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.state.IndexState;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +19,23 @@ public final class Rejections {
         return problem(reason, "");
     }
 
-    /** The error for a rejected order, with what the limit allows. */
+    /** The error for a rejected order. It names the rule that the order has broken, or what the limit allows. */
+    public static Problem problem(RejectReason reason, long allowed, ListedInstrument instrument, RefusedOrder order) {
+        if (reason == RejectReason.INSUFFICIENT_FUNDS) {
+            return Problem.of(code(reason), "The account's available balance does not cover the order with its fee");
+        }
+        return order.problem(reason).orElseGet(() -> problem(reason, allowed, instrument, order.isBuy()));
+    }
+
+    /** Says which of the rules of an error was broken. Other failures stay as they are. */
+    public static <T> Future<T> explain(Future<T> answer, ErrorCode code, String field, String rule) {
+        return answer.recover(failure -> Future.failedFuture(
+                failure instanceof Problem problem && problem.code() == code
+                        ? Problem.of(code, rule).field(field)
+                        : failure));
+    }
+
+    /** The error for a reason, with what the limit allows. */
     public static Problem problem(RejectReason reason, long allowed, ListedInstrument instrument, boolean buy) {
         String limit = allowed <= 0
                 ? ""
@@ -51,10 +69,25 @@ public final class Rejections {
                     default -> "";
                 };
         if (reason == RejectReason.PHASE_REFUSES_ORDERS) {
-            return problem(
-                    reason, instrument.haltingIndex().map(Rejections::halt).orElse(""));
+            return phase(instrument);
+        }
+        if (reason == RejectReason.EXCEEDS_POSITION && allowed == 0) {
+            String position = buy ? "short position for a reduce-only buy" : "shares for a reduce-only sell";
+            return Problem.of(code(reason), "The account has no " + position).field("quantity");
         }
         return problem(reason, limit.isEmpty() ? "" : ", allowed is " + limit);
+    }
+
+    /** The model can be a moment behind, and still have a phase that takes orders. */
+    private static Problem phase(ListedInstrument instrument) {
+        String halt = instrument.haltingIndex().map(Rejections::halt).orElse("");
+        Phase phase = instrument.phase();
+        return phase == Phase.HALTED || phase == Phase.CLOSED
+                ? Problem.of(
+                                ErrorCode.PHASE_REFUSES_ORDERS,
+                                "The instrument is " + (phase == Phase.HALTED ? "halted" : "closed") + halt)
+                        .field("symbol")
+                : problem(RejectReason.PHASE_REFUSES_ORDERS, halt);
     }
 
     private static String halt(IndexState index) {

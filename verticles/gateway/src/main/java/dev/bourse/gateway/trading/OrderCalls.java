@@ -7,7 +7,6 @@ import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.exchange.protocol.Side;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.call.AccountAccess;
@@ -26,6 +25,7 @@ import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
 import dev.bourse.gateway.order.OrderReference;
+import dev.bourse.gateway.order.RefusedOrder;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -34,6 +34,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Places, changes and cancels orders of the caller's accounts. What an answer contains is committed. */
@@ -80,7 +81,7 @@ final class OrderCalls {
         OrderKey key = AccountAccess.keyLimits(request.principal(), instrument);
         return exchange.submit(
                         key.limit(instrument.withDivisor(exchange.commands().preview(account, order))))
-                .map(answer -> Reply.ok(OrderDocuments.preview(instrument, order.isBuy(), answer)));
+                .map(answer -> Reply.ok(OrderDocuments.preview(instrument, order, answer)));
     }
 
     private Future<Reply> cancelAfter(Request request) {
@@ -149,7 +150,7 @@ final class OrderCalls {
 
     private Future<Reply> created(ListedInstrument instrument, NewOrder order, CommittedAnswer answer) {
         CommandOutcome outcome = CommandOutcome.of(answer, 0);
-        throwIfRejected(outcome, instrument, order.isBuy());
+        throwIfRejected(outcome, instrument, () -> RefusedOrder.of(order, instrument, instrument.lastPrice()));
         return answer.complete()
                 ? Future.succeededFuture(Reply.created(OrderDocuments.order(outcome, instrument, answer.lastOutput())))
                 : fromModel(outcome.orderId(), answer).map(Reply::created);
@@ -176,8 +177,12 @@ final class OrderCalls {
                         body.steps("stopPrice", tick));
         OrderChange change = OrderReader.change(body, order.instrument());
         OrderKey key = AccountAccess.keyLimits(request.principal(), order.instrument());
-        return new PreparedCommand(key.limit(order.instrument().withDivisor(change.addTo(command))), answer -> {
-            throwIfRejected(CommandOutcome.of(answer, order.id()), order.instrument(), order.side() == Side.BUY);
+        byte[] whole = change.addTo(command);
+        return new PreparedCommand(key.limit(order.instrument().withDivisor(whole)), answer -> {
+            throwIfRejected(
+                    CommandOutcome.of(answer, order.id()),
+                    order.instrument(),
+                    () -> RefusedOrder.ofChange(order, whole));
             return fromModel(order.id(), answer).map(Reply::ok);
         });
     }
@@ -231,9 +236,10 @@ final class OrderCalls {
                                 .put("sequence", answer.lastOutput())));
     }
 
-    private static void throwIfRejected(CommandOutcome outcome, ListedInstrument instrument, boolean buy) {
+    private static void throwIfRejected(
+            CommandOutcome outcome, ListedInstrument instrument, Supplier<RefusedOrder> order) {
         if (outcome.rejection().isPresent()) {
-            throw Rejections.problem(outcome.rejection().get(), outcome.allowed(), instrument, buy);
+            throw Rejections.problem(outcome.rejection().get(), outcome.allowed(), instrument, order.get());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.bourse.exchange.order;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
 import dev.bourse.exchange.protocol.OrderTermsChangedDecoder;
+import dev.bourse.exchange.protocol.ReplaceOrderWithKeyDecoder;
 import dev.bourse.exchange.protocol.ReplaceOrderWithKeyEncoder;
 import java.util.Arrays;
 import java.util.List;
@@ -45,6 +46,25 @@ public record OrderChange(long[] values) implements OrderOptions {
     @Override
     public long[] values() {
         return values.clone();
+    }
+
+    /** Reads a replace command of either length. */
+    public static ReplaceOrderWithKeyDecoder decode(byte[] replace) {
+        int length = ReplaceOrderWithKeyDecoder.BLOCK_LENGTH;
+        UnsafeBuffer filled = new UnsafeBuffer(Arrays.copyOf(replace, MessageHeaderEncoder.ENCODED_LENGTH + length));
+        return new ReplaceOrderWithKeyDecoder()
+                .wrap(filled, MessageHeaderEncoder.ENCODED_LENGTH, length, ReplaceOrderWithKeyDecoder.SCHEMA_VERSION);
+    }
+
+    /** The terms that a replace command asks for. */
+    public static OrderChange of(ReplaceOrderWithKeyDecoder command) {
+        return NONE.with(OrderField.DISPLAY_QUANTITY, command.displayQuantity())
+                .with(OrderField.EXPIRE_TIME, command.expireTime())
+                .with(OrderField.TRAILING_DISTANCE, command.trailingDistance())
+                .with(OrderField.TRAILING_BPS, command.trailingBps())
+                .with(OrderField.TAKE_PROFIT_PRICE, command.takeProfitPrice())
+                .with(OrderField.STOP_LOSS_PRICE, command.stopLossPrice())
+                .with(OrderField.STOP_LOSS_LIMIT_PRICE, command.stopLossLimitPrice());
     }
 
     /** Returns the change that an output reports. */
