@@ -95,6 +95,15 @@ export const PANELS: readonly PanelType[] = [
     load: () => import('./positions/positions-panel.ts'),
   },
   {
+    id: 'journal',
+    title: 'Journal',
+    group: 'Trading',
+    needs: 'trading',
+    needsServers: true,
+    linked: true,
+    load: () => import('./journal/journal-panel.ts'),
+  },
+  {
     id: 'balances',
     title: 'Balances',
     group: 'Trading',

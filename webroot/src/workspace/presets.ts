@@ -22,7 +22,7 @@ export const PRESETS: Readonly<Record<string, Layout>> = {
     split(
       60,
       split(66, tabs(68, 'chart', 'heatmap', 'depth'), tabs(32, 'book', 'ladder')),
-      tabs(34, 'orders', 'positions', 'fills', 'balances', 'signals', 'alerts', 'reports'),
+      tabs(34, 'orders', 'positions', 'fills', 'journal', 'balances', 'signals', 'alerts', 'reports'),
     ),
     TICKET,
   ),

@@ -20,7 +20,7 @@ import { panel } from './harness/workspace.ts';
 /* The panels by the source of their data. */
 const ANALYSIS = ['watchlist', 'details', 'sectors', 'chart', 'signals', 'news'];
 const BOOKS = ['book', 'ladder', 'trades', 'depth', 'heatmap'];
-const ACCOUNT = ['orders', 'fills', 'positions', 'balances', 'transfers', 'reports', 'keys'];
+const ACCOUNT = ['orders', 'fills', 'positions', 'journal', 'balances', 'transfers', 'reports', 'keys'];
 const SYSTEM = ['cluster', 'latency', 'queues', 'day'];
 const LISTS = ['instruments', 'users', 'kyc', 'approvals', 'audit', 'configuration'];
 
