@@ -19,6 +19,7 @@ import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -116,14 +117,20 @@ class EmbeddedGatewayIT {
         TestGateway.ApiKey saved = client.key(alice);
         MemoryStores save = gateway.copyStores().await();
         TestGateway.ApiKey later = client.key(alice);
-        client.call("PUT", "/v1/preferences/layout", alice, JsonObject.of("value", JsonObject.of("wide", true)));
+        expect(200, client.call("PUT", "/v1/preferences/layout", alice, JsonObject.of("content", "[\"a\",\"b\"]")));
+        JsonObject removal = JsonObject.of("operation", "remove", "path", JsonArray.of("a"));
+        client.call(
+                "POST", "/v1/preferences/layout", alice, JsonObject.of("id", "1", "changes", JsonArray.of(removal)));
         client.call("DELETE", "/v1/session", ended, null);
 
         replaceWith(save);
 
         expect(200, client.signed(saved, "GET", "/v1/account", null));
         expect(401, client.signed(later, "GET", "/v1/account", null));
-        expect(200, client.call("GET", "/v1/preferences/layout", alice, null));
+        assertThat(client.call("GET", "/v1/preferences/layout", alice, null)
+                        .json()
+                        .getString("content"))
+                .isEqualTo("[\"b\"]");
         expect(401, client.call("GET", "/v1/account", ended, null));
     }
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * before its session is known here. The caller gives the time. Not thread-safe.
  */
 public final class Sessions {
-    /** Time after which the session of a demo user ends unless it is refreshed. It may be the only way to the account. */
+    /** How long the session of a demo user lasts without a refresh. It may be the only way to the account. */
     public static final Duration DEMO_LIFETIME = Duration.ofDays(365);
 
     private static final int MAX_OF_USER = 20;
