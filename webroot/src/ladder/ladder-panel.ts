@@ -322,7 +322,10 @@ class Ladder {
     } else {
       const quantity = this.tools.quantity();
       if (quantity !== undefined) {
-        const terms = isStop ? stopAt(side, price, tickSizes) : ({ orderType: 'limit', price } as const);
+        const held = trading.account.position(symbol)?.quantity ?? '0';
+        const terms = isStop
+          ? stopAt(side, price, quantity, held, tickSizes)
+          : ({ orderType: 'limit', price } as const);
         void trading.orders.place({ symbol, side, quantity, ...terms });
       }
     }

@@ -207,6 +207,9 @@ describe('the ladder', () => {
     await grid.press('Shift+ArrowDown');
     await grid.press('Enter');
     await hasOrders('buy 99.98', 'buy stop 100.06', 'sell stop 99.94');
+    await stock.bid('99.99', 24);
+    await user.api.sell(stock.symbol, 24, { price: '99.99' });
+    await expect(cell(page, '99.94', SELLS), 'the stop follows the position').toHaveText('S 6');
     await expectSound(page, '[data-panel=ladder]');
 
     await position.getByRole('button', { name: 'Cancel buys' }).click();
