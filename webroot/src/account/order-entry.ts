@@ -12,6 +12,7 @@ import { abs, compare, decimal, isZero, plus, text, type Decimal } from '../form
 import { Value } from '../kit/value.ts';
 import type { AccountStore } from './account-store.ts';
 import type { ParentOrder } from './algorithms.ts';
+import { isExit } from './exits.ts';
 import { algorithmFacts, factsOf, warningsOf, type DryRun, type Fact } from './order-review.ts';
 import { describeAlgorithm, describeAnswer, describeOrder, SIDES, type EnteredOrder } from './order-text.ts';
 import { messageOf } from './problem-text.ts';
@@ -214,7 +215,9 @@ export class OrderEntry {
         return orderOf();
       };
       const order = await currentOrder();
-      if (this.account.ordersOf(symbol).length + this.account.algorithms.of(symbol).length === 0) {
+      // A sale may use the shares of exits, which go on to protect what it cannot sell.
+      const others = this.account.ordersOf(symbol).filter((open) => order.side === 'buy' || !isExit(open));
+      if (others.length + this.account.algorithms.of(symbol).length === 0) {
         return this.enter(order, options);
       }
       // Open orders hold shares, money or collateral. They stay if the order would be rejected for another reason.

@@ -13,6 +13,7 @@ import { average, decimal, isZero, plus, text, times, trimmed, ZERO } from '../f
 import { decimalsOf, formatDecimal, roundDecimal } from '../format/number.ts';
 import { formatMinute } from '../format/time.ts';
 import { isOpen, type Algorithm, type ParentOrder } from './algorithms.ts';
+import { isExit } from './exits.ts';
 
 /** An order as the page sends it. One with an algorithm goes to the router. */
 export type EnteredOrder = NewOrder &
@@ -59,6 +60,7 @@ const REASONS: Readonly<Record<string, string | undefined>> = {
   'kill-switch': 'the account was blocked',
   'corporate-action': 'split or dividend',
   'reduce-only': 'the account may only reduce',
+  'exit-reached': 'an exit needed its shares',
   'max-trades': 'too many trades at once',
   'tick-size': 'the tick size has changed',
   'no-liquidity': 'nothing to trade with',
@@ -71,19 +73,18 @@ export function reasonText(code: string): string {
 
 /** The kind of an order in a trader's words. An exit is named by its purpose. */
 export function orderName(
-  order: Pick<OpenOrder, 'orderType' | 'parentId' | 'triggered' | 'trailingBps' | 'trailingDistance'>,
+  order: Pick<OpenOrder, 'orderType' | 'parentId' | 'reduceOnly' | 'triggered' | 'trailingBps' | 'trailingDistance'>,
 ): string {
-  const isExit = order.parentId !== undefined || ('reduceOnly' in order && order.reduceOnly === true);
   const trails = (order.trailingBps ?? order.trailingDistance) !== undefined;
   switch (order.orderType) {
     case 'market':
       return 'Market';
     case 'limit':
-      return isExit ? 'Take profit' : 'Limit';
+      return isExit(order) ? 'Take profit' : 'Limit';
     case 'stop':
-      return trails ? 'Trailing stop' : isExit ? 'Stop loss' : 'Stop';
+      return trails ? 'Trailing stop' : isExit(order) ? 'Stop loss' : 'Stop';
     case 'stop-limit':
-      return trails ? 'Trailing limit' : isExit ? 'Stop loss' : 'Stop limit';
+      return trails ? 'Trailing limit' : isExit(order) ? 'Stop loss' : 'Stop limit';
     case 'oco':
       return order.triggered ? 'Stop loss' : 'Take profit / stop loss';
   }
@@ -142,6 +143,7 @@ export function describeOptions(order: Described): readonly string[] {
     phrase(order, 'displayQuantity', 'shows #'),
     phrase(order, 'minimumQuantity', 'at least # at once'),
     phrase(order, 'postOnly', 'post-only'),
+    phrase(order, 'reduceOnly', 'reduce only'),
     phrase(order, 'triggerAtOnce', 'may trigger at once'),
     order['selfTradeScope'] === 'firm' ? 'no trades within the firm' : '',
     phrase(order, 'cancelOnDisconnect', 'cancel on disconnect'),

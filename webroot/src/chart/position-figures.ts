@@ -1,4 +1,5 @@
 import type { NewOrder, OpenOrder, Position } from '../../../clients/typescript/src/bourse.ts';
+import { isExit } from '../account/exits.ts';
 import { openProfit, positionText, profitAt } from '../account/profit.ts';
 import { abs, compare, decimal, minus, text } from '../format/decimal.ts';
 import { decimalsOf, formatDecimal, roundDecimal, withoutPadding } from '../format/number.ts';
@@ -30,8 +31,8 @@ export interface Holding {
 }
 
 /** Whether an order closes the position, and has not been triggered. */
-export function isWaitingExit({ parentId, reduceOnly, triggered }: OpenOrder & { reduceOnly?: boolean }): boolean {
-  return (parentId !== undefined || reduceOnly === true) && !triggered;
+export function isWaitingExit(order: OpenOrder): boolean {
+  return isExit(order) && !order.triggered;
 }
 
 /** The average price with the open profit, and each leg of each exit with the result at its price. */

@@ -63,6 +63,7 @@ export type Field = keyof typeof FIELDS;
 export type Faults = Partial<Record<Field, string>>;
 const NAMES = Object.keys(FIELDS) as Field[];
 export const EXITS = ['takeProfitPrice', 'stopLossPrice'] as const;
+const NOT_FOR_EXITS = ['bracket', 'postOnly', 'sellShort', 'displayQuantity', 'minimumQuantity'];
 /** The highest values that the exchange takes, in the units of the fields. */
 const MOST: Faults = { trailingBps: '50', participationBps: '50', durationSeconds: '1440', intervalSeconds: '3600' };
 
@@ -80,6 +81,8 @@ export interface Draft {
   readonly bracket: boolean;
   readonly postOnly: boolean;
   readonly sellShort: boolean;
+  /** The order follows the position. It is absent until the user decides. */
+  readonly reduceOnly?: boolean | undefined;
   readonly cancelOnDisconnect: boolean;
   readonly triggerAtOnce: boolean;
   /** The executions of an algorithm are simulated. */
@@ -89,7 +92,7 @@ export interface Draft {
   readonly selfTradePrevention: NonNullable<NewOrder['selfTradePrevention']>;
 }
 export type Flag =
-  'bracket' | 'postOnly' | 'sellShort' | 'cancelOnDisconnect' | 'triggerAtOnce' | 'withinFirm' | 'paper';
+  'bracket' | 'postOnly' | 'sellShort' | 'cancelOnDisconnect' | 'triggerAtOnce' | 'withinFirm' | 'paper' | 'reduceOnly';
 
 export const EMPTY: Draft = {
   side: 'buy',
@@ -118,7 +121,7 @@ export function forNewInstrument(draft: Draft): Draft {
   const kept = Object.entries(draft.values).filter(
     ([field]) => field !== 'funds' && !['price', 'distance'].includes(contentOf(field as Field, draft)),
   );
-  return { ...draft, values: Object.fromEntries(kept) };
+  return { ...draft, reduceOnly: undefined, values: Object.fromEntries(kept) };
 }
 
 export function contentOf(field: Field, draft: Draft): (typeof FIELDS)[Field] | Draft['exitUnit'] {
@@ -131,10 +134,14 @@ export function isAlgorithm(kind: Kind): kind is Algorithm {
 
 /** The units in which the size can be given. An order without a limit that must fill completely needs a quantity. */
 export function sizesOf(draft: Draft): readonly Draft['size'][] {
-  if (isAlgorithm(draft.kind) || (!has('price', draft) && timeInForce(draft).startsWith('fok'))) {
+  if (isAlgorithm(draft.kind) || reduces(draft) || (!has('price', draft) && timeInForce(draft).startsWith('fok'))) {
     return ['quantity'];
   }
   return has('bracket', draft) ? ['quantity', 'amount', 'risk'] : ['quantity', 'amount'];
+}
+
+export function reduces(draft: Draft): boolean {
+  return draft.reduceOnly === true && has('reduceOnly', draft);
 }
 
 /** The field that has the size. */
@@ -169,6 +176,9 @@ export function has(field: Field | Flag, draft: Draft): boolean {
   const hasStop = orderType !== 'limit' && orderType !== 'market';
   const isSizedByBook = orderType === 'market' && draft.size === 'amount';
   const trails = draft.kind.startsWith('trailing');
+  if (NOT_FOR_EXITS.includes(field) && draft.reduceOnly && !awaitsAuction) {
+    return false;
+  }
   switch (field) {
     case 'quantity':
     case 'amount':
@@ -204,6 +214,8 @@ export function has(field: Field | Flag, draft: Draft): boolean {
         !timeInForce(draft).startsWith('fok') &&
         !(draft.postOnly && rests)
       );
+    case 'reduceOnly':
+      return !awaitsAuction;
     case 'sellShort':
       return !isBuy;
     case 'postOnly':
@@ -302,9 +314,9 @@ export function check(draft: Draft, instrument: Instrument, now: number): Faults
 /** The order of a draft without faults. Numbers are texts, so that they are not rounded. */
 export function orderOf(draft: Draft, symbol: string): EnteredOrder {
   const { side, kind, selfTradePrevention } = draft;
-  const flags = (['postOnly', 'sellShort', 'cancelOnDisconnect', 'triggerAtOnce', 'paper'] as const).filter(
-    (flag) => draft[flag] && has(flag, draft),
-  );
+  const flags = (
+    ['postOnly', 'sellShort', 'cancelOnDisconnect', 'triggerAtOnce', 'paper', 'reduceOnly'] as const
+  ).filter((flag) => draft[flag] && has(flag, draft));
   const order = {
     symbol,
     side,
@@ -343,7 +355,7 @@ export function sized(
     size,
     values: { ...draft.values, [size]: fieldText(text(value)) },
   });
-  if (draft.side === 'sell') {
+  if (draft.side === 'sell' || reduces(draft)) {
     return inLots(lot);
   }
   if (has('risk', draft)) {

@@ -17,6 +17,7 @@ import {
   isEntered,
   isOptional,
   KINDS,
+  reduces,
   sized,
   sizeOf,
   sizesOf,
@@ -56,6 +57,8 @@ export interface TicketForm {
   /** Money for a buy, shares for a sell, and equity for a risk. */
   readonly available: string;
   readonly maySellShort: boolean;
+  /** There is a position on the other side. */
+  readonly mayReduce: boolean;
   readonly maySimulate: boolean;
   change(change: Partial<Draft>): void;
   enter(field: Field, text: string): void;
@@ -106,6 +109,7 @@ export function ticketFields(form: TicketForm): TemplateResult {
     <div class="ticket-flags">
       ${form.maySellShort || draft.sellShort ? flag(form, 'sellShort', 'Sell short') : nothing}
       ${has('risk', draft) ? nothing : flag(form, 'bracket', 'Bracket')}${flag(form, 'postOnly', 'Post-only')}
+      ${form.mayReduce || draft.reduceOnly ? flag(form, 'reduceOnly', 'Reduce only') : nothing}
       ${form.maySimulate || draft.paper ? flag(form, 'paper', 'Only simulate') : nothing}
     </div>
     ${has('stopLossPrice', draft) ? bracket(form) : nothing} ${kind === 'sweep' ? nothing : moreOptions(form, isBudget)}`;
@@ -134,6 +138,7 @@ function bracket(form: TicketForm): TemplateResult {
 
 function percentages({ draft, instrument, available, change }: TicketForm): TemplateResult {
   const isRisk = has('risk', draft);
+  const isMoney = draft.side === 'buy' && !reduces(draft);
   const button = (percent: number): TemplateResult =>
     html`<button
       type="button"
@@ -145,8 +150,8 @@ function percentages({ draft, instrument, available, change }: TicketForm): Temp
   const label = isRisk ? 'Part of the equity' : 'Part of the available balance';
   return html`<div class="ticket-percentages" role="group" aria-label=${label}>
     ${(isRisk ? RISKS : PERCENTAGES).map(button)}<span class="quiet number" data-testid="available" title=${label}
-      >of ${formatDecimal(draft.side === 'buy' ? (available.split('.')[0] as string) : available)}
-      ${draft.side === 'buy' ? instrument.quote : 'shares'}</span
+      >of ${formatDecimal(isMoney ? (available.split('.')[0] as string) : available)}
+      ${isMoney ? instrument.quote : 'shares'}</span
     >
   </div>`;
 }
@@ -243,7 +248,7 @@ function flag({ draft, change }: TicketForm, name: Flag, label: string): unknown
     ? html`<label
         ><input
           type="checkbox"
-          .checked=${live(draft[name])}
+          .checked=${live(draft[name] === true)}
           @change=${() => change({ [name]: !draft[name] })}
         />${label}</label
       >`

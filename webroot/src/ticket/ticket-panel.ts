@@ -4,6 +4,7 @@ import type { Instrument, Side } from '../../../clients/typescript/src/bourse.ts
 import { tookEffect } from '../actions/applied.ts';
 import { showAccount } from '../account/account-panel.ts';
 import { review } from '../account/confirmation.ts';
+import { sellable } from '../account/exits.ts';
 import type { TradedInstrument } from '../account/fees.ts';
 import { algorithmFacts, factsOf, warningsOf, type DryRun } from '../account/order-review.ts';
 import { formatAverage, sideOf, type EnteredOrder } from '../account/order-text.ts';
@@ -28,6 +29,7 @@ import {
   forNewInstrument,
   has,
   isEntered,
+  reduces,
   sizeOf,
   type Draft,
   type Faults,
@@ -83,7 +85,7 @@ class Ticket {
 
   start(): void {
     const { panel } = this;
-    panel.symbol.watch(() => this.restore() || this.change(forNewInstrument(this.typed)), panel.closed);
+    panel.symbol.watch(() => this.restore() || this.keep(forNewInstrument(this.typed)), panel.closed);
     session.watch(() => this.restore(), panel.closed);
     // A price or a quantity from before a split would make another order.
     tookEffect.on(({ type, symbol }) => {
@@ -120,9 +122,16 @@ class Ticket {
     return instrument?.tickSize === undefined ? undefined : instrument;
   }
 
-  /** The draft as the ticket shows it. */
+  /** Whether the side of the draft reduces a position. */
+  private get mayReduce(): boolean {
+    const held = account.position(this.symbol)?.quantity ?? '0';
+    return !isZero(held) && held.startsWith('-') === (this.typed.side === 'buy');
+  }
+
+  /** The draft as the ticket shows it. A stop that protects a position follows it, unless the user decides otherwise. */
   private get draft(): Draft {
-    const { typed } = this;
+    const protects = this.mayReduce && has('stopPrice', this.typed);
+    const typed = { ...this.typed, reduceOnly: this.typed.reduceOnly ?? protects };
     const price = this.suggested?.key === this.situation ? this.suggested.price : undefined;
     return price === undefined || typed.values.price !== undefined || !['limit', 'iceberg'].includes(typed.kind)
       ? typed
@@ -136,7 +145,8 @@ class Ticket {
   /** The limit follows the market until the user begins to enter the order. */
   private suggest(): void {
     const { typed, suggested, situation } = this;
-    const hasBegun = isEntered(sizeOf(typed), typed) || this.panel.root.querySelector('[name=price]:focus') !== null;
+    const hasBegun =
+      isEntered(sizeOf(this.draft), this.draft) || this.panel.root.querySelector('[name=price]:focus') !== null;
     const isStale = suggested?.key !== situation || suggested.price === undefined || !hasBegun;
     if (isStale && (markets.get(this.symbol)?.state ?? 'loading') !== 'loading') {
       const resting = typed.kind === 'iceberg' ? this.best(typed.side) : undefined;
@@ -159,15 +169,17 @@ class Ticket {
     return true;
   }
 
-  /** A suggested limit stays a suggestion, also if the change repeats it. */
-  private change(change: Partial<Draft>): void {
-    const next = { ...this.typed, ...change };
+  /** What the ticket has suggested stays a suggestion, also if the change repeats it. */
+  private change({ reduceOnly, ...change }: Partial<Draft>): void {
+    const isDecided = reduceOnly !== undefined && reduceOnly !== this.draft.reduceOnly;
+    const next = { ...this.typed, ...change, ...(isDecided && { reduceOnly }) };
     const { price, ...others } = next.values;
     const isSuggested = this.typed.values.price === undefined && price === this.draft.values.price;
     this.keep(isSuggested ? { ...next, values: others } : next);
   }
 
-  private keep(draft: Draft): void {
+  private keep(next: Draft): void {
+    const draft = next.side === this.typed.side ? next : { ...next, reduceOnly: undefined };
     if (this.owner !== '') {
       drafts.keep(this.owner, this.symbol, draft, Date.now());
     }
@@ -337,6 +349,7 @@ class Ticket {
       instrument,
       available: this.available(instrument),
       maySellShort: maySellShort(account.details, instrument.quote),
+      mayReduce: this.mayReduce,
       maySimulate: configuration.value.simulated === true,
       change: (change) => this.change(change),
       enter: (field, text) => this.keep({ ...this.typed, values: { ...this.typed.values, [field]: text } }),
@@ -386,10 +399,16 @@ class Ticket {
 
   /** What the percentages are parts of. */
   private available({ base, quote }: Instrument): string {
-    if (has('risk', this.typed)) {
+    const { draft, symbol } = this;
+    if (reduces(draft)) {
+      return this.mayReduce ? (account.position(symbol)?.quantity.replace('-', '') ?? '0') : '0';
+    }
+    if (has('risk', draft)) {
       return account.totals.find(({ asset }) => asset === quote)?.equity ?? '0';
     }
-    return account.balance(this.typed.side === 'buy' ? quote : base)?.available ?? '0';
+    return draft.side === 'buy'
+      ? (account.balance(quote)?.available ?? '0')
+      : sellable(account.balance(base), account.ordersOf(symbol));
   }
 
   /** Why no order can be sent. */

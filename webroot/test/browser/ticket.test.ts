@@ -6,6 +6,7 @@ import {
   expectSound,
   LAPTOP,
   NARROW,
+  newBroker,
   newStock,
   newTrader,
   open,
@@ -104,13 +105,14 @@ describe('the ticket', () => {
       /at stop loss\s*−40.00 USD/,
     );
     await ticket.getByRole('radio', { name: 'Buy' }).press('ArrowRight');
+    await expect(page.getByTestId('available'), 'the shares of the exit count').toHaveText('of 130 shares');
     await send(page, { kind: 'trailing', size: 'quantity', quantity: '5', trailingBps: '5' }, 'trails by 5.00 %');
     await send(page, { kind: 'oco', price: '105', stopPrice: '95' }, 'when the price reaches 95');
     await page.keyboard.press('Shift+D');
     await confirm(page, 'at 99.00 or better');
     expect(await user.api.orders()).toMatchObject([
       { orderType: 'oco', quantity: '10', price: '108.00', stopPrice: '98.00' },
-      { orderType: 'stop', trailingBps: 500 },
+      { orderType: 'stop', trailingBps: 500, reduceOnly: true },
       { orderType: 'oco', quantity: '5', price: '105.00', stopPrice: '95.00' },
       { side: 'buy', quantity: '5', price: '99.00' },
     ]);
@@ -235,8 +237,8 @@ describe('the ticket', () => {
     await expect(page.getByTestId('toast').last()).toHaveText(`You have no position in ${stock.symbol}.`);
   });
 
-  it('starts algorithms, which the orders show, change, pause and cancel', async () => {
-    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+  it('starts algorithms for an account of a firm, which the orders show, change, pause and cancel', async () => {
+    const [stock, user] = await Promise.all([newStock(), newBroker('Ada')]);
     await stock.offer('100.00', 500);
     const { page } = await open({ path: `?panels=orders,ticket#${stock.symbol}`, user });
     const orders = page.locator('[data-panel=orders]');

@@ -75,6 +75,13 @@ describe('order entry', () => {
     assert.deepEqual(log, ['Cancel all orders', 'The session has ended. Nothing was sent.']);
   });
 
+  it('closes a long position without cancelling its exits', async () => {
+    const { orders, log, account } = entry(() => true, { ...FILLS, status: 'new' });
+    account.ordersOf = () => [{ parentId: '1' }];
+    await orders.close('ACME');
+    assert.deepEqual(log.slice(0, 3), ['POST /v1/orders/preview', 'Confirm the order', 'POST /v1/order']);
+  });
+
   it('keeps the stops of a position that cannot be closed now', async () => {
     const { orders, log } = entry(() => true, {
       accepted: false,

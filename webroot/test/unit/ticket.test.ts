@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import type { OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 import { faultOf } from '../../src/account/entered-number.ts';
+import { sellable } from '../../src/account/exits.ts';
 import { Value } from '../../src/kit/value.ts';
 import {
   check,
@@ -217,6 +219,32 @@ describe('the exits of a bracket', () => {
   });
 });
 
+describe('a sale beside exits', () => {
+  const sale = (remainingQuantity: string, more = {}) => ({ side: 'sell', remainingQuantity, ...more }) as OpenOrder;
+  const shares = (available: string, held: string, ...orders: OpenOrder[]) =>
+    sellable({ asset: 'A', available, held }, orders);
+
+  it('may use the shares of exits, but not those of other orders or of a withdrawal', () => {
+    assert.equal(shares('2', '10', sale('10', { parentId: '1' })), '12');
+    assert.equal(shares('6', '4', sale('10', { parentId: '1' }), sale('4')), '6');
+    assert.equal(shares('0', '15', sale('10', { reduceOnly: true })), '10');
+  });
+
+  it('has none of the options that an exit cannot have, if it only reduces', () => {
+    assert.deepEqual(
+      order({ displayQuantity: '1' }, { side: 'sell', reduceOnly: true, postOnly: true, sellShort: true }),
+      {
+        ...BUY,
+        side: 'sell',
+        orderType: 'limit',
+        timeInForce: 'gtc',
+        price: '25.10',
+        reduceOnly: true,
+      },
+    );
+  });
+});
+
 describe('an algorithm in the ticket', () => {
   it('is sent with its own fields only, in the units of the API', () => {
     const values = { price: '', durationSeconds: '15', participationBps: '2,5', displayQuantity: '1' };
@@ -242,7 +270,7 @@ describe('a kept draft', () => {
     const drafts = new KeptDrafts(new Value<readonly KeptDraft[]>([]));
     drafts.keep('ann', 'ACME', draft(), NOW);
     assert.deepEqual(drafts.find('ann', 'ACME', NOW), draft());
-    assert.deepEqual(drafts.find('bob', 'ACME', NOW), EMPTY);
+    assert.deepEqual(drafts.find('bob', 'ACME', NOW).values, EMPTY.values);
     assert.deepEqual(drafts.find('ann', 'BANK', NOW).values, { quantity: '10' });
     assert.deepEqual(drafts.find('ann', 'ACME', NOW + 86_400_000).values, { quantity: '10' });
   });
