@@ -52,7 +52,7 @@ function button(symbol: string, side: Side, workspace: Workspace): unknown {
   const price = market && best !== undefined ? decimalText(best, market.scale.price) : undefined;
   const openTicket = (): void => {
     workspace.open('ticket', 'blue');
-    mainGroup.send({ price: { side, price: price ?? marketPrice(symbol) ?? '' } });
+    mainGroup.send({ price: { side } });
   };
   return html`<button type="button" class="button ${side}" @click=${openTicket}>
     ${side === 'buy' ? 'Buy' : 'Sell'} <span class="number">${price && formatDecimal(price)}</span>

@@ -87,10 +87,10 @@ class Ticket {
     const { panel } = this;
     panel.symbol.watch(() => this.restore() || this.keep(forNewInstrument(this.typed)), panel.closed);
     session.watch(() => this.restore(), panel.closed);
-    // A price or a quantity from before a split would make another order.
+    // A price or a quantity from before a split would make another order. So would a suggested limit.
     tookEffect.on(({ type, symbol }) => {
       if (type === 'split' && symbol === this.symbol) {
-        this.change({ values: EMPTY.values });
+        this.keep({ ...this.typed, values: { ...EMPTY.values, price: '' } });
       }
     }, panel.closed);
     orders.asksFirst.watch(this.draw, panel.closed);
@@ -196,6 +196,13 @@ class Ticket {
   /** A market order has no price, so it becomes a limit order if it gets one. */
   private take({ price, side = this.typed.side, quantity }: PickedPrice): void {
     const { kind, values } = this.typed;
+    if (price === undefined && kind === 'limit') {
+      // A side alone begins a new order, so its limit is that of the market again.
+      const { price: _, ...others } = values;
+      this.suggested = undefined;
+      this.keep({ ...this.typed, side, values: others });
+      return;
+    }
     const field = kind === 'stop' || kind === 'trailing' ? 'stopPrice' : 'price';
     this.keep({
       ...this.typed,

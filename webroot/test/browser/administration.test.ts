@@ -52,7 +52,7 @@ describe('an operator', () => {
     await page.bringToFront();
     await expect(page.getByTestId('toast').filter({ hasText: 'It is now for 10, limit 49.00' })).toBeVisible();
     await expect(shown('ticket')).toContainText(/Last\s*50.00/);
-    await expect(shown('ticket').locator('[name=price]')).toHaveValue('50.00');
+    await expect(shown('ticket').locator('[name=price]')).toHaveValue('');
     await expect(shown('book')).toContainText('49.00');
     await expect(shown('alerts')).toContainText('45.00');
     await expect(page.getByTestId('day-result')).toHaveText(result);

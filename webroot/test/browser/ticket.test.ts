@@ -106,7 +106,7 @@ describe('the ticket', () => {
     );
     await ticket.getByRole('radio', { name: 'Buy' }).press('ArrowRight');
     await expect(page.getByTestId('available'), 'the shares of the exit count').toHaveText('of 130 shares');
-    await send(page, { kind: 'trailing', size: 'quantity', quantity: '5', trailingBps: '5' }, 'trails by 5.00 %');
+    await send(page, { kind: 'trailing', quantity: '5', trailingBps: '5' }, 'trails by 5.00 %');
     await send(page, { kind: 'oco', price: '105', stopPrice: '95' }, 'when the price reaches 95');
     await page.keyboard.press('Shift+D');
     await confirm(page, 'at 99.00 or better');
