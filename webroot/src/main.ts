@@ -5,6 +5,7 @@ import { mountAccountBar } from './account/account-bar.ts';
 import { keepAsksFirst } from './account/asks-first.ts';
 import { preference } from './account/preferences.ts';
 import { registrationWanted, secondFactorWanted } from './account/sign-in-dialog.ts';
+import { trading } from './account/trading.ts';
 import { watchAlerts } from './alerts/service.ts';
 import { byId } from './kit/dom.ts';
 import { during } from './kit/value.ts';
@@ -77,6 +78,7 @@ function showLayouts(workspace: Workspace): Layouts {
   mountTips(byId('tips'), configuration.value);
   layouts.start(presetNamed(query.get('layout')));
   saved.replaced.on(() => layouts.reload());
+  leadStaffToConsole(layouts);
   mountLayouts(byId('layouts'), layouts);
   during(workspace.isNarrow, async (isNarrow, until) => {
     if (isNarrow && configuration.value.trading) {
@@ -84,6 +86,20 @@ function showLayouts(workspace: Workspace): Layouts {
     }
   });
   return layouts;
+}
+
+function leadStaffToConsole(layouts: Layouts): void {
+  const { session } = trading;
+  let before: { state: string; user: string | undefined } | undefined;
+  session.watch(() => {
+    const { state, user, role } = session;
+    const isStaff = state === 'in' && (role === 'operator' || role === 'auditor');
+    if (isStaff && (before?.state !== state || before.user !== user)) {
+      layouts.suggest('Operate', before !== undefined && before.state !== 'restoring');
+    }
+    document.body.classList.toggle('staff', isStaff);
+    before = { state, user };
+  });
 }
 
 /** Shows the panels that the address names side by side. They are no part of a saved layout. */

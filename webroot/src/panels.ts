@@ -1,6 +1,8 @@
 import { ORDER_KEYS } from './ticket/keys.ts';
 import type { PanelType } from './workspace/panel.ts';
 
+const NEEDS_SERVERS = true;
+
 /** All panels, in the order of the menu. The code of a panel is loaded when it first becomes visible. */
 export const PANELS: readonly PanelType[] = [
   // The whole market
@@ -129,33 +131,7 @@ export const PANELS: readonly PanelType[] = [
     load: () => import('./chat/chat-panel.ts'),
   },
 
-  // The running system
-  {
-    id: 'cluster',
-    title: 'Cluster',
-    group: 'Operator',
-    needs: 'trading',
-    needsServers: true,
-    load: () => import('./system/cluster-panel.ts'),
-  },
-  {
-    id: 'latency',
-    title: 'Latency',
-    group: 'Operator',
-    needs: 'trading',
-    needsServers: true,
-    load: () => import('./system/latency-panel.ts'),
-  },
-  {
-    id: 'queues',
-    title: 'Queues',
-    group: 'Operator',
-    needs: 'trading',
-    needsServers: true,
-    load: () => import('./system/queues-panel.ts'),
-  },
-
-  // Administration
+  // Reports and keys
   {
     id: 'reports',
     title: 'Reports',
@@ -165,83 +141,36 @@ export const PANELS: readonly PanelType[] = [
     load: () => import('./reports/reports-panel.ts'),
   },
   { id: 'keys', title: 'API keys', group: 'Trading', needs: 'trading', load: () => import('./keys/keys-panel.ts') },
-  {
-    id: 'instruments',
-    title: 'Instruments',
-    group: 'Operator',
-    needs: 'trading',
-    load: () => import('./admin/instruments/instruments-panel.ts'),
-  },
-  {
-    id: 'day',
-    title: 'Trading day',
-    group: 'Operator',
-    needs: 'trading',
-    load: () => import('./admin/day/day-panel.ts'),
-  },
-  {
-    id: 'users',
-    title: 'Users',
-    group: 'Operator',
-    needs: 'trading',
-    load: () => import('./admin/users/users-panel.ts'),
-  },
-  {
-    id: 'kyc',
-    title: 'Verification',
-    group: 'Operator',
-    needs: 'trading',
-    load: () => import('./admin/kyc/kyc-panel.ts'),
-  },
-  {
-    id: 'approvals',
-    title: 'Approvals',
-    group: 'Operator',
-    needs: 'trading',
-    load: () => import('./admin/approvals/approvals-panel.ts'),
-  },
-  {
-    id: 'account-orders',
-    title: 'Account orders',
-    group: 'Operator',
-    needs: 'trading',
-    load: () => import('./admin/orders/orders-panel.ts'),
-  },
-  {
-    id: 'amend-trades',
-    title: 'Amend trades',
-    group: 'Operator',
-    needs: 'trading',
-    needsServers: true,
-    load: () => import('./admin/trades/trades-panel.ts'),
-  },
-  {
-    id: 'corporate-actions',
-    title: 'Corporate actions',
-    group: 'Operator',
-    needs: 'trading',
-    load: () => import('./admin/actions/actions-panel.ts'),
-  },
-  {
-    id: 'proposals',
-    title: 'Proposals',
-    group: 'Operator',
-    needs: 'trading',
-    load: () => import('./admin/proposals/proposals-panel.ts'),
-  },
-  {
-    id: 'audit',
-    title: 'Audit log',
-    group: 'Operator',
-    needs: 'trading',
-    load: () => import('./admin/audit/audit-panel.ts'),
-  },
-  {
-    id: 'configuration',
-    title: 'Configuration',
-    group: 'Operator',
-    needs: 'trading',
-    needsServers: true,
-    load: () => import('./admin/configuration/configuration-panel.ts'),
-  },
+
+  // The console, in the order of its overview
+  ofConsole('overview', 'Overview', () => import('./admin/overview/overview-panel.ts')),
+  ofConsole('instruments', 'Instruments', () => import('./admin/instruments/instruments-panel.ts')),
+  ofConsole('day', 'Trading day', () => import('./admin/day/day-panel.ts')),
+  ofConsole('corporate-actions', 'Corporate actions', () => import('./admin/actions/actions-panel.ts')),
+  ofConsole('account-orders', 'Account orders', () => import('./admin/orders/orders-panel.ts')),
+  ofConsole('amend-trades', 'Amend trades', () => import('./admin/trades/trades-panel.ts'), NEEDS_SERVERS),
+  ofConsole('router', 'Router', () => import('./admin/router/router-panel.ts')),
+  ofConsole('users', 'Users', () => import('./admin/users/users-panel.ts')),
+  ofConsole('kyc', 'Verification', () => import('./admin/kyc/kyc-panel.ts')),
+  ofConsole('firms', 'Firms', () => import('./admin/firms/firms-panel.ts')),
+  ofConsole('fix', 'FIX sessions', () => import('./admin/fix/fix-panel.ts')),
+  ofConsole('approvals', 'Approvals', () => import('./admin/approvals/approvals-panel.ts')),
+  ofConsole('proposals', 'Proposals', () => import('./admin/proposals/proposals-panel.ts')),
+  ofConsole('risk', 'Risk', () => import('./admin/risk/risk-panel.ts')),
+  ofConsole('audit', 'Audit log', () => import('./admin/audit/audit-panel.ts')),
+  ofConsole('history', 'History', () => import('./admin/history/history-panel.ts'), NEEDS_SERVERS),
+  ofConsole('cluster', 'Cluster', () => import('./system/cluster-panel.ts'), NEEDS_SERVERS),
+  ofConsole('latency', 'Latency', () => import('./system/latency-panel.ts'), NEEDS_SERVERS),
+  ofConsole('queues', 'Queues', () => import('./system/queues-panel.ts'), NEEDS_SERVERS),
+  ofConsole('capacities', 'Capacities', () => import('./admin/capacities/capacities-panel.ts')),
+  ofConsole(
+    'configuration',
+    'Configuration',
+    () => import('./admin/configuration/configuration-panel.ts'),
+    NEEDS_SERVERS,
+  ),
 ];
+
+function ofConsole(id: string, title: string, load: PanelType['load'], needsServers = false): PanelType {
+  return { id, title, group: 'Operator', needs: 'trading', needsServers, load };
+}

@@ -1,6 +1,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { Problem } from '../../../clients/typescript/src/bourse.ts';
+import { readNumber } from '../account/entered-number.ts';
 import { messageOf } from '../account/problem-text.ts';
+import { text as decimalText } from '../format/decimal.ts';
+import { fieldText } from '../format/number.ts';
 import { field } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { toast } from '../kit/toast.ts';
@@ -15,14 +18,23 @@ export interface Input {
   readonly value?: string | undefined;
   readonly hint?: string | undefined;
   readonly optional?: boolean;
-  readonly type?: 'password' | 'date' | 'file';
+  /** A number is shown and typed in the user's language. Its value is a decimal text of the API. */
+  readonly type?: 'password' | 'date' | 'file' | 'number';
+  /** What an empty field means. */
+  readonly placeholder?: string;
+  readonly readonly?: boolean;
+  /** Begins a group of fields. */
+  readonly heading?: string;
   readonly autocomplete?: string;
   /** Words of the API, or values with their texts. */
   readonly options?: readonly (string | readonly [value: string, text: string])[];
 }
 
+/** The text, the inputs and the action are read again after a failure, so they can be getters. */
 export interface Form {
   readonly title: string;
+  /** The inputs stand in columns. */
+  readonly wide?: boolean;
   /** Says what will happen. */
   readonly text?: unknown;
   readonly inputs?: readonly Input[];
@@ -39,10 +51,11 @@ export interface Form {
 
 /** Shows a form until it is sent without an error. Returns false if the user dismisses it. */
 export async function openForm(definition: Form): Promise<boolean> {
-  const { title, text, inputs = [], action, danger = false, done, submit, next } = definition;
-  let fault: { readonly message: string; readonly input: Input | undefined } | undefined;
+  const { title, wide, danger = false, done, submit, next } = definition;
+  let fault: { readonly message: string; readonly name: string | undefined } | undefined;
   let isSending = false;
   const isSent = await openDialog<boolean>(title, (close, update) => {
+    const { text, inputs = [], action } = definition;
     const send = async (form: HTMLFormElement): Promise<void> => {
       [fault, isSending] = [undefined, true];
       update();
@@ -67,7 +80,7 @@ export async function openForm(definition: Form): Promise<boolean> {
           return;
         }
         const input = inputs.find(({ name }) => error instanceof Problem && error.field === name);
-        [fault, isSending] = [{ message: messageOf(error), input }, false];
+        [fault, isSending] = [{ message: messageOf(error), name: input?.name }, false];
         update();
         form.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
         if (!form.isConnected) {
@@ -81,10 +94,10 @@ export async function openForm(definition: Form): Promise<boolean> {
         void send(event.target as HTMLFormElement);
       }
     };
-    return html`<form class="stack console-form" @submit=${submitted}>
+    return html`<form class="stack console-form ${wide ? 'wide' : ''}" @submit=${submitted}>
       ${text && html`<div class="stack">${text}</div>`}
-      ${inputs.map((input) => inputField(input, fault?.input === input ? fault.message : undefined))}
-      ${fault && !fault.input ? html`<p class="error" role="alert">${fault.message}</p>` : nothing}
+      ${inputs.map((input) => inputField(input, fault?.name === input.name ? fault.message : undefined))}
+      ${fault && !fault.name ? html`<p class="error" role="alert">${fault.message}</p>` : nothing}
       <div class="actions">
         <button type="button" class="button" @click=${() => close()}>Back</button>
         <button
@@ -131,17 +144,30 @@ export function attempt(work: Promise<unknown>): void {
 }
 
 function valuesOf(inputs: readonly Input[], data: FormData): Values {
-  const textOf = ({ name, type }: Input): string =>
-    type === 'password' ? String(data.get(name)) : String(data.get(name)).trim();
+  const textOf = ({ name, type }: Input): string => {
+    const typed = String(data.get(name));
+    return type === 'password' ? typed : type === 'number' ? numberOf(name, typed.trim()) : typed.trim();
+  };
   return Object.fromEntries(inputs.map((input) => [input.name, textOf(input)]));
 }
 
+function numberOf(name: string, typed: string): string {
+  const [, sign = '', digits = ''] = /^([-\u2212]?)(.*)$/.exec(typed) ?? [];
+  const number = readNumber(digits);
+  if (number === undefined && typed !== '') {
+    throw new Problem(400, 'invalid-field', `'${typed}' is not a number.`, { field: name });
+  }
+  return number === undefined ? '' : `${sign && '-'}${decimalText(number)}`;
+}
+
 function inputField(input: Input, error: string | undefined): TemplateResult {
-  const { name, label, value = '', hint, optional, type = 'text', options } = input;
+  const { name, label, value = '', hint, optional, type = 'text', options, placeholder, readonly, heading } = input;
   const { autocomplete = type === 'password' ? 'new-password' : 'off' } = input;
   const choices = options?.map((option) => {
     const [word, text] = typeof option === 'string' ? [option, wordText(option)] : option;
-    return html`<option value=${word} ?selected=${word === value}>${text}</option>`;
+    return html`<option value=${word} ?selected=${word === value} ?hidden=${readonly && word !== value}>
+      ${text}
+    </option>`;
   });
   const control = choices
     ? html`<select name=${name} ?required=${!optional} aria-invalid=${error !== undefined}>
@@ -149,13 +175,15 @@ function inputField(input: Input, error: string | undefined): TemplateResult {
       </select>`
     : html`<input
         name=${name}
-        type=${type}
-        value=${value}
+        type=${type === 'number' ? 'text' : type}
+        value=${type === 'number' ? fieldText(value) : value}
+        placeholder=${placeholder ?? nothing}
+        ?readonly=${readonly}
         ?required=${!optional}
         aria-invalid=${error !== undefined}
         autocomplete=${autocomplete}
         autocapitalize="none"
         spellcheck="false"
       />`;
-  return field(label, control, { hint, error });
+  return html`${heading && html`<p class="caption">${heading}</p>`}${field(label, control, { hint, error })}`;
 }

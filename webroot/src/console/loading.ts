@@ -96,6 +96,7 @@ export class RemoteTable<Row> {
       this.show(page);
     };
     this.table = new DataTable(shown);
+    this.table.element.classList.add('console-table');
     view.panel.status('loading');
     outdated.on(() => (this.isAwaited = true), view.until);
     this.reload = keepLoaded(view, { load: () => this.load(), show, every: options.every });

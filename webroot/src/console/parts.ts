@@ -1,20 +1,20 @@
 /* Parts from which the panels of the console are made. */
 
 import { html, nothing, render, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
 import { formatDecimal } from '../format/number.ts';
 import { iconButton } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
 import type { Column } from '../kit/table.ts';
 import { during, Value } from '../kit/value.ts';
 import { ifOperator, type ConsoleView } from './access.ts';
-import { change } from './calls.ts';
 import { formButton } from './form.ts';
 import { keepLoaded, RemoteTable, type RemoteOptions } from './loading.ts';
 import { editedLimits, wordText, type Limits, type Values } from './values.ts';
 
-const GOOD = /^(continuous|verified|paid|enabled|done|applied)$/;
-const BAD = /^(halted|rejected|suspended|refused|disabled|engaged|frozen|reduce-only|failed)$/;
-const WAITING = /^(pending|requested|approved|sent|scheduled|pre-open)$|auction/;
+const GOOD = /^(continuous|verified|paid|enabled|done|applied|active|live|booked|filled)$/;
+const BAD = /^(halted|rejected|suspended|refused|disabled|engaged|frozen|reduce-only|failed|kill-switch|unavailable)$/;
+const WAITING = /^(pending|requested|approved|sent|scheduled|pre-open|slow|stale|catching-up|paused)$|auction/;
 
 /** A state of the API, in its colour. */
 export function badge(word: string): TemplateResult {
@@ -24,6 +24,12 @@ export function badge(word: string): TemplateResult {
 
 export function badgeColumn<Row>(title: string, text: (row: Row) => string): Column<Row> {
   return { title, text, cell: (row) => badge(text(row)) };
+}
+
+/** A column of counts or of decimal texts. */
+export function numberColumn<Row>(title: string, of: (row: Row) => string | number | undefined): Column<Row> {
+  const text = (row: Row): string => String(of(row) ?? '');
+  return { title, text, cell: (row) => formatDecimal(text(row)), numeric: true };
 }
 
 export function facts(values: Readonly<Record<string, unknown>>): TemplateResult {
@@ -47,8 +53,8 @@ export function section(title: string, content: unknown, ...buttons: unknown[]):
 
 export interface Rule {
   readonly title: string;
-  /** The call that changes the limits. */
-  readonly path: string;
+  /** Sends the limits that were edited. */
+  save(edited: Limits): Promise<unknown>;
   /** Texts by the names of the limits. */
   readonly labels: Values;
   readonly text?: string;
@@ -56,17 +62,18 @@ export interface Rule {
 
 /** Shows the limits of an instrument or account, with a form to change them. */
 export function ruleSection(subject: string, limits: Limits, rule: Rule): TemplateResult {
-  const { title, path, labels, text = 'An empty field is no limit, and 0 allows nothing.' } = rule;
+  const { title, save, labels, text = 'An empty field is no limit, and 0 allows nothing.' } = rule;
   const inputs = Object.entries(labels).map(([name, label]) => ({
     name,
     label,
     value: String(limits[name] ?? ''),
     optional: true,
+    type: 'number' as const,
   }));
   const shown = inputs.map(({ label, value }) => [label, value === '' ? 'None' : formatDecimal(value)]);
   const submit = async (values: Values): Promise<unknown> => {
     const edited = editedLimits(limits, values);
-    return Object.keys(edited).length > 0 && change('PUT', path, edited);
+    return Object.keys(edited).length > 0 && save(edited);
   };
   return section(
     title,
@@ -92,6 +99,23 @@ export function filterInput(
     @change=${apply}
   />`;
   return type === 'date' ? html`<label><span class="quiet">${label}</span> ${input}</label>` : input;
+}
+
+/** A choice of a toolbar among words of the API. The empty value is all of them. */
+export function filterSelect(
+  label: string,
+  words: readonly string[],
+  value: string | undefined,
+  changed: (word: string) => void,
+): TemplateResult {
+  const apply = (event: Event): void => changed((event.target as HTMLSelectElement).value);
+  const option = (word: string): unknown =>
+    html`<option value=${word} .selected=${live(word === (value ?? ''))}>
+      ${word ? wordText(word) : `Any ${label.toLowerCase()}`}
+    </option>`;
+  return html`<select aria-label=${label} @change=${apply}>
+    ${['', ...words].map(option)}
+  </select>`;
 }
 
 export interface ListOptions<Row> extends RemoteOptions<Row> {
@@ -125,6 +149,11 @@ export class DetailedList<Row> {
     Object.assign(pane, { role: 'group', ariaLabel: 'Details', tabIndex: 0 });
     pane.addEventListener('keydown', ({ key }) => key === 'Escape' && this.close());
     during(selected, (row, replaced) => this.open(row, { panel, until: replaced }), until);
+  }
+
+  /** Opens the details of a row, which need not be in the table. */
+  select(row: Row): void {
+    this.selected.set(row);
   }
 
   private open(row: Row | undefined, view: ConsoleView): void {

@@ -1,10 +1,20 @@
 import type { Schema } from '../../../clients/typescript/src/bourse.ts';
 import { change } from '../console/calls.ts';
-import { formButton } from '../console/form.ts';
+import { formButton, type Form, type Input } from '../console/form.ts';
 import { filled, type Values } from '../console/values.ts';
 
 /** An API key, without its secret. */
 export type Key = Schema<'Key'>;
+
+/** The choice whether the keys of a user outlive a new password. */
+export const KEEP_KEYS: Input = {
+  name: 'keepKeys',
+  label: 'API keys',
+  options: [
+    ['revoke', 'Revoke them, because a thief may have made one'],
+    ['keep', 'Keep them'],
+  ],
+};
 
 /** The limits in the fields of a form, or the empty text if there is none. The server checks them. */
 export function limitsOf({ symbols = '', collarBps = '', ...values }: Values): object | '' {
@@ -27,13 +37,17 @@ export function limitsText({ symbols, asset, maxOrderValue, maxDayValue, collarB
   return parts.filter(Boolean).join('; ') || 'None';
 }
 
-/** @param keys path of the keys of a user */
-export function revokeButton(keys: string, { key, label }: Key): unknown {
-  return formButton({
+export function revokeButton(
+  keys: '/v1/keys' | `/v1/users/${string}/keys`,
+  { key, label }: Pick<Key, 'key' | 'label'>,
+  text = 'Revoke',
+): unknown {
+  const form: Form = {
     title: `Revoke the key ${label || key}`,
     text: 'Programs that use it are disconnected at once. Their orders stay.',
     action: 'Revoke',
     danger: true,
     submit: () => change('DELETE', `${keys}/${key}`),
-  });
+  };
+  return formButton(form, text);
 }

@@ -6,7 +6,7 @@ import { RemoteTable } from '../console/loading.ts';
 import { filled, periodOf, timeText } from '../console/values.ts';
 import type { Column } from '../kit/table.ts';
 import type { Panel } from '../workspace/panel.ts';
-import { limitsOf, limitsText, revokeButton, type Key } from './key.ts';
+import { KEEP_KEYS, limitsOf, limitsText, revokeButton, type Key } from './key.ts';
 
 /** The sets of scopes that each role can give to a key. */
 const SCOPES = {
@@ -41,7 +41,7 @@ const LIMITS: readonly Input[] = [
 
 const PASSWORD: Form = {
   title: 'Change your password',
-  text: 'All your sessions end, and all your keys are revoked.',
+  text: 'All your sessions end.',
   inputs: [
     { name: 'password', label: 'Current password', type: 'password', autocomplete: 'current-password' },
     {
@@ -50,11 +50,12 @@ const PASSWORD: Form = {
       type: 'password',
       hint: '12 characters or more, and not a common password',
     },
+    KEEP_KEYS,
   ],
   action: 'Change password',
   done: 'Your password is changed.',
   submit: async (values) => {
-    await trading.bourse.call('PUT', '/v1/user/password', values);
+    await trading.bourse.call('PUT', '/v1/user/password', { ...values, keepKeys: values.keepKeys === 'keep' });
     await trading.session.signIn(trading.session.user, values.newPassword).catch(() => trading.session.ended());
     outdated.emit();
   },

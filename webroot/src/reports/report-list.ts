@@ -8,7 +8,7 @@ const MICROS = 1_000;
 export type Row = Readonly<Record<string, string | number>>;
 
 /** An input above the table. */
-export type ReportFilter = 'account' | 'symbol' | 'period' | 'date';
+export type ReportFilter = 'account' | 'symbol' | 'period' | 'date' | 'check' | 'days' | 'balances';
 
 /** How a value is shown. */
 type Kind = 'time' | 'side' | 'flag' | 'word' | 'number';
@@ -18,10 +18,13 @@ export type ReportColumn = readonly [name: string, title: string, kind: Kind];
 
 export interface Report {
   readonly title: string;
+  readonly readFrom: `/v1/reports/${string}`;
   readonly fields: readonly ReportFilter[];
   readonly columns: readonly ReportColumn[];
   /** Whether the request can limit the number of rows. */
   readonly hasLimit: boolean;
+  /** The report is one ranking of instruments, of which the server makes no file. */
+  readonly isLive?: boolean;
   /** Message if there are no rows. */
   readonly none: string;
 }
@@ -36,6 +39,7 @@ const QUANTITY: ReportColumn = ['quantity', 'Quantity', 'number'];
 const OWN: Readonly<Record<string, Report>> = {
   trades: {
     title: 'Trade history',
+    readFrom: '/v1/reports/trades',
     fields: ['account', 'symbol', 'period'],
     columns: [
       TIME,
@@ -56,6 +60,7 @@ const OWN: Readonly<Record<string, Report>> = {
   },
   tax: {
     title: 'Tax',
+    readFrom: '/v1/reports/tax',
     fields: ['account', 'symbol', 'period'],
     columns: [
       ['sold', 'Sold', 'time'],
@@ -73,6 +78,7 @@ const OWN: Readonly<Record<string, Report>> = {
   },
   execution: {
     title: 'Best execution',
+    readFrom: '/v1/reports/execution',
     fields: ['account', 'symbol', 'period'],
     columns: [
       TIME,
@@ -89,6 +95,7 @@ const OWN: Readonly<Record<string, Report>> = {
   },
   settlement: {
     title: 'Settlement',
+    readFrom: '/v1/reports/settlement',
     fields: ['account', 'date'],
     columns: [
       ['date', 'Traded', 'word'],
@@ -107,6 +114,7 @@ export const OF_FIRMS: Readonly<Record<string, Report>> = {
   ...OWN,
   customers: {
     title: 'Customers',
+    readFrom: '/v1/reports/customers',
     fields: ['account', 'symbol', 'period'],
     columns: [
       ['firm', 'Firm', 'word'],
@@ -125,9 +133,63 @@ export const OF_FIRMS: Readonly<Record<string, Report>> = {
 /** The reports for operators and auditors. */
 const ALL: Readonly<Record<string, Report>> = {
   ...OF_FIRMS,
+  orders: {
+    title: 'Order history',
+    readFrom: '/v1/reports/orders',
+    fields: ['account', 'symbol', 'period'],
+    columns: [
+      TIME,
+      ['orderId', 'Order', 'word'],
+      ACCOUNT,
+      SYMBOL,
+      SIDE,
+      ['orderType', 'Type', 'word'],
+      QUANTITY,
+      ['price', 'Price', 'number'],
+      ['filledQuantity', 'Filled', 'number'],
+      ['status', 'Status', 'word'],
+      ['cancelReason', 'Reason', 'word'],
+    ],
+    hasLimit: true,
+    none: 'No orders.',
+  },
+  journal: {
+    title: 'Round trips',
+    readFrom: '/v1/reports/journal',
+    fields: ['account', 'period'],
+    columns: [
+      ['opened', 'Opened', 'time'],
+      ['closed', 'Closed', 'time'],
+      SYMBOL,
+      ['side', 'Side', 'word'],
+      QUANTITY,
+      ['entryPrice', 'Entry', 'number'],
+      ['exitPrice', 'Exit', 'number'],
+      ['profit', 'Profit', 'number'],
+      ['asset', 'Asset', 'word'],
+    ],
+    hasLimit: false,
+    none: 'No round trips.',
+  },
+  turnover: {
+    title: 'Turnover',
+    readFrom: '/v1/reports/live/turnover',
+    fields: ['days'],
+    columns: [
+      SYMBOL,
+      ['turnover', 'Turnover', 'number'],
+      ['asset', 'Asset', 'word'],
+      ['volume', 'Volume', 'number'],
+      ['trades', 'Trades', 'number'],
+    ],
+    hasLimit: true,
+    isLive: true,
+    none: 'No trades.',
+  },
   compliance: {
     title: 'Compliance',
-    fields: ['period'],
+    readFrom: '/v1/reports/compliance',
+    fields: ['check', 'period'],
     columns: [
       TIME,
       ['check', 'Check', 'word'],
@@ -143,7 +205,8 @@ const ALL: Readonly<Record<string, Report>> = {
   },
   reconciliation: {
     title: 'Reconciliation',
-    fields: [],
+    readFrom: '/v1/reports/reconciliation',
+    fields: ['balances'],
     columns: [
       ACCOUNT,
       ['asset', 'Asset', 'word'],
@@ -181,6 +244,9 @@ export interface Filter {
   readonly from: string;
   readonly to: string;
   readonly date: string;
+  readonly check?: string;
+  readonly days?: string;
+  readonly balances?: string;
 }
 
 /** Returns the parameters of a report with these fields. Empty inputs have none. */
@@ -190,6 +256,9 @@ export function queryOf(fields: readonly ReportFilter[], filter: Filter): Record
     symbol: { symbol: filter.symbol.trim().toUpperCase() },
     period: periodOf(filter.from, filter.to),
     date: { date: filter.date },
+    check: { check: filter.check ?? '' },
+    days: { period: filter.days ?? '' },
+    balances: { all: filter.balances === 'all' ? 'true' : '' },
   };
   return filled(Object.assign({}, ...fields.map((field) => parameters[field])));
 }

@@ -1,11 +1,13 @@
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { pathOf, Problem, type Query } from '../../../clients/typescript/src/bourse.ts';
 import { trading } from '../account/trading.ts';
 import { showTo, USERS, type ConsoleView } from '../console/access.ts';
 import { get } from '../console/calls.ts';
 import { attempt } from '../console/form.ts';
+import { onArrival } from '../console/links.ts';
 import { RemoteTable, type Page } from '../console/loading.ts';
-import { filterInput, showChosen } from '../console/parts.ts';
+import { filterInput, filterSelect, showChosen } from '../console/parts.ts';
+import { wordText } from '../console/values.ts';
 import { fieldDate } from '../format/time.ts';
 import { icon, segments } from '../kit/controls.ts';
 import { saveFile } from '../kit/download.ts';
@@ -23,6 +25,7 @@ import {
 } from './report-list.ts';
 
 const PAGE = 200;
+const RANKED = 1_000;
 const MOST_ROWS_OF_A_FILE = 10_000;
 
 const INPUTS: readonly (readonly [ReportFilter, name: keyof Filter, label: string, type: string])[] = [
@@ -33,6 +36,19 @@ const INPUTS: readonly (readonly [ReportFilter, name: keyof Filter, label: strin
   ['date', 'date', 'Date', 'date'],
 ];
 
+/** The options of the filters that are a choice. The first one is the default. */
+const CHOICES = {
+  days: [
+    { value: 'day', label: 'Today' },
+    { value: 'all', label: 'All days' },
+  ],
+  balances: [
+    { value: 'different', label: 'Differences' },
+    { value: 'all', label: 'All balances' },
+  ],
+};
+const CHECKS = ['large-order', 'wash-trade', 'layering', 'cancel-ratio', 'amended-trade'];
+
 /** The reports that the user's role can read, with a filter and a file for spreadsheets. */
 export function mount(panel: Panel): void {
   showTo(panel, USERS, (view) => {
@@ -41,6 +57,7 @@ export function mount(panel: Panel): void {
     const options = [...reports].map(([value, { title }]) => ({ value, label: title }));
     const chosen = new Value('trades');
     const filter = new Value<Filter>({ account, symbol: '', from: '', to: '', date: fieldDate(Date.now()) });
+    onArrival(view, 'reports', ({ report = '' }) => chosen.set(report));
     const tabs = (): unknown =>
       segments({ label: 'Report', options, value: chosen.value, change: (name) => chosen.set(name) });
     showChosen(view, chosen, tabs, (name, part) => tableOf(part, name, reports.get(name) as Report, filter));
@@ -53,13 +70,31 @@ function tableOf(view: ConsoleView, name: string, report: Report, filter: Value<
     ...queryOf(report.fields, filter.value),
     ...(report.hasLimit && { limit }),
   });
-  const inputs = INPUTS.filter(([field]) => report.fields.includes(field)).map(([, key, label, type]) => {
-    const changed = (text: string): void => {
+  const changed =
+    (key: keyof Filter) =>
+    (text: string): void => {
       filter.set({ ...filter.value, [key]: text });
       rows.restart();
     };
-    return filterInput(label, changed, type, filter.value[key]);
-  });
+  const inputs = (): unknown => [
+    INPUTS.filter(([field]) => report.fields.includes(field)).map(([, key, label, type]) =>
+      filterInput(label, changed(key), type, filter.value[key]),
+    ),
+    (['days', 'balances'] as const)
+      .filter((key) => report.fields.includes(key))
+      .map((key) => {
+        const value = filter.value[key] ?? CHOICES[key][0]?.value;
+        return segments({ label: wordText(key), options: CHOICES[key], value, change: changed(key) });
+      }),
+    report.fields.includes('check') ? filterSelect('Check', CHECKS, filter.value.check, changed('check')) : nothing,
+  ];
+  const file = html`<button
+    type="button"
+    class="button ghost"
+    @click=${() => attempt(save(name, query(MOST_ROWS_OF_A_FILE)))}
+  >
+    ${icon('download')}CSV
+  </button>`;
   const rows: RemoteTable<Row> = new RemoteTable<Row>(view, {
     label: report.title,
     columns: report.columns.map(([key, title, kind]) => ({
@@ -70,20 +105,15 @@ function tableOf(view: ConsoleView, name: string, report: Report, filter: Value<
     })),
     key: (row) => row.place,
     empty: report.none,
-    tools: () =>
-      html`${inputs}<button
-          type="button"
-          class="button ghost"
-          @click=${() => attempt(save(name, query(MOST_ROWS_OF_A_FILE)))}
-        >
-          ${icon('download')}CSV
-        </button>`,
+    ...(report.isLive && { csv: name }),
+    tools: () => [inputs(), report.isLive ? nothing : file],
     page: async (after) => {
-      if (name === 'tax' && report.fields.includes('account') && filter.value.account === '') {
+      if (['tax', 'journal'].includes(name) && report.fields.includes('account') && filter.value.account === '') {
         throw new Problem(400, 'missing-field', 'Enter the account for this report.');
       }
-      const page = (await get(`/v1/reports/${name}`, { ...query(PAGE), after })) as Page<Row>;
-      return { ...page, rows: page.rows.map((row, index) => ({ ...row, place: `${after} ${index}` })) };
+      const answer = await get(report.readFrom, { ...query(report.isLive ? RANKED : PAGE), after });
+      const { rows, instruments = rows, next } = answer as Page<Row> & { instruments?: readonly Row[] };
+      return { next, rows: instruments.map((row, index) => ({ ...row, place: `${after} ${index}` })) };
     },
   });
   return rows.table.element;

@@ -56,6 +56,17 @@ export class Layouts {
     }
   }
 
+  /** Shows the layout of a role after a sign-in, or else if the user has never chosen one. */
+  suggest(name: string, isSignIn: boolean): void {
+    if (isSignIn) {
+      this.chosen = name;
+    }
+    if ((this.chosen ?? this.saved.value.current ?? name) === name && this.current.value !== name) {
+      this.save();
+      this.show(name);
+    }
+  }
+
   choose(name: string): void {
     this.chosen = name;
     this.save();

@@ -25,7 +25,7 @@ export interface PanelHost {
   changed(): void;
   selected(panel: OpenPanel): void;
   picked(panel: OpenPanel): void;
-  open(type: string, link: LinkColour): void;
+  open(type: string, link: LinkColour, beside?: OpenPanel): void;
 }
 
 /** One panel of the workspace. It loads and mounts its code when it first becomes visible. */
@@ -130,8 +130,8 @@ export class OpenPanel implements Panel {
     this.hotkeys.push(hotkey);
   }
 
-  open(type: string): void {
-    this.host.open(type, this.link.value);
+  open(type: string, where?: 'beside'): void {
+    this.host.open(type, this.link.value, where && this);
   }
 
   async focus(): Promise<void> {

@@ -101,6 +101,6 @@ export interface Panel {
   connection(status: PanelStatus): void;
   /** Adds a key. Keys are off while the user types. */
   hotkey(hotkey: Hotkey): void;
-  /** Shows and focuses a panel of a type, and opens one if there is none. */
-  open(type: string): void;
+  /** Shows and focuses a panel of a type, and opens one if there is none. With `beside`, that one does not cover this one. */
+  open(type: string, where?: 'beside'): void;
 }

@@ -32,28 +32,11 @@ export const PRESETS: Readonly<Record<string, Layout>> = {
     tabs(24, 'ladder'),
     split(21, tabs(72, 'trades', 'ticket'), tabs(28, 'watchlist')),
   ),
+  // The overview leads to the other panels of the console, which open beside it.
   Operate: split(
     1,
-    split(
-      56,
-      tabs(58, 'cluster'),
-      tabs(
-        42,
-        'instruments',
-        'day',
-        'users',
-        'kyc',
-        'approvals',
-        'account-orders',
-        'amend-trades',
-        'corporate-actions',
-        'proposals',
-        'audit',
-        'configuration',
-        'reports',
-      ),
-    ),
-    split(44, tabs(58, 'latency'), tabs(42, 'queues')),
+    tabs(38, 'overview'),
+    tabs(62, 'instruments', 'users', 'kyc', 'approvals', 'proposals', 'risk', 'audit', 'cluster'),
   ),
 };
 

@@ -101,9 +101,12 @@ export class Workspace implements PanelHost {
     }
   }
 
-  open(type: string, link: LinkColour = this.active?.link.value ?? 'blue'): void {
+  open(type: string, link: LinkColour = this.active?.link.value ?? 'blue', beside?: OpenPanel): void {
     const found = this.find(type, link);
     if (found === undefined) {
+      if (beside !== undefined) {
+        this.dock.groups.find((group) => group !== this.dock.getPanel(beside.id)?.group)?.api.setActive();
+      }
       this.add({ type, link });
     } else {
       this.focus(found);

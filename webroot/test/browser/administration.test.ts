@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import type { Locator } from 'playwright-core';
-import { act, button, expectUsable, send } from './forms.ts';
+import { act, button, enter, expectUsable, part, send } from './forms.ts';
 import { expect, newStock, newTrader, newUser, open, operator, signIn, unique, type Opened } from './harness/index.ts';
 
 describe('an operator', () => {
@@ -10,8 +10,7 @@ describe('an operator', () => {
     const { page, panel } = await openPanel('instruments');
     const row = panel.getByRole('row', { name: symbol });
 
-    await act(panel, 'Add asset', { symbol });
-    await act(panel, 'List instrument', { symbol, referencePrice: '10.00', matchingPolicy: 'pro-rata' });
+    await act(panel, 'List a stock', { symbol, referencePrice: '10.00', matchingPolicy: 'pro-rata', phase: 'closed' });
     await panel.getByRole('searchbox').fill(symbol);
     await row.press('Enter');
     await expect(part(panel, 'Details')).toContainText('pro-rata');
@@ -210,13 +209,4 @@ describe('the console', () => {
 async function openPanel(...ids: string[]): Promise<Opened & { panel: Locator }> {
   const opened = await open({ path: `?panels=${ids}`, user: await operator() });
   return { ...opened, panel: opened.page.locator(`[data-panel=${ids[0]}]`) };
-}
-
-function part(panel: Locator, name: string): Locator {
-  return panel.getByRole('group', { name, exact: true });
-}
-
-async function enter(field: Locator, text: string): Promise<void> {
-  await field.fill(text);
-  await field.press('Enter');
 }

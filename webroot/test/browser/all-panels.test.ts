@@ -65,7 +65,7 @@ describe('the presets', () => {
     await expect(panel(page, 'queues')).toBeVisible();
 
     await page.goto(new URL('?layout=operate', page.url()).href);
-    await expect(panel(page, 'cluster')).toBeVisible();
+    await expect(panel(page, 'overview')).toBeVisible();
     for (const width of [2560, 1440, 768]) {
       await page.setViewportSize({ ...WIDE, width });
       await expectFitting(page, `Operate at ${width}`);

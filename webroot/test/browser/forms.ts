@@ -7,6 +7,15 @@ export function button(within: Page | Locator, name: string): Locator {
   return within.getByRole('button', { name, exact: true });
 }
 
+export function part(within: Locator, name: string): Locator {
+  return within.getByRole('group', { name, exact: true });
+}
+
+export async function enter(field: Locator, text: string): Promise<void> {
+  await field.fill(text);
+  await field.press('Enter');
+}
+
 /** Fills in the open form by the names of its fields, and sends it with the keyboard. */
 export async function send(page: Page, entries: Entries = {}): Promise<void> {
   const form = page.locator('dialog[open] form').last();

@@ -21,8 +21,8 @@ import { panel } from './harness/workspace.ts';
 const ANALYSIS = ['watchlist', 'details', 'sectors', 'chart', 'signals', 'news'];
 const BOOKS = ['book', 'ladder', 'trades', 'depth', 'heatmap'];
 const ACCOUNT = ['orders', 'fills', 'positions', 'journal', 'balances', 'transfers', 'reports', 'keys'];
-const SYSTEM = ['cluster', 'latency', 'queues', 'day'];
-const LISTS = ['instruments', 'users', 'kyc', 'approvals', 'audit', 'configuration'];
+const SYSTEM = ['cluster', 'latency', 'queues', 'day', 'overview', 'capacities'];
+const LISTS = ['instruments', 'users', 'kyc', 'approvals', 'audit', 'configuration', 'firms', 'fix'];
 
 const OF_TRADER = [...ANALYSIS, ...BOOKS, ...ACCOUNT, 'alerts', 'ticket', 'chat'];
 const OF_OPERATOR = [...SYSTEM, ...LISTS];

@@ -31,7 +31,7 @@ const FORMS: readonly (readonly [label: string, form: Form])[] = [
   [
     'Dividend',
     scheduling('dividend', 'Holders get the money, and short sellers pay it. Buy limits and sell stops fall.', [
-      { name: 'amount', label: 'Amount for a share', hint: 'In the asset of the prices.' },
+      { name: 'amount', label: 'Amount for a share', type: 'number', hint: 'In the asset of the prices.' },
     ]),
   ],
   [

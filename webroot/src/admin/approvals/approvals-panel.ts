@@ -4,9 +4,10 @@ import { destinationsButton, destinationText } from '../../balances/destinations
 import { ifOperator, showTo, STAFF } from '../../console/access.ts';
 import { get } from '../../console/calls.ts';
 import { attempt, formButton } from '../../console/form.ts';
+import { onArrival } from '../../console/links.ts';
 import { RemoteTable, SELDOM } from '../../console/loading.ts';
-import { badgeColumn, filterInput } from '../../console/parts.ts';
-import { timeText, wordText, type Values } from '../../console/values.ts';
+import { badgeColumn, filterInput, filterSelect } from '../../console/parts.ts';
+import { periodOf, timeText, wordText, type Values } from '../../console/values.ts';
 import { formatDecimal } from '../../format/number.ts';
 import { segments } from '../../kit/controls.ts';
 import type { Column } from '../../kit/table.ts';
@@ -56,6 +57,8 @@ export function mount(panel: Panel): void {
       tools: () => [
         segments({ label: 'Status', options: STATUSES, value: filter.status, change: (status) => narrow({ status }) }),
         filterInput('Account', (account) => narrow({ account })),
+        filterSelect('Type', ['deposit', 'withdrawal'], filter.type, (type) => narrow({ type })),
+        filterInput('Day', (day) => narrow({ day }), 'date'),
         ifOperator([
           formButton(depositForm()),
           html`<button type="button" class="button" @click=${() => attempt(withdrawFees())}>Withdraw fees</button>`,
@@ -64,14 +67,17 @@ export function mount(panel: Panel): void {
         ]),
       ],
       page: async (after) => {
+        const { day, ...named } = filter;
         const { transfers, next } = await get('/v1/transfers', {
-          ...filter,
+          ...named,
+          ...periodOf(day, day),
           after,
           limit: 500,
         });
         return { rows: transfers, next };
       },
     });
+    onArrival(view, 'approvals', (wanted) => narrow({ type: '', ...wanted }));
     return list.table.element;
   });
 }

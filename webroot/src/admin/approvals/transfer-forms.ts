@@ -6,10 +6,11 @@ import { filled } from '../../console/values.ts';
 import { formatDecimal } from '../../format/number.ts';
 
 const ASSET: Input = { name: 'asset', label: 'Asset', value: 'USD' };
-const AMOUNT: Input = { name: 'amount', label: 'Amount' };
+const AMOUNT: Input = { name: 'amount', label: 'Amount', type: 'number' };
 const COST: Input = {
   name: 'cost',
   label: 'Cost',
+  type: 'number',
   optional: true,
   hint: 'Only for shares: what they have cost together.',
 };
@@ -39,8 +40,7 @@ export async function withdrawFees(): Promise<void> {
   }
 }
 
-/** @param path of an account or of the market */
-export function freezeForm(path: string, whose: string, isFrozen = false): Form {
+export function freezeForm(path: '/v1/market' | `/v1/accounts/${number}`, whose: string, isFrozen = false): Form {
   return {
     title: `Withdrawals of ${whose}`,
     text: isFrozen

@@ -2,6 +2,7 @@ import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
 import { change } from '../../console/calls.ts';
 import type { Form } from '../../console/form.ts';
 import { editedLimits, timeText } from '../../console/values.ts';
+import { formatScaled } from '../../format/number.ts';
 
 type Breaker = Schema<'CircuitBreaker'>;
 
@@ -15,7 +16,7 @@ const LABELS = {
 
 /** The index, and the halt that it has caused. */
 export function breakerText({ members, changeBps, level, halting, resumeTime }: Breaker): string {
-  const index = `Index ${changeBps < 0 ? '−' : '+'}${(Math.abs(changeBps) / 100).toFixed(2)} %`;
+  const index = `Index ${changeBps < 0 ? '−' : '+'}${formatScaled(Math.abs(changeBps), 2)} %`;
   if (halting) {
     return `${index}: level ${level} halts until ${resumeTime === undefined ? 'the day ends' : timeText(resumeTime)}`;
   }

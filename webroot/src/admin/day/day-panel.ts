@@ -8,6 +8,7 @@ import { timeText } from '../../console/values.ts';
 import { breakerForm, breakerText } from './circuit-breaker.ts';
 import type { Panel } from '../../workspace/panel.ts';
 import { freezeForm } from '../approvals/transfer-forms.ts';
+import { haltForm } from './halt.ts';
 import { possibleOverrides, scheduleOf, type ScheduledDay } from './schedule.ts';
 
 const WEEKDAY = new Intl.DateTimeFormat('en', { weekday: 'long', timeZone: 'UTC' });
@@ -62,18 +63,6 @@ export function mount(panel: Panel): void {
     });
     return days.table.element;
   });
-}
-
-function haltForm(isHalted: boolean): Form {
-  return {
-    title: isHalted ? 'Resume all instruments' : 'Halt all instruments',
-    text: isHalted
-      ? 'Each instrument returns to its phase. A reopening auction comes before continuous trading.'
-      : 'The exchange rejects all new orders. Open orders stay.',
-    action: isHalted ? 'Resume market' : 'Halt market',
-    danger: !isHalted,
-    submit: () => change('PUT', '/v1/market', { halted: !isHalted }),
-  };
 }
 
 function override(action: string, label: string, text: string, ...inputs: Input[]): Form {

@@ -1,20 +1,26 @@
-import type { Instrument, With } from '../../../../clients/typescript/src/bourse.ts';
+import { pathOf, type Instrument, type With } from '../../../../clients/typescript/src/bourse.ts';
 import { ifOperator, showTo, STAFF } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
+import { onArrival } from '../../console/links.ts';
 import { OFTEN } from '../../console/loading.ts';
 import {
   badge,
   badgeColumn,
   DetailedList,
   facts,
+  filterSelect,
   ruleSection,
   section,
   type ListOptions,
 } from '../../console/parts.ts';
-import { filled } from '../../console/values.ts';
+import { filled, type Limits } from '../../console/values.ts';
 import type { Panel } from '../../workspace/panel.ts';
 import { readTicks, tickText } from '../../format/tick-sizes.ts';
+import { REOPENING } from '../day/halt.ts';
+import { standingOf } from '../overview/figures.ts';
+import { listingButtons, MATCHING_POLICY } from './listing-dialog.ts';
+import { LIMIT_LABELS } from './listing.ts';
 
 type Listing = With<Instrument, 'tickSize' | 'phase'>;
 
@@ -29,24 +35,11 @@ const PHASES = [
   'closed',
 ];
 
-const MATCHING_POLICY = {
-  name: 'matchingPolicy',
-  label: 'Matching policy',
-  options: ['price-time', 'pro-rata', 'price-size-time'],
-  value: 'price-time',
-  hint: 'At one price: the oldest order first, all in proportion, or the largest first.',
-};
-
 /** The rules by their names in the API. */
 const RULES = {
   limits: {
     title: 'Risk limits',
-    labels: {
-      maxOrderQuantity: 'Quantity of an order',
-      maxOrderValue: 'Value of an order',
-      maxPosition: 'Position',
-      maxDayVolume: 'Volume per day',
-    },
+    labels: LIMIT_LABELS,
   },
   bounds: {
     title: 'Bounds',
@@ -90,7 +83,7 @@ const INDEX = {
 
 const NEW_ASSET: Form = {
   title: 'New asset',
-  text: 'An asset is a currency or a security that accounts can hold.',
+  text: 'An asset is what accounts can hold. Add a further currency here. A stock gets its asset when you list it.',
   inputs: [
     { name: 'symbol', label: 'Symbol' },
     { name: 'decimals', label: 'Decimals', value: '0', hint: '0 for whole shares, 2 for cents' },
@@ -100,29 +93,7 @@ const NEW_ASSET: Form = {
   submit: ({ symbol, decimals }) => change('POST', '/v1/assets', { symbol, decimals: Number(decimals) }),
 };
 
-const NEW_INSTRUMENT: Form = {
-  title: 'New instrument',
-  text: 'Both assets must exist. The instrument starts closed.',
-  inputs: [
-    { name: 'symbol', label: 'Symbol' },
-    { name: 'base', label: 'Traded asset', optional: true, hint: 'Empty is the asset with the same symbol.' },
-    { name: 'quote', label: 'Currency', value: 'USD' },
-    { name: 'tickSize', label: 'Tick', value: '0.01' },
-    { name: 'lotSize', label: 'Lot', value: '1' },
-    MATCHING_POLICY,
-    {
-      name: 'referencePrice',
-      label: 'Reference price',
-      optional: true,
-      hint: 'Empty is the price of the first trade.',
-    },
-  ],
-  action: 'List instrument',
-  done: 'The instrument is listed. Change its phase to start trading.',
-  submit: (values) => change('POST', '/v1/instruments', { base: values.symbol, ...filled(values) }),
-};
-
-const LIST: ListOptions<Listing> = {
+const LIST: Omit<ListOptions<Listing>, 'page'> = {
   label: 'Instruments',
   columns: [
     { title: 'Symbol', text: ({ symbol }) => symbol },
@@ -136,17 +107,31 @@ const LIST: ListOptions<Listing> = {
   key: ({ symbol }) => symbol,
   filter: true,
   csv: 'instruments',
-  empty: 'Nothing is listed. Add a currency and a security as assets, then list an instrument.',
+  empty: 'No such instrument is listed.',
   every: OFTEN,
-  tools: () => ifOperator([formButton(NEW_ASSET), formButton(NEW_INSTRUMENT)]),
-  page: async () => ({ rows: await listings() }),
   heading: ({ symbol }) => symbol,
   details,
 };
 
 /** The instruments of the exchange with their phases, limits and fees. */
 export function mount(panel: Panel): void {
-  showTo(panel, STAFF, (view) => new DetailedList(view, LIST).element);
+  showTo(panel, STAFF, (view) => {
+    let standing = '';
+    const narrow = (chosen = ''): void => {
+      standing = chosen;
+      list.rows.restart();
+    };
+    const list: DetailedList<Listing> = new DetailedList(view, {
+      ...LIST,
+      tools: () => [
+        ifOperator([listingButtons(), formButton(NEW_ASSET)]),
+        filterSelect('Phase', ['continuous', 'auction', 'halted', 'closed', 'delisted'], standing, narrow),
+      ],
+      page: async () => ({ rows: (await listings()).filter((each) => ['', standingOf(each)].includes(standing)) }),
+    });
+    onArrival(view, 'instruments', (wanted) => narrow(wanted.standing));
+    return list.element;
+  });
 }
 
 async function listings(): Promise<readonly Listing[]> {
@@ -162,6 +147,13 @@ async function details(selected: Listing): Promise<unknown> {
   const path = `/v1/instruments/${encodeURIComponent(symbol)}` as const;
   const [rules, { members }] = await Promise.all([get(`${path}/rules`), get('/v1/market/circuitBreaker')]);
   const weight = members.find((member) => member.symbol === symbol)?.weight ?? 0;
+  const saves: Record<keyof typeof RULES, (edited: Limits) => Promise<unknown>> = {
+    limits: (edited) => change('PUT', `${path}/limits`, edited),
+    bounds: (edited) => change('PUT', `${path}/bounds`, edited),
+    priceBand: (edited) => change('PUT', `${path}/priceBand`, edited),
+    durations: (edited) => change('PUT', `${path}/durations`, edited),
+    fees: (edited) => change('PUT', `${path}/fees`, edited),
+  };
   return [
     section(
       'Trading',
@@ -173,27 +165,39 @@ async function details(selected: Listing): Promise<unknown> {
       }),
       ...tradingForms(listing, path).map((form) => formButton(form)),
     ),
-    Object.entries(RULES).map(([name, rule]) =>
-      ruleSection(symbol, rules[name as keyof typeof RULES] ?? {}, { ...rule, path: `${path}/${name}` }),
+    (Object.keys(RULES) as (keyof typeof RULES)[]).map((name) =>
+      ruleSection(symbol, rules[name] ?? {}, { ...RULES[name], save: saves[name] }),
     ),
-    ruleSection(symbol, { weight }, { ...INDEX, path: `${path}/indexWeight` }),
+    ruleSection(symbol, { weight }, { ...INDEX, save: (edited) => change('PUT', `${path}/indexWeight`, edited) }),
   ];
 }
 
-function tradingForms(listing: Listing, path: string): readonly Form[] {
+function tradingForms(listing: Listing, path: `/v1/instruments/${string}`): readonly Form[] {
   const { symbol, phase, matchingPolicy } = listing;
   return [
     {
       title: `Phase of ${symbol}`,
-      text: 'Auctions collect orders, and match them at their end. A halted or closed instrument rejects new orders. From halted to continuous, a reopening auction comes first. Choose continuous again to end it.',
-      inputs: [{ name: 'phase', label: 'Phase', options: PHASES, value: phase }],
+      text: 'Auctions collect orders, and match them at their end. A halted or closed instrument rejects new orders. To end an auction, choose continuous.',
+      inputs: [
+        { name: 'phase', label: 'Phase', options: PHASES, value: phase },
+        ...(phase === 'halted' ? [REOPENING] : []),
+      ],
       action: 'Change phase',
-      submit: (values) => change('PUT', `${path}/phase`, values),
+      submit: (values) => {
+        const immediately = values.phase === 'continuous' && values.reopening === 'immediately';
+        return change('PUT', `${path}/phase`, { phase: values.phase, ...(immediately && { immediately }) });
+      },
     },
     {
       title: `Matching policy of ${symbol}`,
       text: 'The policy applies to all further trades, also to those of open orders.',
-      inputs: [{ ...MATCHING_POLICY, value: matchingPolicy }],
+      inputs: [
+        {
+          ...MATCHING_POLICY,
+          value: matchingPolicy,
+          hint: 'At one price: the oldest order first, all in proportion, or the largest first.',
+        },
+      ],
       action: 'Change matching',
       submit: (values) => change('PUT', `${path}/matchingPolicy`, values),
     },
@@ -210,15 +214,16 @@ function tradingForms(listing: Listing, path: string): readonly Form[] {
       ],
       action: 'Change tick',
       danger: true,
-      submit: ({ tickSize = '' }) => change('PUT', `${path}/ticks`, readTicks(tickSize)),
+      submit: (values) => change('PUT', `${path}/ticks`, readTicks(values.tickSize ?? '')),
     },
     {
       title: `Cancel all orders in ${symbol}`,
       text: 'This cancels the orders of all accounts.',
+      inputs: [{ name: 'side', label: 'Side', optional: true, options: [['', 'Both'], 'buy', 'sell'] }],
       action: 'Cancel orders',
       danger: true,
       done: `The orders in ${symbol} are cancelled.`,
-      submit: () => change('DELETE', `${path}/orders`),
+      submit: (values) => change('DELETE', pathOf(`${path}/orders`, filled(values))),
     },
     {
       title: `Delist ${symbol}`,

@@ -16,7 +16,7 @@ export async function identityDetails(account: number): Promise<unknown> {
   const { verification, since, reason, documents, user, legalName, check } = await get(path);
   const decide = (action: string, decision: string, form: Partial<Form>): unknown =>
     formButton({
-      title: `${action} ${user}`,
+      title: `${action} ${user || `account ${account}`}`,
       action,
       submit: (values) => change('PUT', path, { decision, check, ...values }),
       ...form,

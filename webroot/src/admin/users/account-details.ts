@@ -1,3 +1,5 @@
+import { html } from 'lit';
+import { destinationText } from '../../balances/destinations.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
 import { badge, facts, ruleSection, section } from '../../console/parts.ts';
@@ -19,14 +21,18 @@ const LIMITS = {
 /** The state, identity, risk limits and balances of an account. */
 export async function accountDetails(account: number): Promise<unknown> {
   const path = `/v1/accounts/${account}` as const;
-  const [
-    { killed, closed, withdrawalsFrozen, balances, reduceOnly, shortSales = [], feeSchedule },
-    { operatorLimits },
-    identity,
-  ] = await Promise.all([get('/v1/account', { account }), get(`${path}/limits`), identityDetails(account)]);
+  const [details, { operatorLimits }, { feeSchedule }] = await Promise.all([
+    get('/v1/account', { account }),
+    get(`${path}/limits`),
+    get(`${path}/fees`),
+  ]);
+  const { killed, closed, withdrawalsFrozen, balances, reduceOnly, shortSales = [], firm, name } = details;
+  const isFirm = firm === account;
+  const subject = isFirm ? (name ?? '') : `account ${account}`;
+  const [identity, holdings] = isFirm ? [] : await Promise.all([identityDetails(account), holdingsOf(account)]);
   const killSwitch: Form = {
-    title: `Kill switch of account ${account}`,
-    text: 'The kill switch cancels all orders of the account, and rejects new orders and withdrawals.',
+    title: `Kill switch of ${subject}`,
+    text: `The kill switch cancels all orders of the ${isFirm ? 'firm’s accounts' : 'account'}, and rejects new orders and withdrawals.`,
     action: killed ? 'Release kill switch' : 'Engage kill switch',
     danger: !killed,
     submit: () => change('PUT', `${path}/killSwitch`, { engaged: !killed }),
@@ -39,11 +45,17 @@ export async function accountDetails(account: number): Promise<unknown> {
     submit: () => change('DELETE', path),
   };
   const shortLimit: Form = {
-    title: `Short sales of account ${account}`,
+    title: `Short sales of ${subject}`,
     text: 'The limit is the highest value of short positions and open short sales. A lower one cancels the newest sales.',
     inputs: [
       { name: 'asset', label: 'Currency', value: shortSales[0]?.asset ?? 'USD' },
-      { name: 'maxShortValue', label: 'Limit', value: shortSales[0]?.maxShortValue, hint: '0 allows no short sales.' },
+      {
+        name: 'maxShortValue',
+        label: 'Limit',
+        type: 'number',
+        value: shortSales[0]?.maxShortValue,
+        hint: '0 allows no short sales.',
+      },
     ],
     action: 'Set short limit',
     done: 'The limit is set.',
@@ -69,20 +81,54 @@ export async function accountDetails(account: number): Promise<unknown> {
   ]);
   return [
     section(
-      'Account',
+      isFirm ? 'Firm' : 'Account',
       state,
       formButton(killSwitch),
-      formButton(freezeForm(path, `account ${account}`, withdrawalsFrozen)),
-      formButton(close),
+      formButton(freezeForm(path, subject, withdrawalsFrozen)),
+      isFirm ? '' : formButton(close),
     ),
     identity,
-    ruleSection(`account ${account}`, operatorLimits, { title: 'Risk limits', path: `${path}/limits`, labels: LIMITS }),
+    ruleSection(subject, operatorLimits, {
+      title: 'Risk limits',
+      labels: LIMITS,
+      save: (edited) => change('PUT', `${path}/limits`, edited),
+    }),
     section('Short sales', shorts.length > 0 ? shorts : 'Not allowed', formButton(shortLimit)),
     feeSection(account, feeSchedule),
     section(
       'Balances',
       amounts.length > 0 ? facts(Object.fromEntries(amounts)) : 'None',
-      formButton(depositForm(account)),
+      isFirm ? '' : formButton(depositForm(account)),
     ),
+    holdings,
+  ];
+}
+
+/** The positions of an account, and where its withdrawals go. */
+async function holdingsOf(account: number): Promise<unknown> {
+  const [{ positions, totals }, destinations] = await Promise.all([
+    get('/v1/positions', { account }),
+    // They are in the database, and the kill switch must be at hand without it.
+    get('/v1/destinations', { account }).then(
+      ({ destinations }) => destinations,
+      () => undefined,
+    ),
+  ]);
+  const held = positions
+    .filter(({ quantity }) => !isZero(quantity))
+    .map(({ symbol, quantity, value, asset }) => [
+      symbol,
+      `${formatDecimal(quantity)}, worth ${formatDecimal(value)} ${asset}`,
+    ]);
+  const sums = totals.flatMap(({ asset, equity, dayProfit }) => [
+    [`Equity in ${asset}`, formatDecimal(equity)],
+    [`Profit today in ${asset}`, formatDecimal(dayProfit)],
+  ]);
+  const payees = destinations?.map(
+    (each) => html`<p>${each.label} <span class="quiet">${destinationText(each)}</span></p>`,
+  );
+  return [
+    section('Positions', held.length > 0 ? facts(Object.fromEntries([...sums, ...held])) : 'None'),
+    section('Destinations', payees === undefined ? 'Not available now' : payees.length > 0 ? payees : 'None'),
   ];
 }

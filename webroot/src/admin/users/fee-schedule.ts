@@ -13,9 +13,15 @@ export function feeSection(account: number, schedule: Schema<'FeeSchedule'> = {}
     title: `Fee schedule of account ${account}`,
     text: 'The schedule applies to new orders in all instruments, instead of their fees.',
     inputs: [
-      { name: 'makerFeeBps', label: 'Maker in bps', value: String(makerFeeBps), hint: 'Below 0 is a rebate.' },
-      { name: 'takerFeeBps', label: 'Taker in bps', value: String(takerFeeBps) },
-      { name: 'minimumFee', label: 'Minimum of an order', value: minimumFee, optional: true },
+      {
+        name: 'makerFeeBps',
+        label: 'Maker in bps',
+        type: 'number',
+        value: String(makerFeeBps),
+        hint: 'Below 0 is a rebate.',
+      },
+      { name: 'takerFeeBps', label: 'Taker in bps', type: 'number', value: String(takerFeeBps) },
+      { name: 'minimumFee', label: 'Minimum of an order', type: 'number', value: minimumFee, optional: true },
       { name: 'minimumAsset', label: 'Currency of the minimum', value: minimumAsset, optional: true },
     ],
     action: 'Set fees',

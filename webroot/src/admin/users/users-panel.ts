@@ -2,13 +2,14 @@ import { html, nothing } from 'lit';
 import type { Schema, With } from '../../../../clients/typescript/src/bourse.ts';
 import { ifOperator, showTo, STAFF, USERS } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
-import { formButton, showSecrets, type Form } from '../../console/form.ts';
+import { attempt, formButton, showSecrets, type Form } from '../../console/form.ts';
 import { badge, badgeColumn, DetailedList, facts, filterInput, section } from '../../console/parts.ts';
 import { filled, timeText, wordText } from '../../console/values.ts';
-import { revokeButton } from '../../keys/key.ts';
+import { KEEP_KEYS, revokeButton } from '../../keys/key.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
 import { accountDetails } from './account-details.ts';
+import { attachForm, showUnattached } from './unattached.ts';
 
 const PAGE = 500;
 
@@ -50,7 +51,13 @@ export function mount(panel: Panel): void {
       key: ({ user }) => user,
       csv: 'users',
       empty: 'No user has this name, role or account.',
-      tools: () => [filterInput('Find user', find), ifOperator(formButton(NEW_USER))],
+      tools: () => [
+        filterInput('Find user', find),
+        ifOperator(formButton(NEW_USER)),
+        html`<button type="button" class="button" @click=${() => attempt(showUnattached())}>
+          Accounts without a user
+        </button>`,
+      ],
       page: async (after) => {
         const { users, next } = await get('/v1/users', {
           search,
@@ -93,7 +100,10 @@ async function details({ user: name }: User): Promise<unknown> {
   ];
 }
 
-function accessForms({ user, role, enabled, account, secondFactor }: User, path: string): readonly Form[] {
+function accessForms(
+  { user, role, enabled, account, secondFactor }: User,
+  path: `/v1/users/${string}`,
+): readonly Form[] {
   const toggle = enabled ? 'Disable' : 'Enable';
   const newRole: Form = {
     title: `Role of ${user}`,
@@ -109,17 +119,12 @@ function accessForms({ user, role, enabled, account, secondFactor }: User, path:
     danger: true,
     submit: () => change('DELETE', `${path}/secondFactor`),
   };
-  const attach: Form = {
-    title: `Attach an account to ${user}`,
-    text: 'For an account whose user was lost. Make sure who is asking, because the user gets all its money and orders.',
-    inputs: [
-      { name: 'account', label: 'Account' },
-      { name: 'legalName', label: 'Legal name' },
-    ],
-    action: 'Attach account',
+  const detach: Form = {
+    title: `Detach account ${account} from ${user}`,
+    text: 'For an account that was attached to the wrong user. A user who has handed in identity documents keeps the account.',
+    action: 'Detach account',
     danger: true,
-    submit: (values) =>
-      change('PUT', `${path}/account`, { account: Number(values['account']), legalName: values['legalName'] }),
+    submit: () => change('DELETE', `${path}/account`),
   };
   return [
     {
@@ -139,14 +144,26 @@ function accessForms({ user, role, enabled, account, secondFactor }: User, path:
     },
     {
       title: `Reset the password of ${user}`,
-      text: 'The user gets a random password. All sessions end, and all keys are revoked.',
+      text: 'All sessions of the user end.',
+      inputs: [
+        {
+          name: 'newPassword',
+          label: 'New password',
+          type: 'password',
+          optional: true,
+          hint: 'Empty gives a random one.',
+        },
+        KEEP_KEYS,
+      ],
       action: 'Reset password',
       danger: true,
-      submit: () => change('PUT', `${path}/password`, {}),
-      next: ({ password }: { password: string }) => showSecrets(`Password of ${user}`, { Password: password }),
+      submit: ({ newPassword, keepKeys }) =>
+        change('PUT', `${path}/password`, filled({ newPassword, keepKeys: keepKeys === 'keep' })),
+      next: ({ password }: { password?: string }) =>
+        password && showSecrets(`Password of ${user}`, { Password: password }),
     },
     ...(secondFactor ? [resetFactor] : []),
-    ...(account === undefined ? [newRole] : []),
-    ...(account === undefined && role === 'trader' ? [attach] : []),
+    ...(account === undefined ? [newRole] : [detach]),
+    ...(account === undefined && role === 'trader' ? [attachForm({ user })] : []),
   ];
 }

@@ -1,0 +1,58 @@
+/* The steps that list a stock. The exchange says which are done, so a listing can go on after any failure. */
+
+import type { Instrument } from '../../../../clients/typescript/src/bourse.ts';
+import { filled, type Limits, type Values } from '../../console/values.ts';
+import { compare, decimal, trimmed } from '../../format/decimal.ts';
+
+export const LIMIT_LABELS = {
+  maxOrderQuantity: 'Quantity of an order',
+  maxOrderValue: 'Value of an order',
+  maxPosition: 'Position',
+  maxDayVolume: 'Volume per day',
+};
+
+/** What the exchange has of a listing. */
+export interface Listed {
+  readonly assets: readonly string[];
+  readonly instrument?: Pick<Instrument, 'phase'> | undefined;
+  readonly limits?: Limits | undefined;
+}
+
+export interface Step {
+  readonly kind: 'asset' | 'instrument' | 'limits' | 'phase';
+  readonly title: string;
+  readonly body: object;
+  readonly isDone: boolean;
+}
+
+export function stepsOf(values: Values, { assets, instrument, limits = {} }: Listed): readonly Step[] {
+  const { symbol = '', quote = '', quoteDecimals, lotSize = '1', phase } = values;
+  const { tickSize, referencePrice, matchingPolicy, makerFeeBps, takerFeeBps } = values;
+  const base = values.base || symbol;
+  const asset = (name: string, decimals: number): Step => ({
+    kind: 'asset',
+    title: `Add the asset ${name}`,
+    body: { symbol: name, decimals },
+    isDone: assets.includes(name),
+  });
+  const wanted = Object.keys(LIMIT_LABELS).map((name) => [name, values[name] || null] as const);
+  const terms = { symbol, base, quote, tickSize, lotSize, referencePrice, matchingPolicy, makerFeeBps, takerFeeBps };
+  return [
+    ...(quoteDecimals === undefined ? [] : [asset(quote, Number(quoteDecimals))]),
+    asset(base, trimmed(decimal(lotSize), 0).decimals),
+    { kind: 'instrument', title: `List ${symbol}`, body: filled(terms), isDone: instrument !== undefined },
+    {
+      kind: 'limits',
+      title: 'Set its limits',
+      body: Object.fromEntries(wanted),
+      isDone: instrument !== undefined && wanted.every(([name, limit]) => isSame(limit, limits[name] ?? null)),
+    },
+    ...(phase === 'closed'
+      ? []
+      : [{ kind: 'phase', title: 'Open it', body: { phase }, isDone: instrument?.phase === phase } as const]),
+  ];
+}
+
+function isSame(one: string | null, other: string | number | null): boolean {
+  return one === null || other === null ? one === other : compare(decimal(one), decimal(String(other))) === 0;
+}

@@ -1,0 +1,237 @@
+import { describe, it } from 'node:test';
+import type { Locator } from 'playwright-core';
+import { act, button, enter, part, send } from './forms.ts';
+import {
+  expect,
+  expectSound,
+  LAPTOP,
+  newStock,
+  newTrader,
+  newUser,
+  open,
+  operator,
+  signIn,
+  unique,
+} from './harness/index.ts';
+import { newBroker, operate, type User } from './harness/system.ts';
+import { panel } from './harness/workspace.ts';
+
+const SESSION = {
+  id: '7',
+  user: 'north',
+  key: 'k1',
+  beginString: 'FIX.4.4',
+  senderCompId: 'DESK1',
+  targetCompId: 'BOURSE',
+  dropCopy: false,
+  address: '192.0.2.7',
+  logonTime: 1_700_000_000_000_000,
+  state: 'active',
+  nextSent: 1_042,
+  nextReceived: 17,
+  unreadBytes: 0,
+};
+
+describe('the overview', () => {
+  it('greets an operator, leads to what waits, and reads without entries in the audit log', async () => {
+    const [user, trader, stopped] = await Promise.all([newStaff('operator'), newTrader(), newTrader()]);
+    await trader.api.transfers.addDestination({ label: 'Savings', type: 'other', address: '12-345' });
+    await trader.api.call('POST', '/v1/withdrawals', { asset: 'USD', amount: '30000', reference: trader.name });
+    await operate('PUT', `/v1/accounts/${stopped.account}/killSwitch`, { engaged: true });
+    const { page } = await open({ viewport: LAPTOP });
+    const figure = (label: string): Locator => panel(page, 'overview').getByRole('button', { name: label });
+
+    await signIn(page, user);
+
+    await expect(figure('Withdrawals to approve')).toContainText(/[1-9].*USD · oldest/s);
+    await expect(figure('Turnover today')).toContainText(/\d USD/);
+    await expect(part(panel(page, 'overview'), 'System')).toContainText(/ready\s*Good/);
+    const { entries } = await operate('GET', `/v1/audit?user=${user.name}`);
+    const reads = entries
+      .map(({ call }) => call)
+      .filter((call) => !['register', 'logIn', 'accountsByRisk'].includes(call));
+    expect(reads).toEqual([]);
+
+    await figure('Withdrawals to approve').press('Enter');
+    await expect(panel(page, 'approvals').getByLabel('Type', { exact: true })).toHaveValue('withdrawal');
+    await enter(panel(page, 'approvals').getByLabel('Account', { exact: true }), String(trader.account));
+    await act(panel(page, 'approvals').getByRole('row', { name: trader.name }), 'Approve');
+
+    await figure('Kill switches engaged').press('Enter');
+    await panel(page, 'risk').getByLabel('Filter').fill(stopped.name);
+    await panel(page, 'risk').getByRole('row', { name: stopped.name }).press('Enter');
+    await act(panel(page, 'risk'), 'Release kill switch');
+    expect(await stopped.api.call('GET', '/v1/account')).toMatchObject({ killed: false });
+
+    await figure('Capacities').press('Enter');
+    await expect(panel(page, 'capacities').getByRole('progressbar')).toHaveCount(5);
+    await expect(panel(page, 'overview'), 'the new panel opens beside it').toBeVisible();
+  });
+});
+
+describe('the console', () => {
+  it('lists a stock in one dialog, which goes on after a failure and after a second operator', async () => {
+    const [user, trader, symbol] = [await newStaff('operator'), await newTrader(), unique('L').toUpperCase()];
+    const { page } = await open({ path: '?panels=overview', user, device: { locale: 'de-DE' } });
+    const dialog = page.getByRole('dialog', { name: 'List a stock' });
+    const refuse = (path: string, status: number, code: string): Promise<unknown> =>
+      page.route(`**/${symbol}/${path}`, (route) => route.fulfill({ status, json: { code, detail: 'Not now.' } }), {
+        times: 1,
+      });
+    await refuse('limits', 422, 'rejected');
+    await refuse('phase', 403, 'second-operator-needed');
+
+    await button(page, 'List a stock').press('Enter');
+    await send(page, { symbol: 'AERO01' });
+    await expect(dialog.getByRole('alert')).toContainText('AERO01 is listed already');
+    await send(page, {
+      symbol,
+      tickSize: '0,05',
+      referencePrice: '10,50',
+      maxOrderQuantity: '1.000',
+      phase: 'continuous',
+    });
+    await expect(part(dialog, 'Steps')).toContainText(
+      new RegExp(`List ${symbol}\\s*Done\\s*Set its limits\\s*Pending`),
+    );
+    await expect(dialog.getByLabel('Tick')).not.toBeEditable();
+    await expectSound(page, 'dialog');
+    await send(page);
+    await expect(button(page, 'Propose')).toBeVisible();
+    await page.reload();
+    await act(panel(page, 'overview'), `Continue ${symbol}`);
+
+    await trader.api.buy(symbol, 1_000, { price: '10.55' });
+    await expect(trader.api.buy(symbol, 1_001, { price: '10.55' })).rejects.toMatchObject({ status: 422 });
+    await expect(button(page, `Continue ${symbol}`)).toBeHidden();
+    await expectSound(page, '[data-panel]');
+  });
+
+  it('admits a firm with accounts and a member, whose rights need a code and a second operator', async () => {
+    const name = unique('Firm ');
+    const member = unique('member-');
+    const { page } = await open({ path: '?panels=firms', user: await operator() });
+    const firms = panel(page, 'firms');
+
+    await act(firms, 'Add firm', { name, maxAccounts: '2' });
+    await firms.getByLabel('Filter').fill(name);
+    await firms.getByRole('row', { name }).press('Enter');
+    await button(firms, 'Open accounts').press('Enter');
+    await send(page, { accounts: 'Ann, Bob, Cy' });
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('1 of 3 accounts were refused. Cy');
+    await page.keyboard.press('Escape');
+    await act(firms, 'Add member', { user: member, password: 'a long enough password 1', role: 'viewer' });
+    await act(part(firms, 'Members'), 'Change', { role: 'risk' });
+    await expect(part(firms, 'Members')).toContainText(`${member} Risk`);
+    await expectSound(page, '[data-panel]');
+
+    // Only a real market asks for them.
+    await page.route(`**/members/${member}`, (route) => {
+      const code = route.request().headers()['bourse-code'] ? 'second-operator-needed' : 'code-required';
+      return route.fulfill({
+        status: 403,
+        json: { code, field: code === 'code-required' ? 'Bourse-Code' : '', detail: 'It needs more.' },
+      });
+    });
+    await button(part(firms, 'Members'), 'Change').press('Enter');
+    await send(page, { role: 'admin' });
+    await enter(page.getByRole('dialog').getByRole('textbox', { name: /code/i }), '123456');
+    await button(page, 'Propose').press('Enter');
+    await expect(page.getByText('The proposal waits for a second operator.')).toBeVisible();
+    const { proposals } = await operate('GET', '/v1/proposals');
+    const proposal = proposals.find(({ path }) => path.endsWith(member));
+    expect(proposal?.body).toMatchObject({ role: 'admin' });
+    await operate('DELETE', `/v1/proposals/${proposal?.id}`);
+
+    await button(firms, 'Show accounts').press('Enter');
+    await enter(firms.getByLabel('Find account'), 'Bob');
+    await expect(firms.locator('tbody tr')).toHaveCount(1);
+    await firms.getByRole('row', { name: 'Bob' }).press('Enter');
+    await expect(part(firms, 'Positions')).toContainText('None');
+  });
+
+  it('logs a FIX session out, changes a capacity, and queries the history', async () => {
+    // FixSessionsIT has a real client. The tests of the page do not know the port of FIX.
+    let sessions = [SESSION];
+    const { page } = await open({
+      path: '?panels=fix,capacities,history',
+      user: await operator(),
+      prepare: ({ page }) =>
+        page.route('**/v1/fixSessions{?*,/7}', (route) => {
+          sessions = route.request().method() === 'DELETE' ? [] : sessions;
+          return route.fulfill({ json: { sessions } });
+        }),
+    });
+    const [capacities, history] = [panel(page, 'capacities'), panel(page, 'history')];
+    const { idsPerSecond } = await operate('GET', '/v1/market/capacities');
+
+    await expect(panel(page, 'fix').getByRole('row', { name: 'DESK1' })).toContainText(/Active.*17\s*1,042/s);
+    await act(capacities.getByRole('row', { name: 'New client order ids' }), 'Edit', {
+      idsPerSecond: String(idsPerSecond + 1),
+    });
+    await expect(capacities).toContainText((idsPerSecond + 1).toLocaleString('en-US'));
+    await query(history, 'SELECT nothing FROM trades');
+    await expect(history.getByRole('alert')).toContainText('nothing');
+    await query(history, "SELECT 'a' AS name, 1234.5 AS amount");
+    await expect(history.locator('tbody tr')).toHaveText(/a\s*1,234.5/);
+    await expectSound(page, '[data-panel]');
+
+    await act(panel(page, 'fix'), 'Log out');
+    await expect(panel(page, 'fix')).toContainText('No FIX client is logged on');
+  });
+
+  it("shows an auditor the router's decisions, risks and firms, and no button that changes them", async () => {
+    const [user, stock, trader, broker] = await Promise.all([
+      newStaff('auditor'),
+      newStock(),
+      newTrader(),
+      newBroker('Ann'),
+    ]);
+    await stock.offer('100.00', 10);
+    const order = { symbol: stock.symbol, side: 'buy', algorithm: 'sweep', quantity: '4', price: '100.00' };
+    await trader.api.call('POST', '/v1/routing/orders', order);
+    const { page } = await open({
+      path: '?panels=router,risk,firms,capacities,overview',
+      user,
+      viewport: { width: 2560, height: 900 },
+    });
+    const [router, risk, firms] = [panel(page, 'router'), panel(page, 'risk'), panel(page, 'firms')];
+
+    await enter(router.getByLabel('Symbol', { exact: true }), stock.symbol);
+    await expect(router.getByRole('row', { name: 'Bourse' })).toContainText(/Live.*100.00/s);
+    await next(router, 'Venues');
+    await expect(router.getByRole('table', { name: 'Global book' })).toContainText(/100.00\s*6\s*Bourse/);
+    await next(router, 'Global book');
+    await enter(router.getByLabel('Account', { exact: true }), String(trader.account));
+    await router.getByRole('row', { name: stock.symbol }).press('Enter');
+    await expect(part(router, 'Decision 1')).toContainText(/Verified\s*4 at 100.00 to\s+Bourse: 4 filled/);
+
+    await expect(risk.locator('tbody tr').first()).toBeVisible();
+    await enter(risk.getByLabel('Open account'), String(trader.account));
+    await expect(part(risk, 'Positions')).toContainText(`4, worth 400.00 USD`);
+    await firms.getByLabel('Filter').fill(broker.name);
+    await firms.getByRole('row', { name: broker.name }).press('Enter');
+    await expect(part(firms, 'Members')).toContainText('Admin');
+    await expect(
+      page.getByRole('button', { name: /^(Edit|Add|Change|Engage|List a|Halt market|Open accounts$)(?! a panel)/ }),
+    ).toHaveCount(0);
+    await button(firms, 'Show allocations').press('Enter');
+    await expect(firms).toContainText('The firm has no such allocation');
+    await expectSound(page, '[data-panel=router], [data-panel=risk]');
+  });
+});
+
+async function newStaff(role: string): Promise<User> {
+  const user = await newUser();
+  await operate('PUT', `/v1/users/${user.name}/role`, { role });
+  return user;
+}
+
+async function query(history: Locator, sql: string): Promise<void> {
+  await history.getByLabel('Query').fill(sql);
+  await history.getByLabel('Query').press('Control+Enter');
+}
+
+function next(within: Locator, name: string): Promise<void> {
+  return within.getByRole('radio', { name }).press('ArrowRight');
+}
