@@ -49,10 +49,10 @@ const COLUMNS: readonly Column<RoundTrip>[] = [
     text: (trip) => trip.side,
     cell: ({ side }) => (side === 'long' ? html`<span class="up">Long</span>` : html`<span class="down">Short</span>`),
   },
+  numberColumn('Profit', (trip) => trip.profit, profit),
   numberColumn('Quantity', (trip) => trip.quantity),
   numberColumn('Entry', (trip) => trip.entryPrice, formatAverage),
   numberColumn('Exit', (trip) => trip.exitPrice, formatAverage),
-  numberColumn('Profit', (trip) => trip.profit, profit),
   numberColumn('Fees', (trip) => trip.fees),
   {
     title: 'Held',

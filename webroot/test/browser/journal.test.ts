@@ -10,12 +10,16 @@ describe('a position with a bracket', () => {
       'The stop loss 100.10 must be below the last price, 100.00',
     );
     await user.api.buy(symbol, 10, { takeProfitPrice: '108.00', stopLossPrice: '92.00' });
+    const [exit] = await user.api.orders();
+    await expect(user.api.replace(exit?.id ?? '', { stopPrice: '101.00' })).rejects.toThrow(
+      'The stop price 101.00 must be below the last price, 100.00',
+    );
     await stock.bid('103.00', 10);
     const { page } = await open({ path: '?panels=orders,journal', user });
     const orders = page.locator('[data-panel=orders]');
     const journal = page.locator('[data-panel=journal]');
     const trips = journal.locator('tbody tr');
-    await expect(trips).toHaveText([/Long\s*10\s*100\.00.*open/s]);
+    await expect(trips).toHaveText([/Long\s*–\s*10\s*100\.00.*open/s]);
 
     await user.api.sell(symbol, 4);
     await expect(orders.locator('tbody tr:not(.gone)').getByRole('cell', { name: '6', exact: true })).not.toHaveCount(
@@ -23,15 +27,14 @@ describe('a position with a bracket', () => {
     );
     await user.api.sell(symbol, 6);
     await expect(orders).toContainText('No open orders.');
-    await expect(trips).toHaveText([/Long\s*10\s*100\.00\s*103\.00\s*\+2\d\.\d\d/]);
+    await expect(trips).toHaveText([/Long\s*\+30\.00\s*10\s*100\.00\s*103\.00/]);
     await expect(journal.locator('.account-totals')).toContainText(/Win rate\s*100%/);
 
-    const gain = (await trips.locator('.up').last().textContent()) ?? '';
     await stock.give(user, 1_000);
     const other = await open({ path: '?panels=journal', user });
     const again = other.page.locator('[data-panel=journal]');
     await expect(again.locator('tbody tr')).toHaveCount(2);
-    await expect(again.locator('.journal-readout'), 'a deposit is no profit').toContainText(`Profit ${gain}`);
+    await expect(again.locator('.journal-readout'), 'a deposit is no profit').toContainText('Profit +30.00');
     await again.getByRole('slider').press('Home');
     await expect(again.getByRole('slider')).toHaveAttribute('aria-valuetext', /profit 0\.00$/);
     await expectSound(other.page, '[data-panel=journal]');

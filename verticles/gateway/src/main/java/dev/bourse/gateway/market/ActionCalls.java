@@ -102,17 +102,18 @@ final class ActionCalls {
                             .actionId();
                     return Reply.created(document(exchange.model().actions().get(id)));
                 });
-        String ofSplit = terms.newShares() == terms.oldShares()
+        return scheduled.recover(failure -> Future.failedFuture(explain(failure, terms, instrument)));
+    }
+
+    private static Throwable explain(Throwable failure, CorporateAction.Terms terms, ListedInstrument instrument) {
+        if (terms.kind() != ActionKind.SPLIT) {
+            String rule = terms.amount() > 0 ? "below the market price" : "above 0";
+            return Rejections.explain(failure, ErrorCode.INVALID_DIVIDEND, "amount", "The dividend must be " + rule);
+        }
+        String rule = terms.newShares() == terms.oldShares()
                 ? "newShares and oldShares must differ, but both are " + terms.newShares()
                 : instrument.base().symbol() + " cannot be split, because it is the currency of an instrument";
-        return terms.kind() == ActionKind.SPLIT
-                ? Rejections.explain(scheduled, ErrorCode.INVALID_SPLIT, "newShares", ofSplit)
-                : Rejections.explain(
-                        scheduled,
-                        ErrorCode.INVALID_DIVIDEND,
-                        "amount",
-                        "The dividend " + body.all().get("amount")
-                                + (terms.amount() > 0 ? " must be below the market price" : " must be above 0"));
+        return Rejections.explain(failure, ErrorCode.INVALID_SPLIT, "newShares", rule);
     }
 
     private Future<Reply> cancel(Request request) {

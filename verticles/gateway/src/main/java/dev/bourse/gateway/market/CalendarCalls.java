@@ -58,7 +58,8 @@ final class CalendarCalls {
         int date = holiday ? Math.toIntExact(date(body).toEpochDay()) : 0;
         Future<Reply> changed = exchange.reply(
                 exchange.commands().overrideDay(action, date, byMicros, reason), answer -> Reply.ok(calendar()));
-        return Rejections.explain(changed, ErrorCode.INVALID_OVERRIDE, "action", brokenRule(action));
+        return changed.recover(failure -> Future.failedFuture(
+                Rejections.explain(failure, ErrorCode.INVALID_OVERRIDE, "action", brokenRule(action))));
     }
 
     private static String brokenRule(DayOverride action) {

@@ -6,7 +6,6 @@ import dev.bourse.exchange.state.IndexState;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
-import io.vertx.core.Future;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +27,10 @@ public final class Rejections {
     }
 
     /** Says which of the rules of an error was broken. Other failures stay as they are. */
-    public static <T> Future<T> explain(Future<T> answer, ErrorCode code, String field, String rule) {
-        return answer.recover(failure -> Future.failedFuture(
-                failure instanceof Problem problem && problem.code() == code
-                        ? Problem.of(code, rule).field(field)
-                        : failure));
+    public static Throwable explain(Throwable failure, ErrorCode code, String field, String rule) {
+        return failure instanceof Problem problem && problem.code() == code
+                ? Problem.of(code, rule).field(field)
+                : failure;
     }
 
     /** The error for a reason, with what the limit allows. */

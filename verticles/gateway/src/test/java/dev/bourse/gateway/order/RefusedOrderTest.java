@@ -29,25 +29,36 @@ class RefusedOrderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        BRACKET | ORDER_TYPE=MARKET STOP_LOSS_PRICE=10010 | stopLossPrice | The stop loss 100.10 must be below the last price, 100.00
-        BRACKET | PRICE=9900 STOP_LOSS_PRICE=9000 TAKE_PROFIT_PRICE=9800 | takeProfitPrice | The take profit 98.00 must be above the limit, 99.00
-        BRACKET | PRICE=9900 STOP_LOSS_PRICE=9000 STOP_LOSS_LIMIT_PRICE=100 | stopLossLimitPrice | The limit 1.00 is too far below the stop loss, 90.00
+        BRACKET | ORDER_TYPE=MARKET STOP_LOSS_PRICE=10010 | stopLossPrice | \
+            The stop loss 100.10 must be below the last price, 100.00
+        BRACKET | PRICE=9900 STOP_LOSS_PRICE=9000 TAKE_PROFIT_PRICE=9800 | takeProfitPrice | \
+            The take profit 98.00 must be above the limit, 99.00
+        BRACKET | PRICE=9900 STOP_LOSS_PRICE=9000 STOP_LOSS_LIMIT_PRICE=100 | stopLossLimitPrice | \
+            The limit 1.00 is too far below the stop loss, 90.00
         BRACKET | SIDE=SELL PRICE=9900 TAKE_PROFIT_PRICE=9800 | takeProfitPrice | A sell cannot have a bracket
-        OCO | SIDE=SELL PRICE=10500 OCO_STOP_PRICE=10100 | stopPrice | The stop price 101.00 must be below the last price, 100.00
+        OCO | SIDE=SELL PRICE=10500 OCO_STOP_PRICE=10100 | stopPrice | \
+            The stop price 101.00 must be below the last price, 100.00
         OCO | PRICE=9900 OCO_STOP_PRICE=9800 | stopPrice | The stop price 98.00 must be above the limit, 99.00
-        OCO | PRICE=9900 OCO_STOP_PRICE=10100 DISPLAY_QUANTITY=2 | displayQuantity | A one-cancels-other order cannot be an iceberg
-        STOP_LIMIT_PRICE | PRICE=9900 OCO_STOP_PRICE=10100 | stopLimitPrice | A one-cancels-other buy needs a limit for its stop
+        OCO | PRICE=9900 OCO_STOP_PRICE=10100 DISPLAY_QUANTITY=2 | displayQuantity | \
+            A one-cancels-other order cannot be an iceberg
+        STOP_LIMIT_PRICE | PRICE=9900 OCO_STOP_PRICE=10100 | stopLimitPrice | \
+            A one-cancels-other buy needs a limit for its stop
         PRICE | ORDER_TYPE=LIMIT | price | A limit order needs a price
         PRICE | ORDER_TYPE=STOP STOP_PRICE=10100 | price | A stop buy needs a highest price
         PRICE | ORDER_TYPE=MARKET PRICE=9900 | price | A market order cannot have a limit price
         STOP_PRICE | PRICE=9900 STOP_PRICE=10100 | stopPrice | A limit order cannot have a stop price
-        TIME_IN_FORCE | ORDER_TYPE=MARKET | timeInForce | A market order cannot be gtc, allowed is ioc, fok, opg, cls or gfa
-        DISPLAY_QUANTITY | PRICE=9900 DISPLAY_QUANTITY=11 | displayQuantity | The displayed quantity 11 must be at most the quantity, 10
-        MINIMUM_QUANTITY | ORDER_TYPE=STOP MINIMUM_QUANTITY=1 | minimumQuantity | A stop order cannot have a minimum quantity
+        TIME_IN_FORCE | ORDER_TYPE=MARKET | timeInForce | \
+            A market order cannot be gtc, allowed is ioc, fok, opg, cls or gfa
+        DISPLAY_QUANTITY | PRICE=9900 DISPLAY_QUANTITY=11 | displayQuantity | \
+            The displayed quantity 11 must be at most the quantity, 10
+        MINIMUM_QUANTITY | ORDER_TYPE=STOP MINIMUM_QUANTITY=1 | minimumQuantity | \
+            A stop order cannot have a minimum quantity
         EXPIRE_TIME | TIME_IN_FORCE=GTD | expireTime | An order with gtd needs an expire time
-        EXPIRE_TIME | TIME_IN_FORCE=GTD EXPIRE_TIME=1000000 | expireTime | The expire time 1970-01-01T00:00:01Z has passed
+        EXPIRE_TIME | TIME_IN_FORCE=GTD EXPIRE_TIME=1000000 | expireTime | \
+            The expire time 1970-01-01T00:00:01Z has passed
         POST_ONLY | TIME_IN_FORCE=IOC POST_ONLY=1 | postOnly | An order with ioc cannot be post-only
-        ORDER_AMOUNT | QUANTITY=0 PRICE=9900 AMOUNT=500 | amount | The amount 5.00 does not trade a whole lot at the order's price
+        ORDER_AMOUNT | QUANTITY=0 PRICE=9900 AMOUNT=500 | amount | \
+            The amount 5.00 does not trade a whole lot at the order's price
         TRAIL | ORDER_TYPE=STOP TRAILING_BPS=6000 | trailingBps | The trail in basis points 6000 must be at most 5000
         REDUCE_ONLY | REDUCE_ONLY=1 POST_ONLY=1 | reduceOnly | A reduce-only order cannot be post-only
         """)

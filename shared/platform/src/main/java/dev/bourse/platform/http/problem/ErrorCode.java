@@ -240,7 +240,8 @@ public enum ErrorCode {
             400, "Only a stop or stop-limit order that waits for its stop price can have triggerAtOnce"),
     INVALID_REDUCE_ONLY(
             400,
-            "A reduce-only order cannot be post-only, an iceberg, a short sale or for an auction, and has no bracket and no minimum quantity"),
+            "A reduce-only order cannot be post-only, an iceberg, a short sale or for an auction,"
+                    + " and has no bracket and no minimum quantity"),
     EXCEEDS_POSITION(422, "An exit order cannot be larger than its position"),
     POSITION_IN_ORDERS(422, "Other open orders close the position already. Cancel them first"),
     MAX_EXITS(422, "The position has 100 exit orders"),

@@ -105,7 +105,7 @@ final class Exits {
         }
     }
 
-    /** Returns the lots that an order of a side can close: those that the account owes for a buy, or owns for a sell. */
+    /** Returns the lots that an order can close: those that the account owes for a buy, or owns for a sell. */
     long position(int account, CoreInstrument instrument, boolean buy) {
         long units = state.balances.total(state.balances.find(account, instrument.baseAssetId));
         return Math.max(0, buy ? Math.ceilDiv(-units, instrument.lotBaseUnits) : units / instrument.lotBaseUnits);
