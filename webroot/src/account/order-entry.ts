@@ -165,8 +165,12 @@ export class OrderEntry {
       if (!(await this.askIfNeeded(question, options))) {
         return false;
       }
-      if (!this.account.orders.has(id)) {
-        refuse('The order is no longer open.');
+      // A halt lets the batch cancel, and refuses both orders. Money that is missing now may be held by the old one.
+      await this.dryRun(order).catch(
+        (error: Problem) => error.code.startsWith('insufficient-') || Promise.reject(error),
+      );
+      if (this.account.orders.get(id)?.remainingQuantity !== before.quantity) {
+        refuse('The order has changed or ended meanwhile. Nothing was sent.');
       }
       const [cancelled, placed] = await this.bourse.batch([{ cancel: { id } }, { place: order }]);
       if (placed?.problem === undefined) {

@@ -80,6 +80,11 @@ export class Handles {
 
   show(figures: readonly Figure[]): void {
     this.figures = figures;
+    // A line can end while it is being moved.
+    const all = figures.flatMap((figure) => [figure, ...(figure.offers ?? [])]).flatMap((each) => this.handlesOf(each));
+    [...this.moved.keys()]
+      .filter((moved) => !all.some(({ key }) => key === moved))
+      .forEach((key) => this.moved.delete(key));
     this.redraw();
   }
 
@@ -228,7 +233,8 @@ export class Handles {
       const { y } = this.chart.pointOf(anchor);
       const kind = KINDS.indexOf(figure.kind);
       const isFar = kind >= KINDS.indexOf('order') && !this.isOnScreen(y);
-      const rank = key === this.chosen || this.moved.has(key) ? -1 : kind + (isFar ? KINDS.length : 0);
+      // The position comes first in any case, because it has the grip that may be in use.
+      const rank = key === this.chosen || this.moved.has(key) ? Math.min(kind, 0.5) : kind + (isFar ? KINDS.length : 0);
       return { handle, rank, distance: Math.abs(y - this.lastY) };
     });
     return ranked

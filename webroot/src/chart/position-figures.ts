@@ -96,7 +96,7 @@ function offerOf(leg: Leg, holding: Holding, commands: ExitCommands): NonNullabl
   return [
     {
       ...looksOf(leg, quantity, holding),
-      key: leg,
+      key: `${position.symbol}/${leg}`,
       letters,
       // The keys start at the last price, from where one step leads to a valid one.
       get anchors() {

@@ -59,11 +59,30 @@ describe('order entry', () => {
   });
 
   it('swaps an exit in one batch, and places the old one again if the new one is rejected', async () => {
-    const { orders, log, account } = entry(() => true, { results: [{}, { problem: { detail: 'Too far.' } }] });
-    Object.assign(account, { orders: new Map([['7', {}]]) });
+    const { orders, log, account } = entry(() => true, {
+      accepted: true,
+      results: [{}, { problem: { detail: 'Too far.' } }],
+    });
+    Object.assign(account, { orders: new Map([['7', { remainingQuantity: '10' }]]) });
     const before = { symbol: 'ACME', side: 'sell', quantity: '10', price: '101.00' } as const;
     await orders.substitute('7', { ...before, orderType: 'oco', stopPrice: '99.00' }, before);
-    assert.deepEqual(log, ['Change the order', 'POST /v1/orders/batch', 'POST /v1/order', 'Too far.']);
+    assert.deepEqual(log, [
+      'Change the order',
+      'POST /v1/orders/preview',
+      'POST /v1/orders/batch',
+      'POST /v1/order',
+      'Too far.',
+    ]);
+  });
+
+  it('keeps an exit that cannot be swapped now', async () => {
+    const { orders, log } = entry(() => true, {
+      accepted: false,
+      problem: { code: 'market-halted', detail: 'Halted' },
+    });
+    const before = { symbol: 'ACME', side: 'sell', quantity: '10', price: '101.00' } as const;
+    await orders.substitute('7', before, before);
+    assert.deepEqual(log, ['Change the order', 'POST /v1/orders/preview', 'Halted']);
   });
 
   it('sends nothing if the user changes while it asks', async () => {
