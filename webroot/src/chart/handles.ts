@@ -7,6 +7,7 @@ import { make } from '../kit/dom.ts';
 import { openMenu } from '../kit/menu.ts';
 import { closeOn } from '../kit/schedule.ts';
 import { palette } from '../kit/theme.ts';
+import { toast } from '../kit/toast.ts';
 import type { CandleChart, Point } from './candles.ts';
 import { KINDS, type Anchor, type Figure } from './figure.ts';
 import { stack } from './layout.ts';
@@ -389,9 +390,13 @@ export class Handles {
     const { key, figure, index } = handle;
     const [from, to] = [figure.anchors[index], this.moved.get(key)];
     this.dragStart = undefined;
-    if (to !== undefined && !this.sent.has(key) && (to.price !== from?.price || to.time !== from.time)) {
+    const isOffer = 'letters' in figure;
+    if (isOffer && to === undefined) {
+      toast(`Drag ${figure.letters} to its price, or use the arrow keys and Enter.`);
+    }
+    if (to !== undefined && !this.sent.has(key) && (isOffer || to.price !== from?.price || to.time !== from.time)) {
       this.sent.add(key);
-      if ('letters' in figure) {
+      if (isOffer) {
         // The grip vanishes when its line exists.
         this.chart.element.focus();
       }
