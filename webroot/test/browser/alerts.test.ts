@@ -56,7 +56,7 @@ describe('alerts', () => {
     await expectSound(page, 'dialog');
     await page.close();
 
-    // One order touches the level, and the next takes the price back.
+    // The price only touches the level.
     await stock.trade('100.60', 1);
     await stock.trade('100.00', 1);
     await expect.poll(() => received.map(({ body }) => JSON.parse(body).type)).toEqual(['alert.test', 'alert.fired']);
@@ -76,7 +76,7 @@ describe('alerts', () => {
   });
 
   it('are the same in two browsers, with those of 0.2.0, and sound at once', async () => {
-    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    const [stock, user] = await Promise.all([newStock({ traded: false }), newTrader()]);
     const earlier = { symbol: stock.symbol, direction: 'falls' };
     await user.api.preferences.put('alerts', {
       value: [
@@ -132,9 +132,9 @@ describe('alerts', () => {
     await button(page, 'Set alert').press('Enter');
     const row = page.getByRole('row', { name: stock.symbol });
     await expect(row).toContainText('Not yet');
-    for (const price of [...Array<string>(20).fill('100.00'), '100.20']) {
-      await stock.trade(price, 1);
-    }
+    // The engine looks back twenty trades.
+    await Promise.all([...Array<string>(20).fill('100.00'), '100.20'].map((price) => stock.offer(price, 1)));
+    await stock.bid('100.20', 21);
     await expect(row).toContainText(/Signal: New high.*100.20/s);
 
     const { api } = await newTrader();

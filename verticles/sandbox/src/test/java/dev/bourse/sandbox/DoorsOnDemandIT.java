@@ -8,6 +8,7 @@ import dev.bourse.sandbox.scenario.SandboxTrader;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -103,6 +104,36 @@ class DoorsOnDemandIT {
         assertThat(read("/config.json").getJsonObject("sandbox").getString("run"))
                 .isNotEqualTo(run.getString("run"));
         assertThat(read("/v1/analysis/news").encode()).doesNotContain("Late news");
+    }
+
+    @Test
+    void anAlertStartsTheAnalysisFiresAndGoesBackWithTheMarket() {
+        String alice = call("POST", "/v1/sandbox/session", sandbox.token(), "{'trader':'alice'}")
+                .getString("accessToken");
+        sandbox.market().step(Duration.ofSeconds(5)).await();
+        String alert = "{'symbol':'BTCUSDT','type':'price','direction':'falls','price':'%s'}"
+                .formatted(new BigDecimal(read("/v1/marketdata/trades?symbol=BTCUSDT").getJsonArray("trades").getJsonObject(0).getString("price"))
+                        .multiply(new BigDecimal("0.98")));
+        // A slow start of the analysis is answered with a request to try again.
+        Eventually.equalSlowly("low", () -> String.valueOf(call("PUT", "/v1/alerts/low", alice, alert).getString("id")));
+        sandbox.save("waiting").await();
+
+        call("POST", "/v1/sandbox/jump", sandbox.token(), "{'symbol':'BTCUSDT','percent':-5}");
+        sandbox.market().step(Duration.ofSeconds(5)).await();
+
+        Eventually.equalSlowly(1, () -> call("GET", "/v1/alerts", alice, "").getJsonArray("firings").size());
+        sandbox.restore("waiting").await();
+        assertThat(call("GET", "/v1/alerts", alice, "").getJsonArray("alerts")).hasSize(1);
+    }
+
+    private static JsonObject call(String method, String path, String token, String body) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(sandbox.url() + path))
+                .headers("Authorization", "Bearer " + token, "Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                .build();
+        return new JsonObject(HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .join()
+                .body());
     }
 
     private static List<String> closes(String path) {

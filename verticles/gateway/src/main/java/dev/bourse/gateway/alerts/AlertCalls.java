@@ -4,6 +4,7 @@ import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.users.RandomIds;
 import dev.bourse.market.instrument.Instrument;
@@ -127,13 +128,24 @@ final class AlertCalls {
                 .otherwise(List.of(JsonObject.of("status", "unavailable")))
                 .map(results -> switch (results.getFirst().getString("status")) {
                     case "waiting" -> results.getFirst();
-                    case "unknown" ->
-                        throw Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "No instrument has the symbol '" + symbol + "'")
-                                .field("symbol");
+                    case "unknown" -> beforeFirstTrade(symbol);
                     default ->
                         throw Problem.of(ErrorCode.UNAVAILABLE, "Alerts need the analysis, which does not answer")
                                 .retryAfter(1);
                 });
+    }
+
+    /** The analysis knows a listed instrument only from its first trade on. Until then, it has its reference price. */
+    private JsonObject beforeFirstTrade(String symbol) {
+        ListedInstrument listed = gateway.exchange()
+                .model()
+                .instrument(symbol)
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "No instrument has the symbol '" + symbol + "'")
+                        .field("symbol"));
+        long now = gateway.marketClock().millis() * 1_000;
+        long reference = listed.rules().referencePrice();
+        JsonObject present = JsonObject.of("symbol", listed.symbol(), "nextTime", now, "splitTime", 0);
+        return reference > 0 ? present.put("price", listed.tick().text(reference)) : present;
     }
 
     private Future<Reply> markSeen(Request request) {

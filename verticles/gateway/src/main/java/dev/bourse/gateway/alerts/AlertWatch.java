@@ -2,6 +2,7 @@ package dev.bourse.gateway.alerts;
 
 import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.market.bar.Split;
 import dev.bourse.platform.cluster.ConditionChecks;
@@ -11,6 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -93,7 +95,9 @@ final class AlertWatch {
 
     private Future<?> take(Waiting waiting, JsonObject result) {
         Alert alert = waiting.alert();
-        String symbol = result.getString("symbol", alert.symbol());
+        String symbol = Optional.ofNullable(result.getString("symbol"))
+                .or(() -> gateway.exchange().model().instrument(alert.symbol()).map(ListedInstrument::symbol))
+                .orElse(alert.symbol());
         if (!symbol.equals(alert.symbol())) {
             return replace(waiting, alert.named(symbol));
         }
@@ -107,7 +111,7 @@ final class AlertWatch {
             case "waiting" -> searched.put(waiting, result.getLong("searchTime", 0L));
             case "unavailable" -> unchecked.increment();
             default -> {
-                // The instrument was removed. The alert waits for its return.
+                // The instrument has not traded yet, or was removed. The alert waits for it.
             }
         }
         return Future.succeededFuture();
@@ -126,12 +130,14 @@ final class AlertWatch {
     /** The analysis remembers only the last split. The exchange knows all of those that it has made. */
     private Alert afterSplits(Alert alert, JsonObject result) {
         Split last = new Split(result.getLong("splitTime"), result.getLong("newShares"), result.getLong("oldShares"));
+        // An analysis that has lost its state knows no earlier split, but those were before the alert's last trade.
+        long includedMillis = Math.max(alert.splitTime(), alert.startTime() - 1_000) / 1_000;
         ReadModel model = gateway.exchange().model();
         List<Split> splits = model.instrument(alert.symbol()).stream()
                 .flatMap(listed -> model.actions().before(Long.MAX_VALUE).stream()
                         .filter(action -> action.isApplied(ActionKind.SPLIT)
                                 && action.asset() == listed.base().id()))
-                .filter(action -> action.timeMicros() / 1_000 > alert.splitTime() / 1_000
+                .filter(action -> action.timeMicros() / 1_000 > includedMillis
                         && action.timeMicros() / 1_000 <= last.time() / 1_000)
                 .map(action -> new Split(
                         last.time(), action.terms().newShares(), action.terms().oldShares()))
