@@ -7162,7 +7162,7 @@ components:
       type: object
       required: [status]
       properties:
-        status: {type: string, enum: [waiting, met, split, unknown, unavailable], description: 'With split, convert the price and ask again. unknown concerns the symbol'}
+        status: {type: string, enum: [waiting, met, split, unknown, unavailable], description: 'With split, convert the price and ask again. With unavailable, just ask again. unknown concerns the symbol'}
         symbol: {type: string, description: The present symbol}
         time: {$ref: '#/components/schemas/Timestamp', description: 'When the condition was met'}
         price: {$ref: '#/components/schemas/DecimalText', description: 'The price that has met it, or the last one for the type present'}

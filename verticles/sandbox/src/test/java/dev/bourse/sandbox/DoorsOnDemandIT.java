@@ -112,16 +112,25 @@ class DoorsOnDemandIT {
                 .getString("accessToken");
         sandbox.market().step(Duration.ofSeconds(5)).await();
         String alert = "{'symbol':'BTCUSDT','type':'price','direction':'falls','price':'%s'}"
-                .formatted(new BigDecimal(read("/v1/marketdata/trades?symbol=BTCUSDT").getJsonArray("trades").getJsonObject(0).getString("price"))
+                .formatted(new BigDecimal(read("/v1/marketdata/trades?symbol=BTCUSDT")
+                                .getJsonArray("trades")
+                                .getJsonObject(0)
+                                .getString("price"))
                         .multiply(new BigDecimal("0.98")));
         // A slow start of the analysis is answered with a request to try again.
-        Eventually.equalSlowly("low", () -> String.valueOf(call("PUT", "/v1/alerts/low", alice, alert).getString("id")));
+        Eventually.equalSlowly(
+                "low",
+                () -> String.valueOf(call("PUT", "/v1/alerts/low", alice, alert).getString("id")));
         sandbox.save("waiting").await();
 
         call("POST", "/v1/sandbox/jump", sandbox.token(), "{'symbol':'BTCUSDT','percent':-5}");
         sandbox.market().step(Duration.ofSeconds(5)).await();
 
-        Eventually.equalSlowly(1, () -> call("GET", "/v1/alerts", alice, "").getJsonArray("firings").size());
+        Eventually.equalSlowly(
+                1,
+                () -> call("GET", "/v1/alerts", alice, "")
+                        .getJsonArray("firings")
+                        .size());
         sandbox.restore("waiting").await();
         assertThat(call("GET", "/v1/alerts", alice, "").getJsonArray("alerts")).hasSize(1);
     }

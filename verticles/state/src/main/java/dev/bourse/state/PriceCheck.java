@@ -7,13 +7,18 @@ import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.Optional;
 
-/** Answers a {@code MarketCondition} of the API on a price with its {@code ConditionResult}. */
+/** Answers the {@code MarketCondition}s of one query, as the API describes them, each with its result. */
 final class PriceCheck {
     private static final long MICROS = 1_000;
+    /** A search that goes further back reads many bars, while the ticks of the partition wait. */
+    private static final long RECENT_MILLIS = 60_000;
 
-    private PriceCheck() {}
+    private static final int MAX_LONG_SEARCHES = 5;
 
-    static JsonObject answer(InstrumentState state, JsonObject condition) {
+    private int longSearches;
+
+    /** Long searches beyond the maximum are left to the next query. */
+    JsonObject answer(InstrumentState state, JsonObject condition) {
         PriceSearch search = state.search();
         Optional<Split> split = state.lastSplit();
         long splitTime = split.map(Split::time).orElse(0L);
@@ -33,11 +38,15 @@ final class PriceCheck {
             return result;
         }
         long start = Math.ceilDiv(condition.getLong("startTime", 0L), MICROS);
+        long from = Math.max(start, condition.getLong("searchTime", 0L) / MICROS);
+        if (from < search.newestTime() - RECENT_MILLIS && ++longSearches > MAX_LONG_SEARCHES) {
+            return result.put("status", "unavailable");
+        }
         return search.first(
                         new BigDecimal(condition.getString("price")),
                         condition.getString("direction").equals("rises"),
                         start,
-                        Math.max(start, condition.getLong("searchTime", 0L) / MICROS))
+                        from)
                 .map(found -> result.put("status", "met")
                         .put("time", found.time() * MICROS)
                         .put("price", found.price().toPlainString()))

@@ -93,12 +93,13 @@ final class StateQueries {
 
     /** An instrument can be so new that this process does not know it yet. */
     private JsonArray check(JsonArray conditions) {
+        PriceCheck check = new PriceCheck();
         JsonArray results = new JsonArray();
         for (int index = 0; index < conditions.size(); index++) {
             JsonObject condition = conditions.getJsonObject(index);
             results.add(partition
                     .find(condition.getInteger("instrument"))
-                    .map(state -> PriceCheck.answer(state, condition))
+                    .map(state -> check.answer(state, condition))
                     .orElseGet(() -> JsonObject.of("status", "unavailable")));
         }
         return results;

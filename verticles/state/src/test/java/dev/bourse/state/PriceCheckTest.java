@@ -74,18 +74,35 @@ class PriceCheckTest {
         assertThat(check(converted)).isEqualTo("met 55.00 at 7");
     }
 
+    @Test
+    void oneQuerySearchesFarBackOnlyAFewTimes() {
+        trade(0, 100_00);
+        JsonObject old = condition("rises", "105");
+        trade(10 * MINUTE, 100_00);
+        PriceCheck query = new PriceCheck();
+
+        for (int search = 0; search < 5; search++) {
+            assertThat(query.answer(state, old).getString("status")).isEqualTo("waiting");
+        }
+
+        assertThat(query.answer(state, old).getString("status")).isEqualTo("unavailable");
+        assertThat(query.answer(state, condition("rises", "105")).getString("status"))
+                .isEqualTo("waiting");
+    }
+
     private void trade(long millis, long price) {
         state.apply(1, state.sequence() + 1, OPEN + millis, price, 1, TickFlags.TRADE);
     }
 
     private JsonObject condition(String direction, String price) {
-        long start = PriceCheck.answer(state, JsonObject.of("type", "present")).getLong("nextTime");
+        long start =
+                new PriceCheck().answer(state, JsonObject.of("type", "present")).getLong("nextTime");
         return JsonObject.of("type", "price", "direction", direction, "price", price, "startTime", start);
     }
 
     /** As a gateway does, the next search goes on where this one has ended. */
     private String check(JsonObject condition) {
-        JsonObject result = PriceCheck.answer(state, condition);
+        JsonObject result = new PriceCheck().answer(state, condition);
         condition.put("searchTime", result.getLong("searchTime", 0L));
         return result.containsKey("time")
                 ? "met " + result.getString("price") + " at " + (result.getLong("time") / 1_000 - OPEN)

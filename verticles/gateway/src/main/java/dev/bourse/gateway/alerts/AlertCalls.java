@@ -140,8 +140,9 @@ final class AlertCalls {
         ListedInstrument listed = gateway.exchange()
                 .model()
                 .instrument(symbol)
-                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "No instrument has the symbol '" + symbol + "'")
-                        .field("symbol"));
+                .orElseThrow(
+                        () -> Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "No instrument has the symbol '" + symbol + "'")
+                                .field("symbol"));
         long now = gateway.marketClock().millis() * 1_000;
         long reference = listed.rules().referencePrice();
         JsonObject present = JsonObject.of("symbol", listed.symbol(), "nextTime", now, "splitTime", 0);

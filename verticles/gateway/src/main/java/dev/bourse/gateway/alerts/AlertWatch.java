@@ -37,7 +37,8 @@ final class AlertWatch {
     private Map<Waiting, Long> searched = new HashMap<>();
 
     private int count;
-    private boolean failing;
+    /** In a row. A single one is usual when a process ends. */
+    private long failures;
 
     private record Waiting(String user, Alert alert) {}
 
@@ -81,12 +82,12 @@ final class AlertWatch {
                     if (answer.failed()) {
                         unchecked.add(batch.size());
                     }
-                    if (answer.failed() && !failing) {
+                    failures = answer.failed() ? failures + 1 : 0;
+                    if (failures == 2) {
                         LOG.warn(
                                 "alerts wait, because the analysis does not answer: {}",
                                 answer.cause().getMessage());
                     }
-                    failing = answer.failed();
                 })
                 .compose(results -> Future.join(IntStream.range(0, batch.size())
                         .mapToObj(index -> take(batch.get(index), results.get(index)))
