@@ -135,7 +135,10 @@ final class AlertBooks {
     private Versioned remember(String user, long version, AlertBook book) {
         if (version > version(user)) {
             versions.put(user, version);
-            active.compute(user, (name, before) -> book.isActive() ? book : null);
+            active.remove(user);
+            if (book.isActive()) {
+                active.put(user, book);
+            }
         }
         return new Versioned(version, book);
     }

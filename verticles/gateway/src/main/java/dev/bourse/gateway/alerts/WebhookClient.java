@@ -23,7 +23,6 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.URI;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -160,9 +159,9 @@ final class WebhookClient {
 
     private static String reason(Throwable failure) {
         return switch (failure) {
-            case Problem refused -> Objects.requireNonNullElse(refused.getMessage(), "Refused");
-            case TimeoutException late -> "No answer in time";
-            case SSLException untrusted -> "No trusted certificate";
+            case Problem refused -> refused.detail();
+            case TimeoutException _ -> "No answer in time";
+            case SSLException _ -> "No trusted certificate";
             default -> "No connection";
         };
     }
