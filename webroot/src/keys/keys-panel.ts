@@ -28,9 +28,10 @@ const COLUMNS: readonly Column<Key>[] = [
 
 const LIMITS: readonly Input[] = [
   { name: 'symbols', label: 'Symbols', optional: true, hint: 'With commas. Empty allows all.' },
-  { name: 'maxOrderValue', label: 'Largest order', optional: true, hint: 'Its value, such as 1000.' },
+  { name: 'maxOrderValue', type: 'number', label: 'Largest order', optional: true, hint: 'Its value, such as 1000.' },
   {
     name: 'maxDayValue',
+    type: 'number',
     label: 'Value in a day',
     optional: true,
     hint: 'A thief of the key can lose this much a day.',

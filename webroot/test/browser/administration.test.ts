@@ -24,6 +24,11 @@ describe('an operator', () => {
 
     await act(panel, 'Change phase', { phase: 'halted' });
     await expect(row).toContainText('Halted');
+    await act(panel, 'Cancel orders', { side: 'sell' });
+    expect(await trader.api.orders()).toHaveLength(1);
+    await expect(part(panel, 'Trading')).toContainText('Halted');
+    await act(panel, 'Change phase', { phase: 'continuous', reopening: 'immediately' });
+    await expect(row).toContainText('Continuous');
     await act(panel, 'Delist');
     await expect(row).toContainText('Delisted');
     expect(await trader.api.orders()).toEqual([]);
@@ -85,7 +90,10 @@ describe('an operator', () => {
     await expect(part(panel, 'Balances')).toContainText('100,000.00');
     await act(part(panel, 'Risk limits'), 'Edit', { maxOpenOrders: '7' });
     await expect(part(panel, 'Risk limits')).toContainText(/Open orders\s*7/);
+    await act(panel, 'Reset password', { newPassword: trader.password, keepKeys: 'keep' });
     await act(panel, 'Revoke');
+    await button(panel, 'Accounts without a user').press('Enter');
+    await page.getByRole('dialog', { name: 'Accounts without a user' }).press('Escape');
     await act(panel, 'Engage kill switch');
     expect(await trader.api.call('GET', '/v1/account')).toMatchObject({ killed: true });
     await act(panel, 'Disable', { reason: 'stolen laptop' });
@@ -181,6 +189,12 @@ describe('an operator', () => {
     const [file] = await Promise.all([page.waitForEvent('download'), button(panel, 'CSV').press('Enter')]);
 
     expect(readFileSync(await file.path(), 'utf8')).toContain(symbol);
+
+    await panel.getByRole('radio', { name: 'Order history' }).press('Enter');
+    await expect(panel.getByRole('table', { name: 'Order history' })).toContainText(symbol);
+    await panel.getByRole('radio', { name: 'Turnover' }).press('Enter');
+    await panel.getByRole('radio', { name: 'All days' }).press('Enter');
+    await expect(panel.getByRole('table', { name: 'Turnover' })).toContainText('USD');
   });
 });
 

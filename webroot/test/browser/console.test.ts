@@ -207,7 +207,7 @@ describe('the console', () => {
     await expect(part(router, 'Decision 1')).toContainText(/Verified\s*4 at 100.00 to\s+Bourse: 4 filled/);
 
     await expect(risk.locator('tbody tr').first()).toBeVisible();
-    await enter(risk.getByLabel('Open account'), String(trader.account));
+    await enter(risk.getByLabel('Show account'), String(trader.account));
     await expect(part(risk, 'Positions')).toContainText(`4, worth 400.00 USD`);
     await firms.getByLabel('Filter').fill(broker.name);
     await firms.getByRole('row', { name: broker.name }).press('Enter');

@@ -27,6 +27,10 @@ export function listingButtons(): unknown {
 
 async function openListing(begun: Values): Promise<void> {
   const [first, calendar] = await Promise.all([read(begun.symbol), get('/v1/calendar')]);
+  if (first.instruments.some(({ symbol, delisted }) => symbol === begun.symbol && delisted)) {
+    unfinished.set({});
+    throw new Problem(409, 'instrument-delisted', `${begun.symbol} was delisted in the meantime.`);
+  }
   const currencies = currenciesOf(first);
   let [values, listed] = [begun, first as Listed];
   let stopped = false;

@@ -38,7 +38,7 @@ export function mount(panel: Panel): void {
     onArrival(view, 'risk', ({ show = '', account }) => choice.set({ show, account }));
     const tools = (): unknown => [
       segments({ label: 'Accounts', options, value: choice.value.show, change: (show) => choice.set({ show }) }),
-      filterInput('Open account', (account) => choice.set({ ...choice.value, account })),
+      filterInput('Show account', (account) => choice.set({ ...choice.value, account })),
     ];
     showChosen(view, choice, tools, ({ show, account }, part) => {
       const list = show === 'ranking' ? ranking(part) : restricted(part);

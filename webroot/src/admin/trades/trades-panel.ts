@@ -94,8 +94,14 @@ function details(trade: WholeTrade): unknown {
     title: `Correct trade ${match}`,
     text: tradeFacts(trade),
     inputs: [
-      { name: 'price', label: 'Price', value: buyer.price },
-      { name: 'quantity', label: 'Quantity', value: buyer.quantity, hint: 'At most the matched quantity.' },
+      { name: 'price', type: 'number', label: 'Price', value: buyer.price },
+      {
+        name: 'quantity',
+        type: 'number',
+        label: 'Quantity',
+        value: buyer.quantity,
+        hint: 'At most the matched quantity.',
+      },
       REASON,
     ],
     action: 'Correct',
