@@ -40,7 +40,7 @@ export class Feed {
 
   private readonly windows = new Map<number, { query: RowQuery; market: MarketWindow; listener: RowListener }>();
   private readonly charts = new Map<number, { query: ChartQuery; listener: (part: ChartPart) => void }>();
-  private readonly signalListeners = new Map<number, SignalListener>();
+  private readonly signalListeners = new Map<number, { listener: SignalListener; neutral: boolean }>();
   private readonly summaryListeners = new Map<number, (summary: Summary) => void>();
   private readonly statusListeners = new Map<number, (status: FeedStatus) => void>();
   private current: FeedStatus = {
@@ -73,6 +73,7 @@ export class Feed {
       windows: Array.from(this.windows, ([id, { query }]) => ({ ...query, id })),
       charts: Array.from(this.charts, ([id, { query }]) => ({ ...query, id })),
       signals: this.signalListeners.size > 0,
+      ...([...this.signalListeners.values()].some(({ neutral }) => neutral) && { neutral: true }),
       summary: this.summaryListeners.size > 0,
     };
   }
@@ -92,9 +93,9 @@ export class Feed {
     return this.add(this.charts, { query, listener });
   }
 
-  /** Follows new signals. In a busy market, those of instruments with a chart are preferred. */
-  signals(listener: SignalListener): Subscription {
-    return this.add(this.signalListeners, listener);
+  /** Follows new signals, also the neutral ones if asked. In a busy market, instruments with a chart are preferred. */
+  signals(listener: SignalListener, neutral = false): Subscription {
+    return this.add(this.signalListeners, { listener, neutral });
   }
 
   /** Follows the summary of the market, once a second. */
@@ -154,7 +155,9 @@ export class Feed {
       }
     }
     if (signals !== undefined) {
-      this.signalListeners.forEach((listener) => notify(listener, signals, signalsSkipped ?? 0));
+      for (const { listener, neutral } of this.signalListeners.values()) {
+        notify(listener, neutral ? signals : signals.filter((signal) => !signal.neutral), signalsSkipped ?? 0);
+      }
     }
     if (summary !== undefined) {
       this.summaryListeners.forEach((listener) => notify(listener, summary));

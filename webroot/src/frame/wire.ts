@@ -39,6 +39,8 @@ export interface View {
   readonly windows: readonly WithId<RowQuery>[];
   readonly charts: readonly WithId<ChartQuery>[];
   readonly signals: boolean;
+  /** Whether signals include the returns to an engine's normal class. */
+  readonly neutral?: boolean;
   readonly summary: boolean;
 }
 
@@ -104,6 +106,10 @@ export interface SignalPart {
   readonly version: number | string;
   readonly class: string;
   readonly strength: number;
+  /** Why it was sent, with numbers as in the API. */
+  readonly reason?: string;
+  /** True for a return to the engine's normal class. */
+  readonly neutral?: boolean;
   /** Absent if the engine had no price. */
   readonly price?: number;
   readonly priceDecimals?: number;

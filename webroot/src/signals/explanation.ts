@@ -1,119 +1,99 @@
 import { html, nothing } from 'lit';
 import { until } from 'lit/directives/until.js';
 import { pathOf, type Schema } from '../../../clients/typescript/src/bourse.ts';
-import { formatDecimal, formatScaled } from '../format/number.ts';
-import { formatDate, formatMillis } from '../format/time.ts';
-import { directionOf, humanise, sign } from '../format/word.ts';
+import { formatPercent, formatScaled, formatTrimmed, wayOf } from '../format/number.ts';
+import { formatClock, formatDate } from '../format/time.ts';
+import { humanise } from '../format/word.ts';
 import type { SignalPart } from '../frame/wire.ts';
 import { openDialog } from '../kit/dialog.ts';
+import { decimalText } from '../market/scaled.ts';
 import { server } from '../rest.ts';
+import type { Panel } from '../workspace/panel.ts';
+import { proof } from './proof.ts';
+import { classLabel, reasonText } from './reason.ts';
 
-/** Strengths are in 1/10,000. */
-const STRENGTH_DECIMALS = 4;
+/** A median and a share of fewer cases would be chance. */
+const FEWEST_CASES = 5;
 
-const VERDICTS = {
-  equal: ['up', 'Equal to the byte', 'The engine has just evaluated the same state again.'],
-  different: [
-    'down',
-    'Not equal',
-    'The engine gave another result for the same state. It must depend on the state only.',
-  ],
-  'engine-changed': [
-    'quiet',
-    'The engine has changed',
-    'This version no longer runs, so it cannot compute the signal again.',
-  ],
-  'too-old': ['quiet', 'Too old to compute again', 'The state is no longer kept. These are the recorded inputs.'],
-} as const;
+type Outcome = Schema<'SignalOutcomes'>['outcomes'][number];
 
-type EngineResult = Schema<'EngineResult'>;
-
-type State = Readonly<Record<string, unknown>>;
-
-type Explanation = Schema<'SignalExplanation'>;
-
-export function classLabel(name: string): unknown {
-  const direction = directionOf(name);
-  return html`<span class=${direction === 'flat' ? 'quiet' : direction}>${sign(direction)} ${humanise(name)}</span>`;
-}
-
-/** Lets the engine compute a signal again, and shows both results with the tick and the states. */
-export function explain(signal: SignalPart): void {
-  const { symbol, engine, version, sequence, time } = signal;
-  const path = pathOf('v1/analysis/signals/explanation', { symbol, engine, sequence, time: time * 1_000 });
-  const compute = (): Promise<unknown> =>
-    server.call('GET', path).then(
-      (explanation) => content(signal, explanation),
-      (error: Error) => html`<p class="error" role="alert">${error.message}</p>`,
-    );
-  void openDialog(
-    `${symbol}: signal of ${engine}, version ${version}`,
-    (_close, update) =>
-      html`<div class="signals-explanation" aria-live="polite">${until(compute(), 'The engine is computing…')}</div>
-        <div class="actions"><button type="button" class="button" @click=${update}>Compute again</button></div>`,
+/** Shows why a signal was sent, and what the price did after such signals before. */
+export function explain(signal: SignalPart, panel: Panel): void {
+  const { symbol, engine, version, time, price, priceDecimals = 0 } = signal;
+  const query = { symbol, engine, version: String(version), class: signal.class, time: time * 1_000 };
+  const earlier = server.call('GET', pathOf('v1/analysis/signals/outcomes', query)).then(
+    ({ outcomes }) => outcomeTable(symbol, outcomes),
+    (error: Error) => html`<p class="error" role="alert">${error.message}</p>`,
   );
+  const mark = {
+    time,
+    price: price === undefined ? undefined : decimalText(price, priceDecimals),
+    text: humanise(signal.class),
+  };
+  let checked: Promise<unknown> | undefined;
+  void openDialog(`Signal of ${symbol}`, (close, update) => {
+    const toggled = (event: Event): void => {
+      checked = (event.target as HTMLDetailsElement).open ? proof(signal) : undefined;
+      update();
+    };
+    const reveal = (): void => {
+      close();
+      panel.reveal({ symbol, from: time, to: time, marks: [mark] });
+    };
+    return html`<div class="signals-explanation">
+        <div class="signals-headline">
+          <p>
+            <b>${classLabel(signal.class)}</b>
+            ${price === undefined ? nothing : `at ${formatTrimmed(price, priceDecimals)}`}
+          </p>
+          <p class="signals-reason" data-testid="reason">${reasonText(signal.reason)}</p>
+          <p class="quiet">${formatDate(time)} ${formatClock(time)} · engine ${engine}, version ${version}</p>
+        </div>
+        <h3 class="caption">After such signals before</h3>
+        <div class="signals-outcomes" aria-live="polite" data-testid="outcomes">
+          ${until(earlier, html`<p class="quiet">Looking at earlier signals…</p>`)}
+        </div>
+        <details @toggle=${toggled}>
+          <summary>Check the calculation</summary>
+          <div class="signals-explanation" aria-live="polite">
+            ${checked && until(checked, 'The engine is computing…')}
+          </div>
+        </details>
+      </div>
+      <div class="actions"><button type="button" class="button" @click=${reveal}>Show on the chart</button></div>`;
+  });
 }
 
-function content(signal: SignalPart, { verdict, published, recomputed, states }: Explanation): unknown {
-  const [tone, title, reason] = VERDICTS[verdict];
-  const results = recomputed === undefined ? [published] : [published, recomputed];
-  const row = (name: string, cell: (result: EngineResult) => unknown): unknown =>
-    html`<tr>
-      <th scope="row">${name}</th>
-      ${results.map((result) => html`<td class="number">${cell(result)}</td>`)}
-    </tr>`;
-  const input = (value: string | undefined): string => (value === undefined ? 'not known' : formatDecimal(value));
-  return html`<p class="signals-verdict ${tone}"><b data-testid="verdict">${title}</b><span>${reason}</span></p>
-    <h3 class="caption">The tick that caused it</h3>
-    ${facts(tickOf(signal, states[0] ?? {}))}
-    <table class="table" aria-label="Inputs and result">
+function outcomeTable(symbol: string, outcomes: readonly Outcome[]): unknown {
+  if (outcomes.every(({ cases }) => cases === 0)) {
+    return html`<p class="quiet">${symbol} has no earlier signal of this kind whose outcome is known.</p>`;
+  }
+  return html`<table class="table" aria-label="After such signals before">
       <thead>
         <tr>
-          <th>Inputs and result</th>
-          <th class="number">Published</th>
-          ${recomputed ? html`<th class="number">Computed again</th>` : nothing}
+          <th>After</th>
+          ${['Cases', 'Median', 'Rose', 'Fell'].map((title) => html`<th class="number">${title}</th>`)}
         </tr>
       </thead>
       <tbody>
-        ${published.inputs.map(({ name }, index) => row(name, ({ inputs }) => input(inputs[index]?.value)))}
-        ${row('Class', (result) => classLabel(result.signal.class))}
-        ${row('Strength', (result) => formatScaled(result.signal.strength, STRENGTH_DECIMALS))}
+        ${outcomes.map(outcomeRow)}
       </tbody>
     </table>
-    ${states.map(
-      ({ symbol, ...columns }) =>
-        html`<details>
-          <summary>State of ${symbol}</summary>
-          ${facts(columns)}
-        </details>`,
-    )}
-    <details>
-      <summary>${published.bytes.length / 2} bytes</summary>
-      ${results.map(
-        ({ bytes }, index) =>
-          html`<p class="caption">${index === 0 ? 'Published' : 'Computed again'}</p>
-            <code>${bytes}</code>`,
-      )}
-    </details>`;
+    <p class="quiet">
+      Earlier signals of ${symbol}, each measured from the close of its minute, before costs. It is no forecast.
+    </p>`;
 }
 
-function tickOf({ sequence, time }: SignalPart, { last, size, last_side: side, bid, ask }: State): State {
-  return {
-    Number: formatScaled(sequence, 0),
-    Time: `${formatDate(time)} ${formatMillis(time)}`,
-    'Newest trade': size && `${size} at ${last}`,
-    Aggressor: side === 1 ? 'Buyer' : side === -1 ? 'Seller' : undefined,
-    'Bid and ask': bid && ask && `${bid} / ${ask}`,
-  };
-}
-
-function facts(values: State): unknown {
-  const known = Object.entries(values).filter(([, value]) => value !== undefined);
-  return html`<dl class="facts">
-    ${known.map(
-      ([name, value]) =>
-        html`<dt>${name}</dt>
-          <dd>${value}</dd>`,
-    )}
-  </dl>`;
+function outcomeRow({ seconds, cases, rises, falls, median }: Outcome): unknown {
+  const share = (count: number): unknown => html`<td class="number">${Math.round((100 * count) / cases)}%</td>`;
+  const change = formatPercent(median ?? 0);
+  return html`<tr>
+    <th scope="row">${seconds / 60} min</th>
+    <td class="number">${formatScaled(cases, 0)}</td>
+    ${
+      cases < FEWEST_CASES
+        ? html`<td class="number quiet" colspan="3">too few to tell</td>`
+        : [html`<td class="number ${wayOf(change)}">${change}</td>`, share(rises), share(falls)]
+    }
+  </tr>`;
 }

@@ -7,8 +7,16 @@ const EARLIER_SIGNALS = 300;
 /** Milliseconds between two reports. Nobody can read a list that moves more often. */
 const PAUSE = 500;
 
-/** Reports the recent and the new signals of one instrument or of all. It loads missed ones after a reconnection. */
-export function watchSignals(symbol: string | undefined, until: AbortSignal, changed: (log: SignalLog) => void): void {
+/**
+ * Reports the recent and the new signals of one instrument or of all. It loads missed ones after a reconnection.
+ * Returns to an engine's normal class are left out unless `neutral` is true.
+ */
+export function watchSignals(
+  symbol: string | undefined,
+  until: AbortSignal,
+  changed: (log: SignalLog) => void,
+  neutral = false,
+): void {
   const log = new SignalLog();
   let reported = 0;
   let connection: number | undefined;
@@ -19,7 +27,7 @@ export function watchSignals(symbol: string | undefined, until: AbortSignal, cha
     }
   };
   const load = (): Promise<void> =>
-    fetchSignals(EARLIER_SIGNALS, symbol)
+    fetchSignals(EARLIER_SIGNALS, symbol, neutral)
       .then(
         (signals) => log.add(signals),
         (error: unknown) => console.warn('earlier signals:', error),
@@ -27,11 +35,13 @@ export function watchSignals(symbol: string | undefined, until: AbortSignal, cha
       .then(report);
   closeOn(
     until,
-    feed.signals((signals, skipped) =>
-      log.add(
-        signals.filter((signal) => symbol === undefined || signal.symbol === symbol),
-        skipped,
-      ),
+    feed.signals(
+      (signals, skipped) =>
+        log.add(
+          signals.filter((signal) => symbol === undefined || signal.symbol === symbol),
+          skipped,
+        ),
+      neutral,
     ),
   );
   closeOn(

@@ -44,7 +44,7 @@ describe('REST', () => {
       { ...SIGNAL, sequence: 16 },
       { ...SIGNAL, price: 1_012_300, priceDecimals: 4 },
     ]);
-    assert.deepEqual(asked, ['/v1/analysis/signals?limit=100&symbol=BRK%2FB']);
+    assert.deepEqual(asked, ['/v1/analysis/signals?limit=100&neutral=false&symbol=BRK%2FB']);
   });
 
   it('reports the message of the server', async () => {

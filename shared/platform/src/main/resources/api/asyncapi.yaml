@@ -557,6 +557,7 @@ components:
               period: {type: string, description: Such as 5m or 500t}
               indicators: {type: string, description: 'Up to 8, such as rsi:14,sma:20'}
         signals: {type: boolean}
+        neutral: {type: boolean, description: "Whether signals include the returns to an engine's normal class"}
         summary: {type: boolean}
     PageFrame:
       type: object
@@ -587,7 +588,7 @@ components:
         rows:
           type: array
           items:
-            description: 'Id, time, last, open, high, low, volume, vwap, trades, the class of the newest signal and the previous close if there is one. Other unknown values are null'
+            description: 'Id, time, last, open, high, low, volume, vwap, trades, the class of the newest signal unless it is neutral, and the previous close if there is one. Other unknown values are null'
             type: array
             minItems: 10
             maxItems: 11
@@ -625,8 +626,10 @@ components:
           type: array
           items:
             type: object
-            required: [sequence, time, symbol, engine, version, class, strength]
+            required: [sequence, time, symbol, engine, version, class, strength, reason]
             properties:
+              reason: {type: string, description: Why it was sent}
+              neutral: {type: boolean}
               sequence: {type: integer, format: int64}
               time: {type: integer, format: int64}
               symbol: {type: string}

@@ -3647,6 +3647,10 @@ paths:
           in: query
           description: Only signals of this engine, such as range
           schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$'}
+        - name: neutral
+          in: query
+          description: False leaves out the returns to an engine's normal class, such as INSIDE
+          schema: {type: boolean, default: true}
         - name: limit
           in: query
           description: Maximum number of signals
@@ -3657,6 +3661,50 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Signals'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/analysis/signals/outcomes:
+    x-group: web
+    get:
+      operationId: signalOutcomes
+      tags: [Analysis]
+      summary: Get what the price did after such signals before
+      description: >-
+        No login needed. The five parameters are fields of a signal. The cases are the earlier signals of this instrument, engine,
+        version and class, in up to 1,500 minutes with trades. Each begins with the close of its minute, has ended before the time,
+        and overlaps no other.
+      security: []
+      parameters:
+        - name: symbol
+          in: query
+          required: true
+          description: The instrument
+          schema: {$ref: '#/components/schemas/InstrumentSymbol'}
+        - name: engine
+          in: query
+          required: true
+          description: Id of the engine, such as range
+          schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$'}
+        - name: version
+          in: query
+          required: true
+          description: Version of the engine
+          schema: {type: string, minLength: 1, maxLength: 64}
+        - name: class
+          in: query
+          required: true
+          description: The class, such as NEW_HIGH
+          schema: {type: string, minLength: 1, maxLength: 64}
+        - name: time
+          in: query
+          required: true
+          description: Nothing after this time is used
+          schema: {$ref: '#/components/schemas/Timestamp', minimum: 0, maximum: 9007199254740991}
+      responses:
+        '200':
+          description: The outcomes after 1, 5 and 30 minutes
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SignalOutcomes'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/analysis/signals/explanation:
     x-group: web
@@ -7035,10 +7083,10 @@ components:
           items: {$ref: '#/components/schemas/Signal'}
       examples: [{symbol: ACME, time: 1772461805000000, session: {start: 1772461804000000, open: '102.00', last: '101.50', change: '-0.50', vwap: '101.234567'},
           averages: [{kind: simple, period: 1m, price: '101.000000'}], ticks: [{time: 1772461805000000, price: '101.50', quantity: '20', aggressor: buy}],
-          signals: [{sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, price: '101.00'}]}]
+          signals: [{sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, reason: Lowest price of 30 minutes, price: '101.00'}]}]
     Signal:
       type: object
-      required: [sequence, time, symbol, engine, version, class, strength]
+      required: [sequence, time, symbol, engine, version, class, strength, reason]
       properties:
         sequence: {type: integer, format: int64, description: Number of the trade of this instrument that caused the signal}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that trade'}
@@ -7048,6 +7096,24 @@ components:
         class: {type: string, description: 'New class of the instrument, such as NEW_HIGH'}
         strength: {type: integer, format: int64, description: 'In 1/10,000. Each engine defines its meaning'}
         price: {$ref: '#/components/schemas/DecimalText', description: Price of that trade. Missing if the engine did not use it}
+        reason: {type: string, description: 'Why it was sent, as an English sentence for people'}
+        neutral: {type: boolean, description: "True for a return to the engine's normal class, else missing"}
+    SignalOutcomes:
+      type: object
+      required: [outcomes]
+      properties:
+        outcomes:
+          type: array
+          items:
+            type: object
+            required: [seconds, cases, rises, falls]
+            properties:
+              seconds: {type: integer, format: int64, description: Length of each case}
+              cases: {type: integer, format: int64, description: Number of earlier signals that count}
+              rises: {type: integer, format: int64, description: Cases in which the price rose}
+              falls: {type: integer, format: int64, description: Cases in which it fell}
+              median: {type: number, description: 'Median change of the price. 0.01 is 1 %. Missing without cases'}
+      examples: [{outcomes: [{seconds: 60, cases: 40, rises: 22, falls: 16, median: 0.0002}, {seconds: 1800, cases: 0, rises: 0, falls: 0}]}]
     AlertPrice:
       description: a decimal number as text with up to 24 digits on each side of the point
       type: string
@@ -7194,9 +7260,9 @@ components:
             The state of the instrument after the tick, then those of other instruments that the engine saw. Each has the columns
             of states.csv. The list is empty if the signal is too old.
           items: {type: object}
-      examples: [{verdict: different, published: {signal: {sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW,
+      examples: [{verdict: different, published: {signal: {reason: Lowest price of the day, sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW,
               strength: 5000, price: '101.00'}, inputs: [{name: last, value: '101.00'}], bytes: 00000000881300000000000004000000}, states: [],
-          recomputed: {signal: {sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: INSIDE, strength: 5000,
+          recomputed: {signal: {reason: No new high or low, neutral: true, sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: INSIDE, strength: 5000,
               price: '101.00'}, inputs: [{name: last, value: '101.00'}], bytes: 00000000881300000000000004000000}}]
     EngineResult:
       type: object
@@ -7422,7 +7488,7 @@ components:
         signals:
           type: array
           items: {$ref: '#/components/schemas/Signal'}
-      examples: [{signals: [{sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, price: '101.00'}]}]
+      examples: [{signals: [{sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, reason: Lowest price of 30 minutes, price: '101.00'}]}]
     AccountRisks:
       type: object
       required: [asset, accounts, sequence, since, time]

@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param instrument id of the instrument, null for all
  * @param engine id of the engine, null for all
  * @param from earlier signals are left out, in milliseconds since 1970
+ * @param neutral whether neutral signals are wanted too
  */
 record RecentQuery(
-        int limit, @Nullable Integer instrument, @Nullable String engine, long from) {
+        int limit, @Nullable Integer instrument, @Nullable String engine, long from, boolean neutral) {
     static final int MAX_LIMIT = 10_000;
     private static final int DEFAULT_LIMIT = 100;
 
@@ -41,12 +42,13 @@ record RecentQuery(
         if (!(query.getValue("from", 0) instanceof Number from)) {
             throw rejection(query, "from", "milliseconds since 1970");
         }
-        return new RecentQuery(number, (Integer) instrument, (String) engine, from.longValue());
+        return new RecentQuery(number, (Integer) instrument, (String) engine, from.longValue(), !Boolean.FALSE.equals(query.getValue("neutral")));
     }
 
     boolean matches(Signal signal) {
         return (instrument == null || signal.instrument() == instrument)
                 && signal.cause().time() >= from
+                && (neutral || !signal.neutral())
                 && (engine == null || signal.source().engine().equals(engine));
     }
 

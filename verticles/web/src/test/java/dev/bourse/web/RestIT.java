@@ -125,7 +125,8 @@ class RestIT {
             "ticks":[{"time":5000000,"price":"101.50","quantity":"20","aggressor":"buy"},
             {"time":4500000,"price":"102.00","quantity":"10"}],
             "signals":[{"sequence":4,"time":4000000,"symbol":"S00005","engine":"range","version":"1",
-            "class":"NEW_LOW","strength":5000,"price":"101.00"}]}\
+            "class":"NEW_LOW","strength":5000,"price":"101.00",
+            "reason":"The engine gives no reason. It saw last 101.00"}]}\
             """));
     }
 
@@ -162,6 +163,15 @@ class RestIT {
 
         assertThat(valid("explainSignal", get(path + 4)).getString("verdict")).isEqualTo("different");
         assertThat(get(path + 5).json().getString("code")).isEqualTo("unknown-signal");
+    }
+
+    @Test
+    void theOutcomesOfASignalUseOnlyTheCasesThatHadEndedBeforeIt() throws Exception {
+        String path = "/v1/analysis/signals/outcomes?symbol=S00005&engine=range&version=1&class=NEW_LOW&time=";
+
+        assertThat(valid("signalOutcomes", get(path + 400_000_000)).getJsonArray("outcomes"))
+                .map(outcome -> ((JsonObject) outcome).getInteger("cases"))
+                .containsExactly(1, 1, 0);
     }
 
     @Test

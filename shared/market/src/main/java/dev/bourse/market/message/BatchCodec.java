@@ -54,7 +54,7 @@ public final class BatchCodec {
             return switch (kind) {
                 case TICKS -> decodeTicks(in, header, size);
                 case STATES -> decodeStates(in, header, size, version);
-                case SIGNALS -> decodeSignals(in, header, size);
+                case SIGNALS -> decodeSignals(in, header, size, version);
                 default ->
                     throw new IllegalArgumentException("batch kind " + kind + " is not known, known are 1, 2, 3");
             };
@@ -168,7 +168,7 @@ public final class BatchCodec {
         List<byte[]> parts = new ArrayList<>(batch.size());
         int bytes = 0;
         for (Signal signal : batch.signals()) {
-            byte[] part = encodeSignal(signal);
+            byte[] part = encodeSignal(signal, version);
             parts.add(part);
             bytes += part.length;
         }
@@ -177,14 +177,15 @@ public final class BatchCodec {
         return out.array();
     }
 
-    private static byte[] encodeSignal(Signal signal) {
+    private static byte[] encodeSignal(Signal signal, int version) {
         byte[][] texts = {
             utf8(signal.symbol()),
             utf8(signal.source().engine()),
             utf8(signal.source().version()),
             utf8(signal.signalClass())
         };
-        int bytes = 4 + 3 * 8 + 2;
+        byte[] template = utf8(signal.reasonTemplate());
+        int bytes = 4 + 3 * 8 + 2 + (version < 3 ? 0 : 1 + 2 + template.length);
         for (byte[] text : texts) {
             bytes += 2 + text.length;
         }
@@ -204,10 +205,13 @@ public final class BatchCodec {
             putText(out, utf8(input.name()));
             out.putLong(input.value()).put((byte) input.decimals());
         }
+        if (version >= 3) {
+            putText(out.put((byte) (signal.neutral() ? 1 : 0)), template);
+        }
         return out.array();
     }
 
-    private static SignalBatch decodeSignals(ByteBuffer in, BatchHeader header, int size) {
+    private static SignalBatch decodeSignals(ByteBuffer in, BatchHeader header, int size, int formatVersion) {
         List<Signal> signals = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
             int instrument = in.getInt();
@@ -223,14 +227,17 @@ public final class BatchCodec {
             for (int j = 0; j < count; j++) {
                 inputs.add(new Signal.Input(getText(in), in.getLong(), in.get()));
             }
+            Signal.Source source = new Signal.Source(engine, version);
             signals.add(new Signal(
                     instrument,
                     symbol,
-                    new Signal.Source(engine, version),
+                    source,
                     signalClass,
                     strength,
                     new Signal.Cause(sequence, time),
-                    inputs));
+                    inputs,
+                    formatVersion < 3 ? Signal.isBuiltInNeutral(source, signalClass) : in.get() != 0,
+                    formatVersion < 3 ? "" : getText(in)));
         }
         return new SignalBatch(header, signals);
     }

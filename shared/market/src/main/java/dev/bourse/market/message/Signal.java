@@ -1,6 +1,7 @@
 package dev.bourse.market.message;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A change of an instrument's class, which an engine has detected. Instrument, engine and sequence identify a signal,
@@ -13,6 +14,9 @@ import java.util.List;
  * @param strength the strength in 1/10,000. Each engine defines its meaning
  * @param cause the tick that caused the signal
  * @param inputs the values that the engine has used, in its own order
+ * @param neutral whether the instrument has returned to the engine's normal class
+ * @param reasonTemplate the engine's own reason, with names of inputs in braces, or an empty text. {@link SignalReason}
+ *     makes the sentence
  */
 public record Signal(
         int instrument,
@@ -21,11 +25,43 @@ public record Signal(
         String signalClass,
         long strength,
         Cause cause,
-        List<Input> inputs) {
+        List<Input> inputs,
+        boolean neutral,
+        String reasonTemplate) {
+
+    /** The normal classes of the built-in engines. Version 2 does not store whether a signal is neutral. */
+    public static final Map<String, String> BUILT_IN_NEUTRAL = Map.of("range", "INSIDE", "reversion", "NORMAL");
 
     /** Keeps a copy of the inputs. */
     public Signal {
         inputs = List.copyOf(inputs);
+        reasonTemplate = reasonTemplate.substring(0, Math.min(reasonTemplate.length(), SignalReason.MAX_TEMPLATE));
+    }
+
+    /** A signal of a built-in engine, or one of version 2. */
+    public Signal(
+            int instrument,
+            String symbol,
+            Source source,
+            String signalClass,
+            long strength,
+            Cause cause,
+            List<Input> inputs) {
+        this(
+                instrument,
+                symbol,
+                source,
+                signalClass,
+                strength,
+                cause,
+                inputs,
+                isBuiltInNeutral(source, signalClass),
+                "");
+    }
+
+    /** Whether this is the normal class of a built-in engine. */
+    public static boolean isBuiltInNeutral(Source source, String signalClass) {
+        return signalClass.equals(BUILT_IN_NEUTRAL.get(source.engine()));
     }
 
     /**

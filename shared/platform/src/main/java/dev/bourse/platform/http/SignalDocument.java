@@ -3,6 +3,7 @@ package dev.bourse.platform.http;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalPrice;
+import dev.bourse.market.message.SignalReason;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,11 @@ public final class SignalDocument {
                 .put("engine", signal.source().engine())
                 .put("version", signal.source().version())
                 .put("class", signal.signalClass())
-                .put("strength", signal.strength());
+                .put("strength", signal.strength())
+                .put("reason", SignalReason.of(signal));
+        if (signal.neutral()) {
+            json.put("neutral", true);
+        }
         Signal.@Nullable Input price = SignalPrice.of(signal);
         return price == null ? json : json.put("price", Decimals.format(price.value(), price.decimals()));
     }

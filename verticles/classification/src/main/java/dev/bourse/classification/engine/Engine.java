@@ -35,6 +35,14 @@ public interface Engine {
      */
     int restingClass();
 
+    /**
+     * Why an instrument enters a class, such as {@code "The price has passed {limit}"}. Each name in braces stands for
+     * the value of one of the {@linkplain Rule#inputs inputs}. Up to 200 characters count. Empty if there is no reason.
+     */
+    default String reason(int signalClass) {
+        return "";
+    }
+
     /** @throws IllegalArgumentException if states with this layout lack values that the engine needs */
     void require(StateLayout layout);
 

@@ -8,6 +8,7 @@ import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalReason;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
@@ -23,17 +24,21 @@ public final class ModelEvaluator implements BatchEngine {
     /** A signal names this many inputs. */
     private static final int MOST_INPUTS = 16;
 
+    /** Begins the property with the reason of a class. */
+    private static final String REASON = "reason.";
+
     private final String id;
     private final Model model;
     private final Supplier<Universe> instruments;
     private final TradingCalendar calendar;
     private final List<ModelInput> inputs;
     private final List<String> market;
+    private final List<String> reasons;
 
     /**
      * @param id the engine's id
      * @param instruments returns the current instruments
-     * @throws IllegalArgumentException if the model has an unknown normal class
+     * @throws IllegalArgumentException if the model has an unknown normal class, or a reason that does not fit
      */
     public ModelEvaluator(String id, Model model, Supplier<Universe> instruments, TradingCalendar calendar) {
         this.id = id;
@@ -49,6 +54,36 @@ public final class ModelEvaluator implements BatchEngine {
         if (!restingClass().isEmpty() && !classes().contains(restingClass())) {
             throw new IllegalArgumentException(
                     "the property 'resting' is '" + restingClass() + "', allowed are " + String.join(", ", classes()));
+        }
+        model.properties().forEach((property, text) -> {
+            if (property.startsWith(REASON)) {
+                checkReason(property.substring(REASON.length()), text);
+            }
+        });
+        this.reasons = classes().stream()
+                .map(name -> model.properties().getOrDefault(REASON + name, ""))
+                .toList();
+    }
+
+    private void checkReason(String signalClass, String template) {
+        String reason = "the reason of '" + signalClass + "' ";
+        if (!classes().contains(signalClass)) {
+            throw new IllegalArgumentException(reason + "has no class, allowed are " + String.join(", ", classes()));
+        }
+        if (template.length() > SignalReason.MAX_TEMPLATE) {
+            throw new IllegalArgumentException(
+                    reason + "has " + template.length() + " characters, allowed are " + SignalReason.MAX_TEMPLATE);
+        }
+        List<String> named = IntStream.range(0, inputs.size())
+                .filter(input -> !inputs.get(input).isWindow())
+                .limit(MOST_INPUTS)
+                .mapToObj(model.inputs()::get)
+                .toList();
+        for (String input : SignalReason.inputsOf(template)) {
+            if (!named.contains(input)) {
+                throw new IllegalArgumentException(
+                        reason + "names {" + input + "}, allowed are " + String.join(", ", named));
+            }
         }
     }
 
@@ -123,7 +158,7 @@ public final class ModelEvaluator implements BatchEngine {
         for (int row = 0; row < rows; row++) {
             if (classes[row] != Model.NO_CLASS
                     && changes.isChange(states.instrument(request.market() + row), classes[row])) {
-                signals.add(read.signal(row, classes().get(classes[row]), strengths[row]));
+                signals.add(read.signal(row, classes[row], strengths[row]));
             }
         }
         return signals;
@@ -193,7 +228,8 @@ public final class ModelEvaluator implements BatchEngine {
             return bound.get(input).decimals(show(row), view, others, market, universe);
         }
 
-        Signal signal(int row, String signalClass, long strength) {
+        Signal signal(int row, int classIndex, long strength) {
+            String signalClass = classes().get(classIndex);
             Instrument instrument = show(row);
             return new Signal(
                     instrument.id(),
@@ -207,7 +243,9 @@ public final class ModelEvaluator implements BatchEngine {
                             .limit(MOST_INPUTS)
                             .mapToObj(input ->
                                     new Signal.Input(bound.get(input).name(), value(row, input), decimals(row, input)))
-                            .toList());
+                            .toList(),
+                    signalClass.equals(restingClass()),
+                    reasons.get(classIndex));
         }
 
         private Instrument show(int row) {

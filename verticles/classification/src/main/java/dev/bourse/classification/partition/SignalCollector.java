@@ -61,6 +61,8 @@ public final class SignalCollector implements ClassListener {
                 engine.classes().get(signalClass),
                 strength,
                 new Signal.Cause(state.value(StateField.SEQUENCE), state.value(StateField.TIME)),
-                inputs);
+                inputs,
+                signalClass == engine.restingClass(),
+                engine.reason(signalClass));
     }
 }

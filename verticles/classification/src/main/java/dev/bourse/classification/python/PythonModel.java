@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -145,7 +146,13 @@ public final class PythonModel implements Model {
 
     @Override
     public Map<String, String> properties() {
-        return Map.of("version", description.getString("version"), "resting", description.getString("resting"));
+        Map<String, String> properties = new HashMap<>();
+        properties.put("version", description.getString("version"));
+        properties.put("resting", description.getString("resting"));
+        description
+                .getJsonObject("reasons", JsonObject.of())
+                .forEach(reason -> properties.put("reason." + reason.getKey(), String.valueOf(reason.getValue())));
+        return properties;
     }
 
     @Override

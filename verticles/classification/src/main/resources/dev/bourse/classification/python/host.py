@@ -219,6 +219,7 @@ class Engine:
         self.classify = getattr(module, "classify", None)
         self.classes = texts(module, "CLASSES")
         self.resting = getattr(module, "RESTING", None) or ""
+        self.reasons = getattr(module, "REASONS", {})
         self.version = str(getattr(module, "VERSION", 1))
         optional = texts(module, "OPTIONAL_INPUTS")
         self.inputs = list(dict.fromkeys(["last", *texts(module, "INPUTS"), *optional]))
@@ -236,12 +237,16 @@ class Engine:
             raise ValueError(f"CLASSES is {self.classes}, allowed are two or more different names")
         if self.resting and self.resting not in self.classes:
             raise ValueError(f"RESTING is {self.resting!r}, allowed are {self.classes}")
+        if not isinstance(self.reasons, dict) or not all(
+                isinstance(each, str) for pair in self.reasons.items() for each in pair):
+            raise ValueError(f"REASONS is {self.reasons!r}, allowed is a dict from classes to texts")
         for name in [*self.classes, self.version]:
             if not NAME.fullmatch(name):
                 raise ValueError(f"{name!r} is no class or version, allowed is {NAME.pattern}")
 
     def description(self):
-        return {name: getattr(self, name) for name in ("inputs", "classes", "resting", "version")}
+        names = "inputs", "classes", "resting", "version", "reasons"
+        return {name: getattr(self, name) for name in names}
 
     def evaluate(self, rows, bars):
         """Now and then, evaluates a state again to find programs that are not repeatable."""

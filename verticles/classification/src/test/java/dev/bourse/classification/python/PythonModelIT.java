@@ -3,8 +3,11 @@ package dev.bourse.classification.python;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.classification.evaluation.ModelEvaluator;
 import dev.bourse.classification.model.Model;
 import dev.bourse.classification.model.TextRows;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.Universe;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.SharedSettings;
 import dev.bourse.platform.process.Program;
@@ -50,6 +53,21 @@ class PythonModelIT {
 
             assertThat(model.inputs()).containsExactly("last", "^INDEX.last", "size");
             assertThat(rows.classifiedBy(model)).containsExactly("UP 2", "-", "DOWN -3000");
+        }
+    }
+
+    @Test
+    void aProgramGivesItsReasonsAndOneThatNamesNoInputIsRefused() throws IOException {
+        try (Model model = open(OPTIONS, """
+            REASONS = {"UP": "Above {limit}"}
+            def classify(state):
+                return "UP"
+            """)) {
+            TradingCalendar calendar = TradingCalendar.of(TradingCalendar.CONTINUOUS);
+
+            assertThat(model.properties()).containsEntry("reason.UP", "Above {limit}");
+            assertThatThrownBy(() -> new ModelEvaluator("trend", model, () -> Universe.EMPTY, calendar))
+                    .hasMessage("the reason of 'UP' names {limit}, allowed are last");
         }
     }
 

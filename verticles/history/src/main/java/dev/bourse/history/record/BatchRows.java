@@ -143,20 +143,9 @@ public final class BatchRows {
                         .put(signal.source().version())
                         .put(signal.signalClass())
                         .put(signal.strength(), STRENGTH_DECIMALS)
-                        .put(inputs(signal))
+                        .put(RecordedSignal.inputsOf(signal))
                         .end();
             }
         }
-    }
-
-    private static String inputs(Signal signal) {
-        StringBuilder text = new StringBuilder();
-        for (Signal.Input input : signal.inputs()) {
-            text.append(text.isEmpty() ? "" : " ")
-                    .append(input.name())
-                    .append('=')
-                    .append(BigDecimal.valueOf(input.value(), input.decimals()).toPlainString());
-        }
-        return text.toString();
     }
 }

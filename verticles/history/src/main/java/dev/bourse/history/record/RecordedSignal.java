@@ -2,8 +2,12 @@ package dev.bourse.history.record;
 
 import dev.bourse.market.message.Signal;
 import java.math.BigDecimal;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 
 /** Reads the rows that {@link BatchRows} has written for signals. */
 public final class RecordedSignal {
@@ -15,6 +19,11 @@ public final class RecordedSignal {
     private static final int CLASS = 5;
     private static final int STRENGTH = 6;
     private static final int INPUTS = 7;
+
+    /** The columns of a table never change, so these words follow the inputs of a user's engine. */
+    private static final String NEUTRAL = "#neutral";
+
+    private static final String REASON = "#reason=";
 
     private final List<String> fields;
 
@@ -32,28 +41,63 @@ public final class RecordedSignal {
         return fields.get(SYMBOL);
     }
 
+    /** The text of the column {@code inputs}. */
+    static String inputsOf(Signal signal) {
+        StringJoiner text = new StringJoiner(" ");
+        for (Signal.Input input : signal.inputs()) {
+            text.add(input.name()
+                    + '='
+                    + BigDecimal.valueOf(input.value(), input.decimals()).toPlainString());
+        }
+        if (signal.neutral() && !Signal.isBuiltInNeutral(signal.source(), signal.signalClass())) {
+            text.add(NEUTRAL);
+        }
+        if (!signal.reasonTemplate().isEmpty()) {
+            text.add(REASON + URLEncoder.encode(signal.reasonTemplate(), StandardCharsets.UTF_8));
+        }
+        return text.toString();
+    }
+
+    /** The SQL condition for rows of neutral signals. */
+    public static String isNeutral() {
+        StringJoiner any = new StringJoiner(" OR ", "(", ")").add("contains(coalesce(inputs, ''), '" + NEUTRAL + "')");
+        Signal.BUILT_IN_NEUTRAL.forEach(
+                (engine, name) -> any.add("(engine = '" + engine + "' AND class = '" + name + "')"));
+        return any.toString();
+    }
+
     /** The signal. */
     public Signal signal(int instrument) {
+        Signal.Source source = new Signal.Source(fields.get(ENGINE), fields.get(VERSION));
+        List<Signal.Input> inputs = new ArrayList<>();
+        boolean neutral = Signal.isBuiltInNeutral(source, fields.get(CLASS));
+        String template = "";
+        for (String word : fields.get(INPUTS).split(" ", -1)) {
+            if (word.equals(NEUTRAL)) {
+                neutral = true;
+            } else if (word.startsWith(REASON)) {
+                template = URLDecoder.decode(word.substring(REASON.length()), StandardCharsets.UTF_8);
+            } else if (word.contains("=")) {
+                inputs.add(input(word));
+            }
+        }
         return new Signal(
                 instrument,
                 symbol(),
-                new Signal.Source(fields.get(ENGINE), fields.get(VERSION)),
+                source,
                 fields.get(CLASS),
                 new BigDecimal(fields.get(STRENGTH))
                         .movePointRight(BatchRows.STRENGTH_DECIMALS)
                         .longValueExact(),
                 new Signal.Cause(Long.parseLong(fields.get(SEQUENCE)), Long.parseLong(fields.get(TIME))),
-                inputs(fields.get(INPUTS)));
+                inputs,
+                neutral,
+                template);
     }
 
-    private static List<Signal.Input> inputs(String text) {
-        List<Signal.Input> inputs = new ArrayList<>();
-        for (String input : text.isEmpty() ? new String[0] : text.split(" ")) {
-            int equals = input.lastIndexOf('=');
-            BigDecimal value = new BigDecimal(input.substring(equals + 1));
-            inputs.add(new Signal.Input(
-                    input.substring(0, equals), value.unscaledValue().longValueExact(), value.scale()));
-        }
-        return inputs;
+    private static Signal.Input input(String word) {
+        int equals = word.lastIndexOf('=');
+        BigDecimal value = new BigDecimal(word.substring(equals + 1));
+        return new Signal.Input(word.substring(0, equals), value.unscaledValue().longValueExact(), value.scale());
     }
 }

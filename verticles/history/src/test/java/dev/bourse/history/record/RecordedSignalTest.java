@@ -20,6 +20,26 @@ class RecordedSignalTest {
                 -8_129,
                 new Signal.Cause(7, 1_797_963_338_963L),
                 List.of(new Signal.Input("last", 2_250, 2), new Signal.Input("ticks", -30, 0)));
+        assertThat(recorded(signal)).isEqualTo(signal);
+    }
+
+    @Test
+    void theReasonAndTheNeutralClassOfAUsersEngineAreKept() {
+        Signal signal = new Signal(
+                3,
+                "ACME",
+                new Signal.Source("trend", "1"),
+                "FLAT",
+                0,
+                new Signal.Cause(7, 1_797_963_338_963L),
+                List.of(new Signal.Input("last", 2_250, 2)),
+                true,
+                "a=b\t+ 5 % über {last}");
+
+        assertThat(recorded(signal)).isEqualTo(signal);
+    }
+
+    private static Signal recorded(Signal signal) {
         RowBuilder rows = new RowBuilder();
 
         new BatchRows(rows)
@@ -28,6 +48,6 @@ class RecordedSignalTest {
         List<String> fields =
                 new ArrayList<>(List.of(rows.lines().toString().strip().split("\t")));
         fields.set(0, fields.getFirst().substring(0, 13));
-        assertThat(RecordedSignal.of(fields).signal(3)).isEqualTo(signal);
+        return RecordedSignal.of(fields).signal(3);
     }
 }

@@ -33,7 +33,8 @@ final class ViewRequest {
                         .map(ViewRequest::chart)
                         .toList(),
                 flag(body, "signals"),
-                flag(body, "summary"));
+                flag(body, "summary"),
+                flag(body, "neutral"));
     }
 
     static long sequence(JsonObject body) {

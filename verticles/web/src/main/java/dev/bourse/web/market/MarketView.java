@@ -76,7 +76,7 @@ public final class MarketView {
         return rows[slot * RowColumn.STRIDE + RowColumn.INGESTED];
     }
 
-    /** The class of the instrument's newest signal, null if there is none. */
+    /** The class of the instrument's newest signal, null if there is none or it is neutral. */
     public @Nullable String signalClass(int slot) {
         return signalClasses[slot];
     }
@@ -131,7 +131,7 @@ public final class MarketView {
         return before;
     }
 
-    void signalClass(int slot, String signalClass) {
+    void signalClass(int slot, @Nullable String signalClass) {
         signalClasses[slot] = signalClass;
         versions[slot] = ++version;
     }

@@ -2,27 +2,18 @@ package dev.bourse.web.market;
 
 import dev.bourse.market.message.Signal;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /**
- * The newest {@link #CAPACITY} signals, numbered from 0 in the order of arrival. For each client, only the number of
- * its last signal is stored, so that slow clients need no memory. The numbers show how many signals a client missed.
- * Signals that arrive again, for example after a failover, are ignored. Used by one thread.
+ * The newest signals, and a second ring of those that are not neutral. Signals that arrive again, for example after a failover, are ignored. Used by one thread.
  */
-public final class SignalLog {
-    /** Number of signals in the log, a power of two. */
-    public static final int CAPACITY = 4096;
-
+public final class SignalLog extends SignalRing {
     /** Number of engines whose repeated signals are detected. Signals of further engines are always added. */
     private static final int ENGINES = 256;
 
-    private final Signal[] ring = new Signal[CAPACITY];
-    private final int[] instrumentIds = new int[CAPACITY];
     /**
      * Maximum number of signals that wait for their instruments. Further ones replace the oldest, because some
      * instruments never appear.
@@ -31,33 +22,8 @@ public final class SignalLog {
 
     private final Deque<Signal> waiting = new ArrayDeque<>();
     private final Map<String, Seen> seen = new HashMap<>();
-    private long next;
-    private long missedUntil;
+    private final SignalRing notNeutral = new SignalRing();
     private volatile long unknownDropped;
-
-    /** The number of the next signal. */
-    public long next() {
-        return next;
-    }
-
-    /** The number of the oldest signal in the log. */
-    public long oldest() {
-        return Math.max(missedUntil, next - CAPACITY);
-    }
-
-    /** The signal with a number from {@link #oldest()} to before {@link #next()}. */
-    public Signal get(long number) {
-        return ring[(int) (number % CAPACITY)];
-    }
-
-    /** The first signal of an instrument from one number to before another one, which is returned if there is none. */
-    public long find(int instrument, long from, long to) {
-        long number = from;
-        while (number < to && instrumentIds[(int) number & (CAPACITY - 1)] != instrument) {
-            number++;
-        }
-        return number;
-    }
 
     /**
      * Signals that were dropped, because more than {@value #MAX_WAITING} were waiting for unknown instruments. Safe for
@@ -67,25 +33,16 @@ public final class SignalLog {
         return unknownDropped;
     }
 
-    /** The signals that meet a condition, newest event time first, at most {@code limit}. */
-    public List<Signal> newest(int limit, Predicate<Signal> condition) {
-        List<Signal> found = new ArrayList<>();
-        for (long number = next - 1; number >= oldest(); number--) {
-            Signal signal = get(number);
-            if (condition.test(signal)) {
-                found.add(signal);
-            }
-        }
-        found.sort((a, b) -> Long.compare(b.cause().time(), a.cause().time()));
-        return found.size() <= limit ? found : List.copyOf(found.subList(0, limit));
+    /** The signals with or without the neutral ones. Each ring has its own numbers. */
+    public SignalRing ring(boolean neutral) {
+        return neutral ? this : notNeutral;
     }
 
-    /** Counts signals that were dropped before they arrived here. They get numbers, so that clients detect the loss. */
+    /** The classes of dropped signals are not known, so they count in both rings. */
+    @Override
     void missed(long count) {
-        if (count > 0) {
-            next += count;
-            missedUntil = next;
-        }
+        super.missed(count);
+        notNeutral.missed(count);
     }
 
     /** Adds a signal. If its instrument is still unknown, the signal waits for it. */
@@ -102,9 +59,11 @@ public final class SignalLog {
         if (!isNew(signal, slot, market.instruments().size())) {
             return;
         }
-        instrumentIds[(int) (next % CAPACITY)] = signal.instrument();
-        ring[(int) (next++ % CAPACITY)] = signal;
-        market.signalClass(slot, signal.signalClass());
+        add(signal);
+        if (!signal.neutral()) {
+            notNeutral.add(signal);
+        }
+        market.signalClass(slot, signal.neutral() ? null : signal.signalClass());
     }
 
     /** One thread writes this field, any thread may read it. */

@@ -86,9 +86,9 @@ public final class OwnerQueries {
                 .map(answer -> BarJson.decode(answer.getJsonArray("bars")));
     }
 
-    /** The newest signals of an instrument, newest last. */
-    public Future<SignalBatch> signals(int instrument, Optional<String> engine, int limit) {
-        JsonObject query = query("recent", instrument).put("limit", limit);
+    /** The newest signals of an instrument with or without the neutral ones, newest last. */
+    public Future<SignalBatch> signals(int instrument, Optional<String> engine, boolean neutral, int limit) {
+        JsonObject query = query("recent", instrument).put("limit", limit).put("neutral", neutral);
         engine.ifPresent(id -> query.put("engine", id));
         return send(Stage.SIGNALS, instrument, query);
     }

@@ -125,6 +125,7 @@ public final class AnalysisApi {
         return Contract.readAll(vertx).map(all -> {
             Contract contract = Contract.of(all, GROUP);
             SignalExplanations explanations = new SignalExplanations(owners, history);
+            SignalOutcomes outcomes = new SignalOutcomes(vertx, owners, history);
             Operations operations = new Operations(contract)
                     .put("analysisInstruments", answering(this::instruments))
                     .put("companies", answering(request -> companies()))
@@ -137,6 +138,9 @@ public final class AnalysisApi {
                     .put(
                             "explainSignal",
                             answering(request -> explanations.explain(instrument(request.required("symbol")), request)))
+                    .put(
+                            "signalOutcomes",
+                            answering(request -> outcomes.before(instrument(request.required("symbol")), request)))
                     .put("signals", answering(this::signals));
             chat.addTo(operations);
             Router router = Router.router(vertx);
@@ -177,7 +181,7 @@ public final class AnalysisApi {
         };
         return (operation, context) -> (switch (operation) {
                     case "explainSignal" -> explanations;
-                    case "analysisCandles", "signals" -> past;
+                    case "analysisCandles", "signals", "signalOutcomes" -> past;
                     case "checkConditions" -> checks;
                     case "analysisState", "venueBooks" -> queries;
                     case "analysisInstruments", "listNews" -> searches;
@@ -229,7 +233,7 @@ public final class AnalysisApi {
     private Future<JsonObject> state(ApiRequest request) {
         Instrument instrument = instrument(request.required("symbol"));
         Future<JsonObject> state = owners.state(instrument.id());
-        Future<List<Signal>> newest = owners.signals(instrument.id(), Optional.empty(), SIGNALS_OF_STATE)
+        Future<List<Signal>> newest = owners.signals(instrument.id(), Optional.empty(), true, SIGNALS_OF_STATE)
                 .map(batch -> newestOfEachEngine(batch.signals()));
         return state.compose(
                 answer -> newest.map(newestSignals -> StateDocument.of(instrument, answer, newestSignals, index())));
@@ -303,13 +307,13 @@ public final class AnalysisApi {
         Optional<String> symbol = request.text("symbol");
         Optional<String> engine = request.text("engine");
         int limit = request.number("limit", 100);
+        boolean neutral = request.text("neutral").map(Boolean::parseBoolean).orElse(true);
+        SignalRequest wanted = new SignalRequest(symbol, engine, limit).withNeutral(neutral);
         Future<List<Signal>> found = symbol.isPresent()
-                ? owners.signals(instrument(symbol.get()).id(), engine, limit)
+                ? owners.signals(instrument(symbol.get()).id(), engine, neutral, limit)
                         .map(batch -> batch.signals().reversed())
-                : Future.succeededFuture(signals.newest(
-                        limit,
-                        signal -> engine.isEmpty() || signal.source().engine().equals(engine.get())));
-        return found.compose(newest -> history.signals(new SignalRequest(symbol, engine, limit), newest))
+                : Future.succeededFuture(signals.ring(neutral).newest(limit, wanted::matches));
+        return found.compose(newest -> history.signals(wanted, newest))
                 .map(list -> new JsonObject().put("signals", AnalysisDocuments.signals(list)));
     }
 

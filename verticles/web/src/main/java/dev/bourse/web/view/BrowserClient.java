@@ -2,7 +2,7 @@ package dev.bourse.web.view;
 
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.web.chart.Chart;
-import dev.bourse.web.market.SignalLog;
+import dev.bourse.web.market.SignalRing;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,8 +42,8 @@ public final class BrowserClient {
         this.connectedMillis = nowMillis;
     }
 
-    /** Like {@link SignalLog#find}, for all instruments with a chart. */
-    long findCharted(SignalLog signals, long from, long to) {
+    /** Like {@link SignalRing#find}, for all instruments with a chart. */
+    long findCharted(SignalRing signals, long from, long to) {
         long first = to;
         for (ShownChart shown : charts) {
             if (shown.chart != null) {

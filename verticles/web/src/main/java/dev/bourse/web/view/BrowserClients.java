@@ -9,6 +9,7 @@ import dev.bourse.web.chart.Charts;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.RowQuery;
 import dev.bourse.web.market.SignalLog;
+import dev.bourse.web.market.SignalRing;
 import dev.bourse.web.market.SortedRowsCache;
 import dev.bourse.web.view.BrowserClient.ShownChart;
 import dev.bourse.web.view.FrameSink.Reason;
@@ -133,8 +134,9 @@ public final class BrowserClients {
         client.debtMillis += COST_MILLIS * (sortedRowsCache.size() + charts.size() - shared);
         release(client);
         PageView before = client.view;
-        if (before == null || !before.signals()) {
-            client.signalNumber = Math.max(signals.oldest(), signals.next() - FIRST_SIGNALS);
+        if (before == null || !before.signals() || before.neutral() != view.neutral()) {
+            SignalRing ring = signals.ring(view.neutral());
+            client.signalNumber = Math.max(ring.oldest(), ring.next() - FIRST_SIGNALS);
             client.signalAllowance = FIRST_SIGNALS;
         }
         if (before == null || !before.summary()) {

@@ -2,6 +2,7 @@ package dev.bourse.web.view;
 
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.SignalLog;
+import dev.bourse.web.market.SignalRing;
 import dev.bourse.web.view.BrowserClient.ShownChart;
 
 /**
@@ -16,7 +17,7 @@ final class FrameWriter {
     private static final int FULL_BYTES = 64 * 1024;
 
     private final MarketView market;
-    private final SignalLog signals;
+    private final SignalLog log;
     private final SharedParts parts;
     private final JsonWriter out = new JsonWriter();
     private final SlotSet rows = new SlotSet();
@@ -25,10 +26,10 @@ final class FrameWriter {
     private long ingestedNanos;
     private long timeOfDayMillis;
 
-    FrameWriter(MarketView market, SignalLog signals) {
+    FrameWriter(MarketView market, SignalLog log) {
         this.market = market;
-        this.signals = signals;
-        this.parts = new SharedParts(market, signals);
+        this.log = log;
+        this.parts = new SharedParts(market, log);
     }
 
     /** Prepares for frames after the market has changed. */
@@ -50,7 +51,7 @@ final class FrameWriter {
                 return true;
             }
         }
-        return (view.signals() && client.signalNumber < signals.next())
+        return (view.signals() && client.signalNumber < log.ring(view.neutral()).next())
                 || (view.summary() && client.summaryVersion != parts.summaryVersion());
     }
 
@@ -65,7 +66,7 @@ final class FrameWriter {
         windows(client);
         charts(client);
         if (view.signals()) {
-            signals(client);
+            signals(client, view.neutral());
         }
         if (view.summary() && client.summaryVersion != parts.summaryVersion()) {
             client.summaryVersion = parts.summaryVersion();
@@ -148,7 +149,8 @@ final class FrameWriter {
     }
 
     /** Writes the signals of instruments with a chart, which become markers, and the newest signals of others. */
-    private void signals(BrowserClient client) {
+    private void signals(BrowserClient client, boolean neutral) {
+        SignalRing signals = log.ring(neutral);
         long next = signals.next();
         if (client.signalNumber == next) {
             return;
@@ -159,11 +161,11 @@ final class FrameWriter {
         out.field("signals").begin('[');
         long charted = client.findCharted(signals, oldest, newest);
         for (; charted < newest && count < MAX_SIGNALS; count++) {
-            out.encoded(parts.signal(charted));
+            out.encoded(parts.signal(neutral, charted));
             charted = client.findCharted(signals, charted + 1, newest);
         }
         for (long number = newest; number < next; number++) {
-            out.encoded(parts.signal(number));
+            out.encoded(parts.signal(neutral, number));
         }
         out.end(']');
         long skipped = newest - client.signalNumber - count;

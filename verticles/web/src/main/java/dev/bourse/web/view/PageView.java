@@ -11,8 +11,10 @@ import java.util.stream.IntStream;
  *
  * @param signals whether the page displays signals
  * @param summary whether the page displays the summary of the market
+ * @param neutral whether it displays neutral signals too
  */
-public record PageView(List<Window> windows, List<ChartView> charts, boolean signals, boolean summary) {
+public record PageView(
+        List<Window> windows, List<ChartView> charts, boolean signals, boolean summary, boolean neutral) {
     /** Maximum number of windows. */
     public static final int MAX_WINDOWS = 32;
 
@@ -38,6 +40,11 @@ public record PageView(List<Window> windows, List<ChartView> charts, boolean sig
             throw new IllegalArgumentException(
                     "windows: " + rows + " rows are not allowed, allowed are " + MAX_ROWS_OF_ALL + " in all windows");
         }
+    }
+
+    /** A view without neutral signals. */
+    public PageView(List<Window> windows, List<ChartView> charts, boolean signals, boolean summary) {
+        this(windows, charts, signals, summary, false);
     }
 
     /** Rows that a panel displays. */

@@ -5,6 +5,7 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalPrice;
+import dev.bourse.market.message.SignalReason;
 import dev.bourse.market.message.StateField;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.market.MarketSummary;
@@ -26,8 +27,8 @@ final class SharedParts {
     private final MarketView market;
     private final SignalLog log;
     private final JsonWriter out = new JsonWriter();
-    private final byte[][] signals = new byte[SignalLog.CAPACITY][];
-    private final long[] signalNumbers = new long[SignalLog.CAPACITY];
+    private final byte[][] signals = new byte[2 * SignalLog.CAPACITY][];
+    private final long[] signalNumbers = new long[2 * SignalLog.CAPACITY];
     private final Map<Chart, ChartChange> chartChanges = new WeakHashMap<>();
     private long instrumentsVersion = -1;
     private byte[][] instruments = {};
@@ -86,11 +87,12 @@ final class SharedParts {
         return rows[slot];
     }
 
-    byte[] signal(long number) {
-        int index = (int) (number % SignalLog.CAPACITY);
+    /** A signal of one of the log's two rings. */
+    byte[] signal(boolean neutral, long number) {
+        int index = (int) (number % SignalLog.CAPACITY) + (neutral ? SignalLog.CAPACITY : 0);
         if (signals[index] == null || signalNumbers[index] != number) {
             signalNumbers[index] = number;
-            signals[index] = encode(log.get(number));
+            signals[index] = encode(log.ring(neutral).get(number));
         }
         return signals[index];
     }
@@ -153,6 +155,10 @@ final class SharedParts {
         out.field("version").string(signal.source().version());
         out.field("class").string(signal.signalClass());
         out.field("strength").number(signal.strength());
+        out.field("reason").string(SignalReason.of(signal));
+        if (signal.neutral()) {
+            out.field("neutral").bool(true);
+        }
         if (price != null) {
             out.field("price").number(price.value());
             out.field("priceDecimals").number(price.decimals());

@@ -97,7 +97,7 @@ class ConflatingBufferTest {
         early.setInstruments(InstrumentTable.of(StateBatches.universe(3)), later, shown);
 
         assertThat(List.of(shown.get(0), shown.get(1))).containsExactly(first, second);
-        assertThat(later.signalClass(2)).isEqualTo("INSIDE");
+        assertThat(later.signalClass(2)).as("the newest signal is neutral").isNull();
         early.setInstruments(InstrumentTable.of(StateBatches.universe(4)), later, shown);
         assertThat(shown.next()).isEqualTo(2);
     }

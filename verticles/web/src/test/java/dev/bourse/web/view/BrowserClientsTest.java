@@ -301,8 +301,27 @@ class BrowserClientsTest extends ClientsFixture {
             {"type":"frame","sequence":2,"time":200,"skipped":0,"live":true,\
             "rows":[[0,50,10100,10000,10100,10000,10,10100,1,"NEW_HIGH"]],\
             "signals":[{"sequence":1,"time":1000,"symbol":"S00000","engine":"range","version":"1",\
-            "class":"NEW_HIGH","strength":5000,"price":10100,"priceDecimals":2}]}\
+            "class":"NEW_HIGH","strength":5000,"reason":"The engine gives no reason. It saw last 101.00",\
+            "price":10100,"priceDecimals":2}]}\
             """);
+    }
+
+    @Test
+    void neutralSignalsTakeNoPlaceUnlessTheViewAsksForThem() {
+        BrowserClient client = connect(charts(true));
+        List<Signal> many = new ArrayList<>(List.of(StateBatches.signal(7, 1, "NEW_HIGH")));
+        IntStream.range(2, 200).forEach(sequence -> many.add(StateBatches.signal(7, sequence, "INSIDE")));
+        updates.signals(many);
+        tickAt(100);
+        assertThat(sink(client).take())
+                .singleElement()
+                .asString()
+                .contains("NEW_HIGH")
+                .doesNotContain("INSIDE", "signalsSkipped");
+
+        clients.view(client, new PageView(List.of(), List.of(), true, false, true), now);
+        tickAt(200);
+        assertThat(sink(client).take()).singleElement().asString().contains("\"sequence\":199,", "\"neutral\":true");
     }
 
     @Test
@@ -312,7 +331,7 @@ class BrowserClientsTest extends ClientsFixture {
         sink(client).take();
         List<Signal> many = new ArrayList<>();
         for (int sequence = 1; sequence <= 5_000; sequence++) {
-            many.add(StateBatches.signal(7, sequence, "INSIDE"));
+            many.add(StateBatches.signal(7, sequence, "NEW_LOW"));
         }
         updates.signals(many);
         tickAt(200);
@@ -326,14 +345,14 @@ class BrowserClientsTest extends ClientsFixture {
     void afterABurstAFrameHasAllSignalsOfTheChartAndThreeOthers() {
         BrowserClient client = connect(charts(true, CHART));
         updates.signals(IntStream.range(10, 60)
-                .mapToObj(id -> StateBatches.signal(id, 1, "INSIDE"))
+                .mapToObj(id -> StateBatches.signal(id, 1, "NEW_LOW"))
                 .toList());
         tickAt(100);
         sink(client).take();
         List<Signal> many = new ArrayList<>();
         many.add(StateBatches.signal(1, 1, "NEW_HIGH"));
         for (int sequence = 2; sequence <= 100; sequence++) {
-            many.add(StateBatches.signal(7, sequence, "INSIDE"));
+            many.add(StateBatches.signal(7, sequence, "NEW_LOW"));
         }
         updates.signals(many);
 

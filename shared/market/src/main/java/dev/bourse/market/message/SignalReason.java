@@ -1,0 +1,152 @@
+package dev.bourse.market.message;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Says in a sentence why a signal was sent. The sentence is made from the signal's inputs when somebody reads it, so
+ * that the analysis writes no text, and a recorded signal has the same reason as a new one.
+ */
+public final class SignalReason {
+    /** The most characters of an engine's template. */
+    public static final int MAX_TEMPLATE = 200;
+
+    /** The input with {@link StateField#BREAKOUT_MINUTES}. */
+    public static final String BREAKOUT = "breakout_minutes";
+
+    /** The input with {@link StateField#RELATIVE_VOLUME}. */
+    public static final String VOLUME = "relative_volume";
+
+    /** The input that a signal has if its price is the highest of the day. */
+    public static final String DAY_HIGH = "session_high";
+
+    /** The input that a signal has if its price is the lowest of the day. */
+    public static final String DAY_LOW = "session_low";
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}]+)}");
+    private static final int NAMED_INPUTS = 3;
+    private static final int HOURS_FROM = 120;
+    /** The strength of 100 deviations, at which the engine stops counting. */
+    private static final long FARTHEST = 1_000_000;
+
+    private final Signal signal;
+
+    private SignalReason(Signal signal) {
+        this.signal = signal;
+    }
+
+    /** The reason, without a full stop. Its numbers have a decimal point and no separators. */
+    public static String of(Signal signal) {
+        SignalReason reason = new SignalReason(signal);
+        return signal.reasonTemplate().isEmpty() ? reason.ofBuiltIn().orElseGet(reason::unknown) : reason.filled();
+    }
+
+    /** The names of the inputs that a template has in braces. */
+    public static List<String> inputsOf(String template) {
+        return PLACEHOLDER
+                .matcher(template)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    private String filled() {
+        return PLACEHOLDER
+                .matcher(signal.reasonTemplate())
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        input(found.group(1)).map(SignalReason::brief).orElse("unknown")));
+    }
+
+    private String unknown() {
+        String seen = signal.inputs().stream()
+                .flatMap(each -> input(each.name()).map(value -> each.name() + " " + brief(value)).stream())
+                .limit(NAMED_INPUTS)
+                .collect(Collectors.joining(", "));
+        return "The engine gives no reason" + (seen.isEmpty() ? "" : ". It saw " + seen);
+    }
+
+    private Optional<String> ofBuiltIn() {
+        Optional<String> sentence = switch (signal.source().engine() + " " + signal.signalClass()) {
+            case "range NEW_HIGH" -> price("maximum").map(high -> breakout(1, "Above the recent high of " + high));
+            case "range NEW_LOW" -> price("minimum").map(low -> breakout(-1, "Below the recent low of " + low));
+            case "range INSIDE" ->
+                price("minimum")
+                        .flatMap(low -> price("maximum")
+                                .map(high -> "No new high or low. The recent range is " + low + " to " + high));
+            case "crossover ABOVE" -> price("long").map(average -> crossing(1, average));
+            case "crossover BELOW" -> price("long").map(average -> crossing(-1, average));
+            case "reversion HIGH" -> price("mean").map(mean -> distance("above", mean));
+            case "reversion LOW" -> price("mean").map(mean -> distance("below", mean));
+            case "reversion NORMAL" -> price("mean").map(mean -> "Back near the recent average of " + mean);
+            default -> Optional.empty();
+        };
+        return sentence.map(text -> signal.neutral() ? text : text + volume());
+    }
+
+    private String breakout(int direction, String otherwise) {
+        return span(direction)
+                .map(span -> (direction > 0 ? "Highest" : "Lowest") + " price of " + span)
+                .orElse(otherwise);
+    }
+
+    private String crossing(int direction, String average) {
+        return "The short average is now " + (direction > 0 ? "above" : "below") + " the long one"
+                + span(direction)
+                        .map(span -> ", at the " + (direction > 0 ? "highest" : "lowest") + " price of " + span)
+                        .orElse(" of " + average);
+    }
+
+    /** The time in which no price was higher, or for the direction -1 lower. It is rounded down. */
+    private Optional<String> span(int direction) {
+        if (input(direction > 0 ? DAY_HIGH : DAY_LOW).isPresent()) {
+            return Optional.of("the day");
+        }
+        return input(BREAKOUT)
+                .map(minutes -> direction * minutes.longValue())
+                .filter(minutes -> minutes > 1)
+                .map(minutes -> minutes < HOURS_FROM ? minutes + " minutes" : minutes / 60 + " hours");
+    }
+
+    private String distance(String side, String mean) {
+        if (input("deviation").filter(deviation -> deviation.signum() == 0).isPresent()) {
+            return "The price had stood still at " + mean + ", and is now " + side + " it";
+        }
+        return (signal.strength() >= FARTHEST ? "At least " : "") + tenths(BigDecimal.valueOf(signal.strength(), 4))
+                + " standard deviations " + side + " the recent average of " + mean;
+    }
+
+    private String volume() {
+        return input(VOLUME)
+                .map(percent -> ", on " + tenths(percent.movePointLeft(2)) + " times the usual volume")
+                .orElse("");
+    }
+
+    private Optional<BigDecimal> input(String name) {
+        return signal.inputs().stream()
+                .filter(input -> input.name().equals(name) && input.value() != StateField.ABSENT)
+                .findFirst()
+                .map(input -> BigDecimal.valueOf(input.value(), input.decimals()));
+    }
+
+    /** An input, rounded to the decimals of the signal's price. */
+    private Optional<String> price(String name) {
+        return input(name)
+                .flatMap(value -> input("last").map(last -> value.setScale(last.scale(), RoundingMode.HALF_EVEN)))
+                .map(SignalReason::brief);
+    }
+
+    private static String tenths(BigDecimal value) {
+        return value.setScale(1, RoundingMode.DOWN).stripTrailingZeros().toPlainString();
+    }
+
+    /** Leaves out zeros at the end, down to two decimals. */
+    private static String brief(BigDecimal value) {
+        int decimals = Math.max(value.stripTrailingZeros().scale(), Math.clamp(value.scale(), 0, 2));
+        return value.setScale(decimals, RoundingMode.UNNECESSARY).toPlainString();
+    }
+}

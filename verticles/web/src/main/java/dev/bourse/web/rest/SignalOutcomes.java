@@ -1,0 +1,73 @@
+package dev.bourse.web.rest;
+
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Signal;
+import dev.bourse.platform.bus.SignalRequest;
+import dev.bourse.platform.http.ApiRequest;
+import dev.bourse.web.market.SignalOutcome;
+import dev.bourse.web.observe.HistoryQueries;
+import dev.bourse.web.observe.OwnerQueries;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Answers what the price did after an instrument's earlier signals of one kind. Signals and candles come from the
+ * analysis and the history, so nothing is stored for it, and a restart loses nothing. Used on the clients' context.
+ */
+record SignalOutcomes(Vertx vertx, OwnerQueries owners, HistoryQueries history) {
+    private static final List<Integer> MINUTES = List.of(1, 5, 30);
+    private static final int MAX_SIGNALS = 1_000;
+    private static final int MAX_CANDLES = 1_500;
+
+    Future<JsonObject> before(Instrument instrument, ApiRequest call) {
+        long time = Long.parseLong(call.required("time")) / 1_000;
+        // All signals of a minute have the same cases, so the history can use its answers again.
+        long until = time - time % SignalOutcome.MINUTE;
+        Optional<String> engine = Optional.of(call.required("engine"));
+        SignalRequest request = new SignalRequest(Optional.of(instrument.symbol()), engine, MAX_SIGNALS)
+                .like(new SignalRequest.Earlier(call.required("version"), call.required("class"), until));
+        return owners.signals(instrument.id(), engine, true, MAX_SIGNALS)
+                .compose(recent -> history.signals(request, List.of())
+                        .map(recorded -> Stream.concat(recent.signals().stream(), recorded.stream())
+                                .filter(request::matches)
+                                .toList()))
+                .compose(signals -> candles(instrument, signals, until)
+                        .compose(candles -> vertx.executeBlocking(() -> document(signals, candles, until), false)));
+    }
+
+    private Future<List<Bar>> candles(Instrument instrument, List<Signal> signals, long until) {
+        long oldest = signals.stream()
+                .mapToLong(signal -> signal.cause().time())
+                .min()
+                .orElse(until);
+        int count = (int) Math.min(MAX_CANDLES, Math.ceilDiv(until - oldest, SignalOutcome.MINUTE));
+        return count == 0
+                ? Future.succeededFuture(List.of())
+                : new CandleLookup(vertx, owners, history, Optional.empty())
+                        .before(instrument, BarSize.MINUTE, count, AnalysisDocuments.micros(until))
+                        .map(CandleLookup.Found::real);
+    }
+
+    private static JsonObject document(List<Signal> signals, List<Bar> candles, long until) {
+        List<Long> times = signals.stream().map(signal -> signal.cause().time()).toList();
+        JsonArray outcomes = new JsonArray();
+        for (int minutes : MINUTES) {
+            SignalOutcome outcome = SignalOutcome.of(minutes, times, candles, until);
+            JsonObject json = new JsonObject()
+                    .put("seconds", minutes * 60)
+                    .put("cases", outcome.changes().size())
+                    .put("rises", outcome.count(1))
+                    .put("falls", outcome.count(-1));
+            outcome.median().ifPresent(median -> json.put("median", median.doubleValue()));
+            outcomes.add(json);
+        }
+        return JsonObject.of("outcomes", outcomes);
+    }
+}
