@@ -24,6 +24,8 @@ export interface Configuration {
   readonly featured?: string;
   /** A text that all users must see, such as the time of a restored exchange. */
   readonly notice?: string;
+  /** Present while the server sets up its market. The other fields are not final then. */
+  readonly starting?: { readonly text: string; readonly number: number; readonly steps: number };
   /** Present in a sandbox. Each reset or restore begins another run. The market's time is in milliseconds. */
   readonly sandbox?: { readonly run: string; readonly time: number };
 }

@@ -27,15 +27,21 @@ export const configuration: Readable<Configuration> = offered;
 /** Names and sectors by symbol. An instrument may have none. */
 export const companies: Readable<ReadonlyMap<string, Company>> = named;
 
-/** Resolves when the configuration is known. */
+/** Resolves when the configuration is known and the market is set up. */
 export async function loadServices(): Promise<void> {
-  void retried(() => server.call('GET', 'v1/analysis/companies')).then((answer) =>
+  const loadCompanies = (): Promise<Schema<'Companies'>> => retried(() => server.call('GET', 'v1/analysis/companies'));
+  let loaded = loadCompanies();
+  offered.set(await retried(fetchConfiguration));
+  if (offered.value.starting !== undefined) {
+    offered.set(await (await import('./starting.ts')).showStart(offered.value, feed));
+    loaded = loadCompanies();
+  }
+  void loaded.then((answer) =>
     applied.watch((actions) => {
       const renamed = answer.companies.map((each) => ({ ...each, symbol: presentSymbol(actions, each.symbol) }));
       named.set(new Map(renamed.map((company) => [company.symbol, company])));
     }),
   );
-  offered.set(await retried(fetchConfiguration));
   if (offered.value.trading) {
     followActions();
   }

@@ -28,10 +28,14 @@ const CAUSES: Record<Cause, string> = {
 export function mountStatus(root: HTMLElement): void {
   let status: FeedStatus;
   feed.status((next) => render(line((status = next)), root));
+  configuration.watch(() => render(line(status), root));
   setInterval(() => render(line(status), root), 1_000);
 }
 
 function line({ phase, cause, refusal }: FeedStatus): unknown {
+  if (configuration.value.starting !== undefined && phase !== 'lost') {
+    return html`<span class="status-phase quiet" role="status" data-testid="connection">Starting</span>`;
+  }
   const [label, tone] = PHASES[phase];
   return html`<button type="button" class="button ghost" title="Details of the connection" @click=${showDetails}>
       <span class="status-phase ${tone}" role="status" data-testid="connection">${label}</span>

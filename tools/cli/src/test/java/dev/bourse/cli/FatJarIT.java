@@ -80,7 +80,10 @@ class FatJarIT {
                                 "--log.file=" + log)));
         try (BufferedReader out =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            assertThat(out.readLine()).startsWith("Bourse is up after ");
+            assertThat(out.lines()
+                            .filter(line -> !line.matches("\\[\\d/\\d] .*|Still waiting .*"))
+                            .findFirst())
+                    .hasValueSatisfying(line -> assertThat(line).startsWith("Bourse is up after "));
             assertThat(out.readLine()).startsWith("Bourse is at http://127.0.0.1:");
             assertThat(out.readLine()).isEqualTo("Settings, ports and logs are in " + log);
 

@@ -68,6 +68,13 @@ class LiveMarketIT {
     }
 
     @Test
+    void theStartShowsItsStepsAndAnnouncesACrowdThatTrades() {
+        assertThat(Objects.requireNonNull(market).printed())
+                .anyMatch(line -> line.matches("\\[\\d/6] .+"))
+                .anyMatch(line -> line.startsWith("A simulated crowd trades"));
+    }
+
+    @Test
     void theStartPrintsAtMostTenLines() {
         Stream<String> beforeTheLastLine = Objects.requireNonNull(market).printed().stream()
                 .dropWhile(line -> !line.startsWith("Bourse is up"))

@@ -42,7 +42,12 @@ record RecentQuery(
         if (!(query.getValue("from", 0) instanceof Number from)) {
             throw rejection(query, "from", "milliseconds since 1970");
         }
-        return new RecentQuery(number, (Integer) instrument, (String) engine, from.longValue(), !Boolean.FALSE.equals(query.getValue("neutral")));
+        return new RecentQuery(
+                number,
+                (Integer) instrument,
+                (String) engine,
+                from.longValue(),
+                !Boolean.FALSE.equals(query.getValue("neutral")));
     }
 
     boolean matches(Signal signal) {

@@ -49,6 +49,7 @@ import io.vertx.ext.web.handler.sockjs.SockJSHandler;
 import io.vertx.ext.web.handler.sockjs.SockJSHandlerOptions;
 import io.vertx.ext.web.handler.sockjs.Transport;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -231,6 +232,10 @@ public final class WebServer extends VerticleBase {
 
     /** Sends the configuration that the page reads at its start. */
     private void sendConfiguration(RoutingContext context) {
+        // This is read first, so that an answer without it has all that the start has set.
+        Optional<JsonObject> starting = upstreams
+                .starting()
+                .map(step -> JsonObject.of("text", step.text(), "number", step.number(), "steps", step.steps()));
         boolean play = options.simulated() && upstreams.has(Upstream.GATEWAY);
         JsonObject configuration = new JsonObject()
                 .put("trading", upstreams.has(Upstream.GATEWAY))
@@ -248,6 +253,7 @@ public final class WebServer extends VerticleBase {
                 .ifPresent(run -> configuration.put(
                         "sandbox",
                         JsonObject.of("run", run.id(), "time", run.clock().millis())));
+        starting.ifPresent(step -> configuration.put("starting", step));
         upstreams.notice().ifPresent(notice -> configuration.put("notice", notice));
         context.response()
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")

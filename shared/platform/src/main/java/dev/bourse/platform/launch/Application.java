@@ -9,6 +9,7 @@ import dev.bourse.platform.config.store.ConfigurationOptions;
 import dev.bourse.platform.config.store.ProcessConfiguration;
 import dev.bourse.platform.telemetry.LogLevels;
 import dev.bourse.platform.telemetry.Logging;
+import dev.bourse.platform.time.Clock;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -19,9 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +54,8 @@ public final class Application {
     private static final long END_SECONDS = 4;
     /** Time to wait for the supervisor's message that all processes stop. */
     private static final long SUPERVISOR_MILLIS = 300;
+
+    private static final long PROGRESS_MILLIS = 100;
 
     private final Group[] groups;
     private final PrintStream out;
@@ -189,7 +196,7 @@ public final class Application {
         Watchdog.watchThreads(process.health());
         Optional<Supervision> supervision = options.supervised() ? Optional.of(supervise()) : Optional.empty();
         try {
-            process.start().toCompletionStage().toCompletableFuture().get();
+            await(process, options.logging().console() ? log::info : out::println);
         } catch (InterruptedException | ExecutionException | RuntimeException failure) {
             err.println("bourse: " + userMessage(failure, log));
             stop(process, false, log);
@@ -221,6 +228,27 @@ public final class Application {
                     .ifPresent(file -> out.println("Settings, ports and logs are in " + file.toAbsolutePath()));
         }
         return RUNNING;
+    }
+
+    /** Starts the process. Another thread reports the progress, because a group may block this one. */
+    private static void await(RunningProcess process, Consumer<String> lines)
+            throws InterruptedException, ExecutionException {
+        StartProgress progress = new StartProgress(lines);
+        try (ScheduledExecutorService reporter = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().name("start-progress").daemon().factory())) {
+            long began = Clock.SYSTEM.monotonicMillis();
+            ScheduledFuture<?> reports = reporter.scheduleWithFixedDelay(
+                    () -> progress.update(
+                            Clock.SYSTEM.monotonicMillis() - began, process.startStep(), process.awaited()),
+                    PROGRESS_MILLIS,
+                    PROGRESS_MILLIS,
+                    TimeUnit.MILLISECONDS);
+            try {
+                process.start().toCompletionStage().toCompletableFuture().get();
+            } finally {
+                reports.cancel(false);
+            }
+        }
     }
 
     private void cannotGoOn(String why, Logger log) {

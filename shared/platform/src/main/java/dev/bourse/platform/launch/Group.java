@@ -34,6 +34,11 @@ public interface Group {
      */
     Future<?> deploy(Node node, Settings settings);
 
+    /** What the group is doing while {@link #deploy} has not completed, if that takes long. Thread-safe. */
+    default Optional<StartStep> startStep() {
+        return Optional.empty();
+    }
+
     /** One line for the user after the process is up, such as the address of the page. */
     default Optional<String> announcement() {
         return Optional.empty();

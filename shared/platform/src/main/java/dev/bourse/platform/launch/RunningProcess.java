@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +44,7 @@ final class RunningProcess {
     private final List<Group> groups;
     private final PrometheusTelemetry telemetry;
     private final List<Group> deployed = new ArrayList<>();
+    private final List<Group> starting = new CopyOnWriteArrayList<>();
     private @Nullable Membership membership;
     private @Nullable HttpServer management;
     private volatile Optional<SurveyResponder> responder = Optional.empty();
@@ -71,6 +73,18 @@ final class RunningProcess {
                 .compose(listening -> agree())
                 .compose(agreed -> deploy())
                 .onSuccess(deployed -> up = true);
+    }
+
+    /** The step of the start, once the groups are being deployed. Thread-safe. */
+    Optional<StartStep> startStep() {
+        return starting.stream().flatMap(group -> group.startStep().stream()).findFirst();
+    }
+
+    /** What the start waits for. Thread-safe. */
+    String awaited() {
+        return starting.isEmpty()
+                ? "the other members of the cluster"
+                : String.join(" and ", starting.stream().map(Group::name).toList());
     }
 
     /** The checks of all parts. */
@@ -213,8 +227,10 @@ final class RunningProcess {
         List<Future<?>> futures = new ArrayList<>();
         for (Group group : groups) {
             deployed.add(group);
-            futures.add(Future.future(
-                    promise -> group.deploy(node, settings).<Void>mapEmpty().onComplete(promise)));
+            starting.add(group);
+            futures.add(Future.<Void>future(promise ->
+                            group.deploy(node, settings).<Void>mapEmpty().onComplete(promise))
+                    .onSuccess(done -> starting.remove(group)));
         }
         return Future.all(futures).mapEmpty();
     }

@@ -88,6 +88,19 @@ record ClusterPlan(List<Member> members) {
         return members / 2 + 1;
     }
 
+    /** Whether the other members can start while the processes of a group do not run. */
+    boolean hasQuorumWithout(String group) {
+        List<Member> others = members.stream()
+                .filter(member ->
+                        !member.group().equals(group) && !member.group().equals(TradingLayout.EXCHANGE))
+                .toList();
+        String option = "--cluster.minimum=";
+        return others.stream()
+                .flatMap(member -> member.arguments().stream())
+                .filter(argument -> argument.startsWith(option))
+                .allMatch(argument -> Integer.parseInt(argument.substring(option.length())) <= others.size());
+    }
+
     private static Member member(
             String group, int number, int management, int web, Map<String, String> settings, int minimum) {
         String name = group + "-" + number;

@@ -36,6 +36,10 @@ final class ConsoleEvents {
                 + process.page().map(page -> ", page at " + page + "/").orElse(""));
     }
 
+    void waiting(List<String> names) {
+        print("still waiting for " + String.join(", ", names) + ", whose logs say what for");
+    }
+
     void allUp(List<String> pages) {
         print("all processes are up" + (pages.isEmpty() ? "" : ". Bourse is at " + String.join("/ and ", pages) + "/")
                 + ". './bourse status' shows the cluster");

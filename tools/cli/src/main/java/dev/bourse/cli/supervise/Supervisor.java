@@ -3,6 +3,7 @@ package dev.bourse.cli.supervise;
 import dev.bourse.cli.cluster.GroupProcess;
 import dev.bourse.cli.cluster.LocalCluster;
 import dev.bourse.gateway.GatewayGroup;
+import dev.bourse.standalone.participants.ParticipantsGroup;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
@@ -28,6 +29,9 @@ final class Supervisor {
 
     /** Number of consecutive failed health checks after which a process is killed. */
     private static final int MAX_FAILED_CHECKS = 6;
+
+    private static final long REMINDER_SECONDS = 30;
+    private static final String WEB = "web";
 
     private final ClusterPlan plan;
     private final LocalCluster cluster;
@@ -109,6 +113,7 @@ final class Supervisor {
             startMore();
         });
         loop.scheduleWithFixedDelay(this::probe, probeMillis, probeMillis, TimeUnit.MILLISECONDS);
+        loop.scheduleWithFixedDelay(this::remind, REMINDER_SECONDS, REMINDER_SECONDS, TimeUnit.SECONDS);
         return finished;
     }
 
@@ -130,7 +135,7 @@ final class Supervisor {
             if (stopping || in(Phase.STARTING).size() >= (alone ? 1 : startsAtOnce)) {
                 return;
             }
-            if (child.phase == Phase.NEW && !waitsForExchange(child)) {
+            if (child.phase == Phase.NEW && !waitsForExchange(child) && !waitsForMarket(child)) {
                 start(child);
             }
         }
@@ -140,6 +145,22 @@ final class Supervisor {
     private boolean waitsForExchange(Child child) {
         return child.is(TradingLayout.TRADING)
                 && children.stream().anyMatch(other -> other.is(TradingLayout.EXCHANGE) && other.phase != Phase.UP);
+    }
+
+    /** A page without its market would say that trading is closed. It starts earlier only if the quorum needs it. */
+    private boolean waitsForMarket(Child child) {
+        return child.is(WEB)
+                && plan.hasQuorumWithout(WEB)
+                && children.stream().anyMatch(other -> other.is(TradingLayout.TRADING) && !other.everUp);
+    }
+
+    private void remind() {
+        List<String> names = in(Phase.STARTING, Phase.JOINED).stream()
+                .map(child -> child.member.name())
+                .toList();
+        if (!stopping && !names.isEmpty()) {
+            events.waiting(names);
+        }
     }
 
     private void start(Child child) {
@@ -162,7 +183,9 @@ final class Supervisor {
 
     /** All other lines are only written to the log. */
     private void onLine(String line) {
-        if (line.startsWith(GatewayGroup.SIGN_IN) || line.startsWith(GatewayGroup.MARKET)) {
+        if (line.startsWith(GatewayGroup.SIGN_IN)
+                || line.startsWith(GatewayGroup.MARKET)
+                || line.startsWith(ParticipantsGroup.TROUBLE)) {
             loop.execute(() -> events.print(line));
         }
     }

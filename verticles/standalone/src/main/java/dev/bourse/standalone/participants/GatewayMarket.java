@@ -27,6 +27,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
@@ -46,6 +48,8 @@ final class GatewayMarket implements FlowMarket {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayMarket.class);
     /** The gateway counts its own correlation ids from 1. */
     private static final long FIRST_CORRELATION = 1L << 62;
+
+    private static final long ANSWER_SECONDS = 60;
 
     private final Node node;
     private final GatewayGroup gateway;
@@ -80,7 +84,8 @@ final class GatewayMarket implements FlowMarket {
     /** Lists the instruments that are missing. */
     void list() {
         if (!listed) {
-            await(gateway.apply(MarketSetup.definition(participants.instruments())));
+            // It repeats its calls itself, and thousands of instruments take minutes.
+            await(gateway.apply(MarketSetup.definition(participants.instruments())), Long.MAX_VALUE);
             listed = true;
         }
     }
@@ -211,8 +216,14 @@ final class GatewayMarket implements FlowMarket {
     }
 
     private static <T> T await(Future<T> future) {
+        return await(future, ANSWER_SECONDS);
+    }
+
+    private static <T> T await(Future<T> future, long seconds) {
         try {
-            return future.toCompletionStage().toCompletableFuture().get();
+            return future.toCompletionStage().toCompletableFuture().get(seconds, TimeUnit.SECONDS);
+        } catch (TimeoutException silent) {
+            throw new IllegalStateException("the exchange has not answered for " + seconds + " s", silent);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new CancellationException("the process stops");

@@ -22,6 +22,7 @@ import dev.bourse.simulator.OutputObserver;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * when the flow has seen their outputs. So a slow exchange slows the flow down, and nothing piles up.
  *
  * <p>A flow that has lost a command or an output no longer knows its orders. They are cancelled, and a new flow enters
- * the market. Used by one thread, apart from {@link #speed}.
+ * the market. Used by one thread, apart from {@link #speed}, {@link #trouble} and {@link #hasTraded}.
  */
 final class LiveFlow {
     /** Commands that are due within this time share one entry of the journal. */
@@ -55,6 +56,10 @@ final class LiveFlow {
     private static final long REFILL_MICROS = TimeUnit.SECONDS.toMicros(5);
     private static final long MIN_RETRY_MICROS = TimeUnit.SECONDS.toMicros(1);
     private static final long MAX_RETRY_MICROS = TimeUnit.MINUTES.toMicros(1);
+    /** A start goes on after so many failures, because people can trade without the participants. */
+    private static final int START_ATTEMPTS = 3;
+    /** A start waits so long for a trade. A closed market or a recording may have none. */
+    private static final long FIRST_TRADE_MICROS = TimeUnit.SECONDS.toMicros(3);
     /** The offset of the time in each output. */
     private static final int TIME = Messages.HEADER + ExecutedDecoder.timestampEncodingOffset();
 
@@ -68,7 +73,10 @@ final class LiveFlow {
     private final Semaphore speedChanges = new Semaphore(0);
     private volatile double speed;
     private @Nullable Visit visit;
+    private volatile String trouble = "";
+    private volatile boolean traded;
     private boolean ended;
+    private int failures;
     private long retry = MIN_RETRY_MICROS;
 
     LiveFlow(Participants participants, FlowMarket market, Clock clock, Telemetry telemetry) {
@@ -85,6 +93,30 @@ final class LiveFlow {
     void speed(double factor) {
         speed = factor;
         speedChanges.release();
+    }
+
+    /** Why the participants do not trade, and what follows. Empty if nothing has failed. Thread-safe. */
+    String trouble() {
+        return trouble;
+    }
+
+    /** Whether an order of the participants has been executed. Thread-safe. */
+    boolean hasTraded() {
+        return traded;
+    }
+
+    /** Whether the participants are in the market. */
+    boolean hasEntered() {
+        return visit != null;
+    }
+
+    /** Whether a start need not wait any longer, since the participants trade or are not about to. */
+    boolean hasSettled() {
+        return traded
+                || ended
+                || speed == 0
+                || failures >= START_ATTEMPTS
+                || (visit != null && visit.monotonicMicros() - visit.began >= FIRST_TRADE_MICROS);
     }
 
     /** Runs until the thread is interrupted, or the participants cannot trade any more. */
@@ -116,6 +148,8 @@ final class LiveFlow {
             long pause = retry;
             retry = Math.min(2 * retry, MAX_RETRY_MICROS);
             if (!Thread.currentThread().isInterrupted()) {
+                failures++;
+                trouble = Objects.requireNonNullElse(failure.getMessage(), failure.toString()) + ". They try again";
                 LOG.warn("the simulated participants begin anew in {} ms: {}", pause / 1_000, failure.toString());
                 LOG.debug("cause of the new beginning", failure);
             }
@@ -132,6 +166,10 @@ final class LiveFlow {
                     .map(flow -> new Visit(flow, entry, inbox))
                     .orElse(null);
             ended = visit == null;
+            trouble = ended
+                    ? "a split, a dividend or another tick size has made the prices of the recording wrong. Play it in"
+                            + " a new folder"
+                    : "";
             entries.increment();
         } finally {
             inbox.closed |= visit == null;
@@ -290,6 +328,7 @@ final class LiveFlow {
         public void onExecuted(ExecutedDecoder event) {
             if (entry.start().accounts().contains(event.accountId())) {
                 executions.increment();
+                traded = true;
                 if (event.remaining() == 0) {
                     ticks.ended(event.orderId());
                 }

@@ -16,7 +16,7 @@ interface Participants {
     /** How many accounts each flow needs. */
     int accounts();
 
-    /** Returns a new flow that has joined the market, or none if they cannot trade in it any more. */
+    /** Returns a new flow that has joined the market, or none if an adjustment has made their prices wrong. */
     Optional<OrderFlow> join(FlowMarket.Entry entry);
 
     /**

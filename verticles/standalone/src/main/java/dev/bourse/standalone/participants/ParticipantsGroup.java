@@ -11,6 +11,7 @@ import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.launch.StartStep;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.crowd.CrowdScenario;
 import dev.bourse.simulator.crowd.CrowdStock;
@@ -34,6 +35,12 @@ import org.slf4j.LoggerFactory;
 
 /** Runs the crowd or a recording on a thread of its own. Other groups can start while it lists their instruments. */
 public final class ParticipantsGroup implements Group {
+    /** The steps of the start that follow the deployment: the listing, the accounts and the first trade. */
+    public static final int STEPS = 3;
+
+    /** Begins the line that says why the participants do not trade. */
+    public static final String TROUBLE = "The simulated traders cannot trade: ";
+
     private static final Logger LOG = LoggerFactory.getLogger(ParticipantsGroup.class);
     private static final int NAMED_SYMBOLS = 5;
 
@@ -44,7 +51,11 @@ public final class ParticipantsGroup implements Group {
     private volatile @Nullable MarketRecording recording;
     private volatile @Nullable Thread thread;
     private volatile @Nullable Simulation simulation;
+    private volatile @Nullable LiveFlow live;
+    private volatile int step = 1;
+    private volatile String listing = "Listing the instruments";
     private volatile String announcement = "";
+    private volatile String crash = "";
 
     /** @param gateway the gateway, deployed before this group */
     public ParticipantsGroup(GatewayGroup gateway) {
@@ -172,18 +183,29 @@ public final class ParticipantsGroup implements Group {
         if (lists) {
             simulation = participants;
             int count = participants.instruments().size();
+            listing = "Listing " + count + (count == 1 ? " instrument" : " instruments");
             announcement = title().map(title -> "The recording of " + title + " is played")
                             .orElse("A simulated crowd trades " + count + (count == 1 ? " stock" : " stocks"))
                     + " at speed " + speed(options.rate()).toPlainString() + " (--speed)";
         }
+        live = flow;
         thread = Thread.ofPlatform().daemon().name(name()).start(() -> {
             try {
                 if (lists) {
                     market.list();
                 }
-                flow.run(entered::tryComplete);
-            } catch (RuntimeException failure) {
-                entered.tryFail(failure);
+                step = 2;
+                flow.run(() -> {
+                    step = flow.hasEntered() ? 3 : 2;
+                    if (flow.hasSettled()) {
+                        entered.tryComplete();
+                    }
+                });
+            } catch (RuntimeException | Error failure) {
+                crash = failure + ". Restart Bourse";
+                if (!entered.tryFail(failure)) {
+                    LOG.error("the simulated participants have ended", failure);
+                }
             } finally {
                 entered.tryComplete();
                 ended.complete();
@@ -193,11 +215,29 @@ public final class ParticipantsGroup implements Group {
     }
 
     /**
-     * Completes when the instruments are listed and the participants have tried their first orders, or at once if the
-     * group is not deployed. Fails if the exchange refuses the instruments.
+     * Completes when the instruments are listed and the participants trade or are not about to, or at once if the group
+     * is not deployed. Fails if the exchange refuses the instruments.
      */
     public Future<Void> entered() {
         return thread == null ? Future.succeededFuture() : entered.future();
+    }
+
+    /** What the participants do until they have {@link #entered}, after some steps of others. */
+    public StartStep step(int before) {
+        int number = step;
+        String text = switch (number) {
+            case 1 -> listing;
+            case 2 -> trouble().orElse("Opening the accounts of the simulated traders");
+            default -> "Waiting for the first trade";
+        };
+        return new StartStep(text, before + number, before + STEPS);
+    }
+
+    /** Why the participants do not trade, if something has failed. */
+    public Optional<String> trouble() {
+        LiveFlow flow = live;
+        String why = crash.isEmpty() && flow != null ? flow.trouble() : crash;
+        return why.isEmpty() ? Optional.empty() : Optional.of(TROUBLE + why);
     }
 
     private static BigDecimal speed(int rate) {
@@ -211,7 +251,9 @@ public final class ParticipantsGroup implements Group {
 
     @Override
     public Optional<String> announcement() {
-        return announcement.isEmpty() ? Optional.empty() : Optional.of(announcement);
+        LiveFlow flow = live;
+        String quiet = flow == null || flow.hasTraded() ? "" : ". There is no trade yet";
+        return trouble().or(() -> announcement.isEmpty() ? Optional.empty() : Optional.of(announcement + quiet));
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.bourse.platform.http.LocalGateway;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.launch.StartStep;
 import dev.bourse.reporting.ReportingGroup;
 import dev.bourse.standalone.participants.ParticipantsGroup;
 import dev.bourse.standalone.participants.ParticipantsOptions;
@@ -55,6 +56,9 @@ public final class TradingGroup implements Group {
     /** The feed's thread notices a stop within some milliseconds, unless it waits because of back-pressure. */
     private static final int FEED_SECONDS = 1;
 
+    private static final List<String> STEPS =
+            List.of("Starting the exchange", "Starting the gateway", "Starting market data, reports and history");
+
     private final ExchangeGroup exchange;
     private final GatewayGroup gateway = new GatewayGroup(this::connect);
     private final MarketDataGroup marketData = MarketDataGroup.quiet((settings, options) -> outputs(), gateway::ended);
@@ -73,6 +77,10 @@ public final class TradingGroup implements Group {
     private final boolean ownNode;
     private volatile Optional<ExchangeAddress> remote = Optional.empty();
     private volatile boolean enabled;
+    /** The number of the step of the start, 0 after it. The page can be asked before {@link #deploy} is called. */
+    private volatile int step = 1;
+
+    private volatile int steps = STEPS.size();
     /** Whether the analysis reads the trades of this exchange. */
     private volatile boolean analysed;
 
@@ -136,6 +144,7 @@ public final class TradingGroup implements Group {
             boolean ownTrades =
                     analysed && settings.text("data.feed").orElse("exchange").equals("exchange");
             boolean simulated = market(settings).simulated();
+            steps = STEPS.size() + (simulated ? ParticipantsGroup.STEPS : 0);
             done = node.vertx().executeBlocking(() -> {
                 DemoRetention.provide(settings, simulated, ownTrades);
                 return null;
@@ -149,13 +158,29 @@ public final class TradingGroup implements Group {
                 }
                 done = done.compose(before -> {
                     deployed.add(stage);
+                    step = 2 + Integer.signum(chosen.indexOf(stage) - chosen.indexOf(gateway));
                     exchange.node().ifPresent(own -> own.keepOutputsFrom(this::firstNeededOutput));
                     return start(stage, node, settings);
                 });
             }
             done = done.compose(before -> gateway.declared());
         }
-        return done.<Void>mapEmpty().onComplete(started).compose(all -> participants.entered());
+        return done.<Void>mapEmpty()
+                .onComplete(started)
+                .compose(all -> participants.entered())
+                .andThen(entered -> step = 0);
+    }
+
+    @Override
+    public Optional<StartStep> startStep() {
+        int number = step;
+        if (number == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                started.future().succeeded() && steps > STEPS.size()
+                        ? participants.step(STEPS.size())
+                        : new StartStep(STEPS.get(number - 1), number, steps));
     }
 
     private long firstNeededOutput() {
@@ -262,6 +287,16 @@ public final class TradingGroup implements Group {
         @Override
         public Optional<SessionSource> sessions() {
             return Optional.of(gateway::ended);
+        }
+
+        @Override
+        public Optional<StartStep> starting() {
+            return startStep();
+        }
+
+        @Override
+        public Optional<String> notice() {
+            return participants.trouble();
         }
 
         @Override

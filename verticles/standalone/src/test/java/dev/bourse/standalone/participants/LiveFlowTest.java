@@ -103,6 +103,33 @@ class LiveFlowTest {
     }
 
     @Test
+    void aStartWaitsForTheFirstTradeAndLearnsWhyThereIsNone() throws InterruptedException {
+        LiveFlow flow = start(crowd(), 1);
+        market.reachable = false;
+        flow.round();
+        assertThat(flow.hasSettled()).as("after one failure").isFalse();
+        assertThat(flow.trouble()).endsWith(". They try again");
+
+        run(flow, 10 * SECOND);
+        assertThat(List.of(flow.hasSettled(), flow.hasTraded())).containsExactly(true, false);
+
+        market.reachable = true;
+        run(flow, 60 * SECOND);
+        assertThat(flow.hasTraded()).isTrue();
+        assertThat(flow.trouble()).isEmpty();
+    }
+
+    @Test
+    void aStartDoesNotWaitForATradeThatNeverComes() throws InterruptedException {
+        LiveFlow flow = start(offersEach(SECOND, 100), 1);
+        run(flow, SECOND);
+        assertThat(flow.hasSettled()).isFalse();
+
+        run(flow, 3 * SECOND);
+        assertThat(flow.hasSettled()).isTrue();
+    }
+
+    @Test
     void aFlowThatCannotKeepUpWithTheOutputsEntersAgain() throws InterruptedException {
         LiveFlow flow = start(offersEach(HOUR, 2), 1);
         run(flow, SECOND);
@@ -125,6 +152,7 @@ class LiveFlowTest {
 
         assertThat(market.rested).isEmpty();
         assertThat(market.openOrders()).isZero();
+        assertThat(flow.trouble()).contains("a split");
     }
 
     @Test

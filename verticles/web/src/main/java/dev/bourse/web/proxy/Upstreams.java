@@ -2,6 +2,7 @@ package dev.bourse.web.proxy;
 
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.launch.StartStep;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,6 +27,11 @@ public interface Upstreams {
 
     /** A text that all users of the page must see, such as the time of a restored exchange. */
     default Optional<String> notice() {
+        return Optional.empty();
+    }
+
+    /** The step of the start, while the market of this process is being set up. */
+    default Optional<StartStep> starting() {
         return Optional.empty();
     }
 
@@ -61,6 +67,11 @@ public interface Upstreams {
             @Override
             public Optional<String> notice() {
                 return others.notice();
+            }
+
+            @Override
+            public Optional<StartStep> starting() {
+                return others.starting();
             }
 
             @Override
