@@ -1,5 +1,5 @@
 import { describe, it } from 'node:test';
-import { expect, newStock, open, operator, violations } from './harness/index.ts';
+import { expect, expectSound, newStock, open, operator } from './harness/index.ts';
 
 describe('signals', () => {
   it('stay under the pointer and the focus, are explained, and are marked on the chart by engine', async () => {
@@ -12,7 +12,7 @@ describe('signals', () => {
     const rows = page.locator('[data-panel=signals] tbody tr');
     const candles = page.locator('[data-panel=chart]').getByRole('img');
     await page.getByRole('radio', { name: 'This instrument' }).click();
-    await expect(rows).toHaveText([/Above\s*crossover\s*100.10/]);
+    await expect(rows).toHaveText([/Above\s*100.10\s*The short average is now above the long one of 100\.\d\d/]);
 
     await rows.first().hover();
     await stock.trade('99.00', 1);
@@ -25,9 +25,13 @@ describe('signals', () => {
     await expect(rows).toHaveText([/Above/]);
 
     await page.keyboard.press('Enter');
+    await expect(page.getByTestId('reason')).toContainText('The short average is now above');
+    await expect(page.getByTestId('outcomes')).toContainText('no earlier signal of this kind');
+    await expect(page.getByRole('dialog')).not.toContainText('byte');
+    await page.getByText('Check the calculation').press('Enter');
     await expect(page.getByTestId('verdict')).toHaveText('Equal to the byte');
     await expect(page.getByRole('dialog')).toContainText('7 at 100.10');
-    expect(await violations(page, 'dialog')).toEqual([]);
+    await expectSound(page, 'dialog');
     await page.keyboard.press('Escape');
 
     await page.getByRole('button', { name: 'Signals', exact: true }).click();
@@ -35,13 +39,44 @@ describe('signals', () => {
     await page.getByRole('switch', { name: 'crossover' }).uncheck();
     await expect(candles).toHaveAccessibleDescription(/: 0$/);
 
-    await page.getByRole('radio', { name: 'Up and down' }).click();
+    await page.getByRole('radio', { name: 'All', exact: true }).click();
     await expect(rows.nth(5)).toBeVisible();
-    await page.getByRole('group', { name: 'Signals', exact: true }).last().hover();
-    await expect(rows.filter({ hasText: /Inside|Normal/ })).toHaveCount(0);
+    await page.locator('[data-panel=signals]').getByRole('group', { name: 'Signals', exact: true }).hover();
     const cell = rows.nth(5).getByRole('cell').nth(1);
     const symbol = await cell.innerText();
     await cell.click();
     await expect.poll(() => candles.getAttribute('aria-label')).toContain(symbol);
+  });
+
+  it('hide the returns to normal, and say in the language of the user what followed such signals', async () => {
+    const outcomes = [
+      { seconds: 60, cases: 40, rises: 22, falls: 16, median: 0.0012 },
+      { seconds: 300, cases: 12, rises: 3, falls: 9, median: -0.004 },
+      { seconds: 1800, cases: 2, rises: 2, falls: 0, median: 0.05 },
+    ];
+    const { page } = await open({
+      path: '?panels=signals,chart',
+      device: { locale: 'de-DE' },
+      prepare: ({ page }) => page.route('**/signals/outcomes?*', (route) => route.fulfill({ json: { outcomes } })),
+    });
+    const rows = page.locator('[data-panel=signals] tbody tr');
+    const neutral = rows.filter({ hasText: /Inside|Normal/ });
+    await expect(rows.filter({ hasText: /recent (high|low|average) of \d+,\d\d/ }).first()).toBeVisible();
+    await expect(neutral).toHaveCount(0);
+
+    await page.getByRole('button', { name: 'Neutral' }).press('Enter');
+    await expect(neutral.first()).toBeAttached();
+    await rows.getByRole('button', { name: 'Explain' }).first().press('Shift');
+    await expectSound(page, '[data-panel=signals]');
+
+    await page.keyboard.press('Enter');
+    await expect(page.getByTestId('outcomes').locator('tbody tr')).toHaveText([
+      /1 min\s*40\s*\+0,12%\s*55%\s*40%/,
+      /5 min\s*12\s*.0,40%\s*25%\s*75%/,
+      /30 min\s*2\s*too few to tell/,
+    ]);
+    await expectSound(page, 'dialog');
+    await page.getByRole('button', { name: 'Show on the chart' }).press('Enter');
+    await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
   });
 });
