@@ -1,6 +1,7 @@
 /* Alerts and firings in words. */
 import { formatDecimal } from '../format/number.ts';
 import { humanise } from '../format/word.ts';
+import { reasonText } from '../signals/reason.ts';
 import type { AnyAlert, Firing } from './alert.ts';
 
 /** Such as `Rises to 105.00` or `Signal: New high, each time`. */
@@ -14,7 +15,7 @@ export function conditionText({ direction, price, class: name, engine, repeat }:
 
 /** Why the signal of a firing was given. */
 export function reasonOf({ signal }: Firing): string | undefined {
-  return signal && humanise(signal.class);
+  return signal && reasonText(signal.reason);
 }
 
 /** Such as `ACME has risen to 105.02`. */

@@ -327,19 +327,7 @@ public final class GatewayServer extends VerticleBase {
                 routing,
                 alerts,
                 new ConsoleFeature(gateway, redis, survey, stores.proposals()));
-        Calls calls = new Calls(
-                        gateway.exchange(),
-                        contract,
-                        gateway.audit(),
-                        identity.secondFactors(),
-                        telemetry.hop("gateway"),
-                        new CallsInProgress(
-                                gateway.users(), options.model().limits().maxInFlight()))
-                .putIndependent(Call.CONTRACT, request -> Future.succeededFuture(Reply.ok(contract.document())))
-                .putIndependent(Call.TIME, request -> Future.succeededFuture(Reply.ok(time())));
-        ReportedReads reads = new ReportedReads(
-                stores.audit(), gateway.users(), clock, options.storage().auditReads());
-        calls.putIndependent(Call.RECORD_READ, reads::record);
+        Calls calls = newCalls(contract, gateway, identity);
         redis.ifPresent(link -> new ReportedCommands(link, stores.audit()).start(vertx));
         features.forEach(feature -> feature.addTo(calls));
         durable.ifPresent(kept -> update =
@@ -356,6 +344,23 @@ public final class GatewayServer extends VerticleBase {
                         .onSuccess(loaded -> accounts.start())
                         .onSuccess(loaded -> alerts.start())
                         .compose(loaded -> whenDurable(kept -> identity.ensureOperator(kept.folder()))));
+    }
+
+    /** The calls that belong to no feature. */
+    private Calls newCalls(Contract contract, FeatureContext gateway, UsersFeature identity) {
+        Calls calls = new Calls(
+                        gateway.exchange(),
+                        contract,
+                        gateway.audit(),
+                        identity.secondFactors(),
+                        telemetry.hop("gateway"),
+                        new CallsInProgress(
+                                gateway.users(), options.model().limits().maxInFlight()))
+                .putIndependent(Call.CONTRACT, request -> Future.succeededFuture(Reply.ok(contract.document())))
+                .putIndependent(Call.TIME, request -> Future.succeededFuture(Reply.ok(time())));
+        ReportedReads reads = new ReportedReads(
+                stores.audit(), gateway.users(), clock, options.storage().auditReads());
+        return calls.putIndependent(Call.RECORD_READ, reads::record);
     }
 
     /** @param prepare see {@link Doors#open} */

@@ -116,7 +116,9 @@ public final class ConditionChecks {
     private static boolean matches(JsonObject condition, Signal signal) {
         String engine = signal.source().engine();
         return condition.getString("engine", engine).equals(engine)
-                && condition.getString("class", signal.signalClass()).equals(signal.signalClass());
+                && (condition.containsKey("class")
+                        ? condition.getString("class").equals(signal.signalClass())
+                        : !signal.neutral());
     }
 
     private <T> Future<T> ask(String address, JsonObject query) {
