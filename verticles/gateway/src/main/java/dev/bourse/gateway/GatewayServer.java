@@ -307,8 +307,6 @@ public final class GatewayServer extends VerticleBase {
     private Future<?> serve(Contract contract, FeatureContext gateway, UsersFeature identity) {
         Optional<RedisLink> redis = options.redis()
                 .map(address -> RedisLink.open(vertx, address, REDIS_TIMEOUT, connection -> Future.succeededFuture()));
-        ProcessSurvey survey = new ProcessSurvey(
-                vertx, options.redis(), node.map(own -> own.vertx().eventBus()));
         TradingFeature trading = new TradingFeature(gateway, parts().admission().rates());
         RoutingFeature routing = new RoutingFeature(gateway, options.routing(), stores.parents(), secret, node);
         long maxUnverifiedBytes = options.identity().registration().maxUnverifiedBytes();
@@ -326,7 +324,7 @@ public final class GatewayServer extends VerticleBase {
                 new MarketFeature(gateway, redis, trades),
                 routing,
                 alerts,
-                new ConsoleFeature(gateway, redis, survey, stores.proposals()));
+                new ConsoleFeature(gateway, redis, newSurvey(), stores.proposals()));
         Calls calls = newCalls(contract, gateway, identity);
         redis.ifPresent(link -> new ReportedCommands(link, stores.audit()).start(vertx));
         features.forEach(feature -> feature.addTo(calls));
@@ -344,6 +342,11 @@ public final class GatewayServer extends VerticleBase {
                         .onSuccess(loaded -> accounts.start())
                         .onSuccess(loaded -> alerts.start())
                         .compose(loaded -> whenDurable(kept -> identity.ensureOperator(kept.folder()))));
+    }
+
+    private ProcessSurvey newSurvey() {
+        return new ProcessSurvey(
+                vertx, options.redis(), node.map(own -> own.vertx().eventBus()));
     }
 
     /** The calls that belong to no feature. */

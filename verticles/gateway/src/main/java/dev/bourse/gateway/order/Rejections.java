@@ -125,7 +125,7 @@ public final class Rejections {
     private static @Nullable String field(RejectReason reason) {
         return switch (reason) {
             case INVALID_PRICE, PRICE_COLLAR, KEY_PRICE_COLLAR, KEY_NEEDS_PRICE, WOULD_TRADE -> "price";
-            case KEY_MAX_ORDER_VALUE, KEY_MAX_DAY_VALUE -> "quantity";
+            case KEY_MAX_ORDER_VALUE, KEY_MAX_DAY_VALUE, MIN_ORDER_VALUE, MAX_TRADES -> "quantity";
             case INVALID_QUANTITY, MAX_ORDER_QUANTITY, MAX_POSITION, MAX_DAY_VOLUME, INSUFFICIENT_SHARES, CANNOT_FILL ->
                 "quantity";
             case FIRM_MAX_ORDER_QUANTITY, FIRM_MAX_POSITION, FIRM_MAX_DAY_VOLUME, EXCEEDS_UNALLOCATED -> "quantity";
@@ -137,7 +137,6 @@ public final class Rejections {
             case INVALID_SELF_TRADE_SCOPE -> "selfTradeScope";
             case EXCEEDS_ORDER_AMOUNT, EXCEEDS_POSITION, POSITION_IN_ORDERS -> "quantity";
             case INVALID_REDUCE_ONLY, MAX_EXITS -> "reduceOnly";
-            case MIN_ORDER_VALUE, MAX_TRADES -> "quantity";
             case INVALID_DISPLAY_QUANTITY, MIN_DISPLAY_QUANTITY -> "displayQuantity";
             case INVALID_MINIMUM_QUANTITY, BELOW_MINIMUM_QUANTITY -> "minimumQuantity";
             case INVALID_TIME_IN_FORCE -> "timeInForce";
@@ -158,13 +157,12 @@ public final class Rejections {
                     ASSET_EXISTS,
                     INVALID_SYMBOL -> "symbol";
             case UNKNOWN_ORDER, NOT_THE_OWNER -> "id";
-            case INVALID_AMOUNT, INVALID_ORDER_AMOUNT, AMOUNT_OVERFLOW -> "amount";
+            case INVALID_AMOUNT, INVALID_ORDER_AMOUNT, AMOUNT_OVERFLOW, INVALID_DIVIDEND -> "amount";
             case DUPLICATE_REFERENCE, TRANSFER_REPEATED, INVALID_REFERENCE -> "reference";
             case INVALID_TRANSFER_STATE, TRANSFER_SENT -> "status";
             case INVALID_PHASE -> "phase";
             case INVALID_EX_DATE, ACTION_REPEATED -> "exDate";
             case INVALID_SPLIT, ACTION_NEEDS_PRICE -> "newShares";
-            case INVALID_DIVIDEND -> "amount";
             case UNKNOWN_ACTION, ACTION_ENDED -> "id";
             case INVALID_INDEX_MEMBER -> "weight";
             case DATE_NOT_SCHEDULED -> "date";

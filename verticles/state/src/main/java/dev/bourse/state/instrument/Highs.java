@@ -25,8 +25,8 @@ final class Highs {
     }
 
     /**
-     * Adds a price of the newest minute. Returns the whole minutes before it in which all prices were lower, or 0 unless
-     * it passes the newest high.
+     * Adds a price of the newest minute. Returns the whole minutes before it in which all prices were lower, or 0
+     * unless it passes the newest high.
      */
     long add(long minute, long price) {
         if (length > 0 && pairs[length - 2] == minute && pairs[length - 1] >= price) {

@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole market in a few numbers. Derived instruments do not count. Changes are in basis points since the
- * previous close.
+ * The whole market in a few numbers. Derived instruments do not count. Changes are in basis points since the previous
+ * close.
  *
  * @param advancing instruments above their previous close
  * @param declining instruments below it

@@ -6,8 +6,8 @@ import java.util.List;
 import org.agrona.collections.Int2IntCounterMap;
 
 /**
- * The one-cancels-other orders, trailing stops and suspended exits of an instrument, by the price that each waits
- * for. Not thread-safe.
+ * The one-cancels-other orders, trailing stops and suspended exits of an instrument, by the price that each waits for.
+ * Not thread-safe.
  */
 final class PriceTriggers {
     /** Stop legs that wait for a trade at their key or above. */

@@ -98,8 +98,8 @@ public final class AutomaticChanges {
     }
 
     /**
-     * Turns a resting order without hidden quantity, or a suspended one, into a triggered stop order. The phase must
-     * be continuous.
+     * Turns a resting order without hidden quantity, or a suspended one, into a triggered stop order. The phase must be
+     * continuous.
      *
      * @param price new limit, or 0 for a market order
      */

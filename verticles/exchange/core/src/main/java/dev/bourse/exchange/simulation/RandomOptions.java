@@ -13,8 +13,8 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * Turns a quarter of the orders of any generator into one-cancels-other, bracket and trailing stop orders, orders for
- * an amount, and dry runs. Half of the stops may trigger at once, and half of such sells only reduce. The
- * core rejects some of them. Not thread-safe.
+ * an amount, and dry runs. Half of the stops may trigger at once, and half of such sells only reduce. The core rejects
+ * some of them. Not thread-safe.
  */
 public final class RandomOptions {
     private static final int MAX_DISTANCE = 8;
