@@ -24,13 +24,7 @@ public record WebhookTargets(List<Network> allowed, List<Network> blocked) {
     private static final int HTTP_PORT = 80;
     private static final int MAX_PORT = 65_535;
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-<<<<<<< ours
     /** A name ends with a label that is no number, so 0x7f.1, 2130706433 and 0177.0.0.1 are no hosts. */
-=======
-    /**
-     * A name ends with a label that no resolver reads as a number. So 0x7f.1, 2130706433 and 0177.0.0.1 are no hosts.
-     */
->>>>>>> theirs
     private static final Pattern HOST = Pattern.compile(
             "(?i)([a-z0-9-]+\\.)*[a-z][a-z0-9-]*\\.?|(" + OCTET + "\\.){3}" + OCTET + "|\\[[0-9a-f:.]+]");
 
