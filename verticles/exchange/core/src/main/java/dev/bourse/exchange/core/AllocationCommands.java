@@ -229,6 +229,7 @@ final class AllocationCommands {
         balances.addToFirm(from, asset, -amount);
         balances.receive(balances.find(to, asset), amount);
         balances.addToFirm(to, asset, amount);
+        state.exits.changed(from, asset);
         state.shorts.transferred(to, asset);
     }
 

@@ -117,6 +117,16 @@ class FirmsTest {
     }
 
     @Test
+    void anExitShrinksWithAnAllocation() {
+        exchange.placeWith(BLOCK, Side.SELL, 10, 120, order -> order.reduceOnly(Flag.YES));
+        exchange.sell(BLOCK, 4, 110);
+
+        allocate("a", 6, ADA);
+
+        assertThat(exchange.openOrders(BLOCK)).containsExactly("SELL 4 at 120", "SELL 4 at 110");
+    }
+
+    @Test
     void anAllocationIsBookedOnceAndOnlyWithinTheFirm() {
         allocate("a", 5, ADA);
 
