@@ -171,6 +171,7 @@ final class Exits {
             ContingentOrder exit = exits.orders.get(i);
             if (yields(exits, exit, order)) {
                 room += read(exits, exit).remaining;
+                instrument.book.budget().spend(1);
                 setSuspended(exits, exit, true);
                 announce(exit, 0);
                 instrument.book.automatic().suspend(exit.id);
@@ -281,6 +282,7 @@ final class Exits {
 
     private void shrinkTo(PositionExits exits, ContingentOrder exit, long lots) {
         long by = read(exits, exit).remaining - lots;
+        exits.instrument.book.budget().spend(by > 0 ? 1 : 0);
         if (lots == 0) {
             state.settlement.cancel(exit.id, exit.accountId, CancelReason.POSITION_CLOSED);
         } else if (by > 0) {
@@ -350,6 +352,7 @@ final class Exits {
     }
 
     private void resume(PositionExits exits, ContingentOrder exit) {
+        exits.instrument.book.budget().spend(1);
         setSuspended(exits, exit, false);
         read(exits, exit);
         announce(exit, 0);

@@ -16,6 +16,7 @@ import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.risk.Bounds;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -206,6 +207,26 @@ class ExitRulesTest {
                         .allMatch(order -> Long.parseLong(order.replaceFirst(".* ", "")) < last);
             }
         }
+    }
+
+    /** Each of the stops sells one share, and all targets shrink after it. */
+    @Test
+    void theChangesOfExitsCountTowardsTheBudget() {
+        exchange.send(w -> w.setBounds(0, ACME_USD, new Bounds(0, 100, 20, 100, 4)));
+        exchange.deposit(SAM, ACME, 500);
+        for (int i = 0; i < Exits.MAX_ORDERS / 2; i++) {
+            stop(SELL, 1, 999);
+        }
+        for (int i = 0; i < Exits.MAX_ORDERS / 2; i++) {
+            target(SELL, 500, 1050);
+        }
+        exchange.buy(BOB, 50, 999);
+
+        assertThat(exchange.sell(ALICE, 1, 999)).hasSizeLessThan(8 * 104);
+        for (int slice = 0; slice < 100; slice++) {
+            assertThat(exchange.tick()).hasSizeLessThan(8 * 104);
+        }
+        assertThat(position()).isEqualTo(451);
     }
 
     private void act(Random random) {
