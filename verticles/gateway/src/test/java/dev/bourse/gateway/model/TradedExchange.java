@@ -34,6 +34,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class TradedExchange {
     private static final int ACCOUNTS = 4;
     private static final int ASSETS = 3;
+    /** Its sales compete with its exits for its few shares. */
+    private static final int SMALL_HOLDER = 2;
+
     private static final int SHORT_SELLER = 3;
     private static final int FIRM = Accounts.FIRST_OF_FIRMS;
     /** Each firm is followed by its block account and a customer. */
@@ -89,7 +92,9 @@ final class TradedExchange {
         for (int account : TRADERS) {
             for (int asset = 1; asset <= ASSETS; asset++) {
                 if (account != SHORT_SELLER || asset == 1) {
-                    send(writer.deposit(7, account, asset, account == SHORT_SELLER ? 10_000 : 1_000_000, references++));
+                    long plenty = account == SHORT_SELLER ? 10_000 : 1_000_000;
+                    boolean few = account == SMALL_HOLDER && asset != 1;
+                    send(writer.deposit(7, account, asset, few ? 40 : plenty, references++));
                 }
             }
         }

@@ -128,7 +128,12 @@ public final class RandomMarket {
         return switch (step % (INSTRUMENTS + 3)) {
             case 0 -> writer.openAccount(correlationId, account);
             case 1 -> writer.changeKyc(correlationId, account, Kyc.VERIFIED);
-            default -> writer.deposit(correlationId, account, step % (INSTRUMENTS + 3) - 1, 1L << 40, ++reference);
+            default -> {
+                int asset = step % (INSTRUMENTS + 3) - 1;
+                // The sales of the last account compete with its exits for its few shares.
+                long amount = account == ACCOUNTS && asset != 1 ? 40 : 1L << 40;
+                yield writer.deposit(correlationId, account, asset, amount, ++reference);
+            }
         };
     }
 
