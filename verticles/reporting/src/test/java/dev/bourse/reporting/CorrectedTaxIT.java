@@ -8,6 +8,7 @@ import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.reporting.query.Filter;
+import dev.bourse.reporting.query.JournalReport;
 import dev.bourse.reporting.query.Reports;
 import dev.bourse.reporting.query.TaxReport;
 import dev.bourse.reporting.storage.ReportWriter;
@@ -80,6 +81,26 @@ class CorrectedTaxIT {
 
         assertThat(gain(0, 3)).isEqualTo(100);
         assertThat(gain(3, Filter.NO_END)).isEqualTo(7);
+    }
+
+    @Test
+    void theJournalOfVeryManyFillsCountsThemAllAndHasOnePageAndABoundedCurve() {
+        store("move 1, fix -1 0");
+        execute("""
+            INSERT INTO reporting.executions
+            SELECT n, n, n, 1, 1, 2, 1, n % 2 = 0, 'maker', 100 + n % 2, 1, 100 + n % 2, 0
+            FROM generate_series(10, 12009) n;
+            UPDATE reporting.position SET time = 999999999999\
+            """);
+        Filter all = new Filter(OptionalInt.of(1), OptionalInt.empty(), 5, Filter.NO_END, Optional.empty(), 100);
+        Reports reports = new Reports(
+                database, CalendarOptions.from(Settings.of(Map.of())).calendar());
+
+        JournalReport.Journal journal = new JournalReport(reports).of(1, all).await();
+
+        assertThat(journal.roundTrips().rows()).hasSize(100);
+        assertThat(journal.results().getJsonObject(0).getLong("wins")).isEqualTo(6_000);
+        assertThat(journal.results().getJsonObject(0).getJsonArray("curve")).hasSizeBetween(2, 241);
     }
 
     private static void store(String story) {

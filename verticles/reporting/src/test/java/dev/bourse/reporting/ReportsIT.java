@@ -356,6 +356,8 @@ class ReportsIT {
         compliance                               | TRADER  | 403 | not-allowed
         reconciliation                           | TRADER  | 403 | not-allowed
         trades?account=2                         | TRADER  | 403 | not-allowed
+        journal?account=2                        | TRADER  | 403 | not-allowed
+        journal                                  | AUDITOR | 400 | missing-parameter
         tax                                      | AUDITOR | 400 | missing-parameter
         trades?symbol=NONE                       | AUDITOR | 404 | unknown-instrument
         trades?symbol=A'%3BDROP%20TABLE%20x      | AUDITOR | 404 | unknown-instrument

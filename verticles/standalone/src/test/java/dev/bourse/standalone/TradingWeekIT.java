@@ -27,6 +27,7 @@ import dev.bourse.platform.process.FreePorts;
 import dev.bourse.reporting.live.Replica;
 import dev.bourse.reporting.model.ReportingModel;
 import dev.bourse.reporting.query.Filter;
+import dev.bourse.reporting.query.JournalReport;
 import dev.bourse.reporting.query.Reconciliation;
 import dev.bourse.reporting.query.Reports;
 import dev.bourse.reporting.query.Table;
@@ -151,6 +152,24 @@ class TradingWeekIT {
         }
     }
 
+    /** The equity is the cash and the worth of the shares above. Ann gains nothing from the shares that she got by mistake. */
+    @Test
+    void theJournalsEndWithTheEquityOfTheAccounts() {
+        assertThat(List.of(ANN, BEN, CLEO))
+                .map(account -> journal(account).results().getJsonObject(0).getJsonArray("curve"))
+                .map(curve -> curve.getJsonObject(curve.size() - 1))
+                .map(last -> last.getString("equity") + " " + last.getString("profit"))
+                .containsExactly("100064.88 64.88", "205674.00 5674.00", "100003.61 3.61");
+    }
+
+    @Test
+    void theRoundTripsFollowTheSplitTheDividendAndTheAmendedTrades() {
+        assertThat(List.of(ANN, CLEO))
+                .flatMap(account ->
+                        columns(journal(account).roundTrips(), "side", "quantity", "entryPrice", "dividends", "profit"))
+                .containsExactly("long 52.5 68.190476 5.00 null", "short 10.5 68.00 -5.00 3.61");
+    }
+
     @Test
     void theSettlementLeavesOutTheCancelledTradeAndHasTheCorrectionOnItsOwnDay() {
         assertThat(settlement(6))
@@ -247,6 +266,11 @@ class TradingWeekIT {
     private static Table tax(int account) {
         Filter all = new Filter(OptionalInt.of(account), OptionalInt.empty(), 0, Filter.NO_END, Optional.empty(), 100);
         return new TaxReport(reports).of(account, all).await();
+    }
+
+    private static JournalReport.Journal journal(int account) {
+        Filter all = new Filter(OptionalInt.of(account), OptionalInt.empty(), 0, Filter.NO_END, Optional.empty(), 100);
+        return new JournalReport(reports).of(account, all).await();
     }
 
     private static List<String> gains(int account) {

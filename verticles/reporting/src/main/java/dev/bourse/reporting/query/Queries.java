@@ -206,10 +206,11 @@ final class Queries {
 
     /**
      * What has changed the equity of account $1 up to the time $2, in decimals. A trade has its latest terms. Moved
-     * shares have the price of the last trade since the last split, or else of the next one.
+     * shares have the price of the last trade since the last split, or else of the next one. The correction of a
+     * transfer counts at the time of that transfer, unless a split lies between them.
      */
     static final String JOURNAL = """
-        WITH units AS (
+        WITH RECURSIVE units AS (
           SELECT i.id, i.base, i.quote, i.lot_size, q.unit AS money
           FROM reporting.instruments i JOIN reporting.assets q ON q.id = i.quote
         ), paid AS (
@@ -221,13 +222,24 @@ final class Queries {
             SELECT asset, -amount FROM reporting.ledger
             WHERE account = $1 AND time < (SELECT carried_until FROM reporting.position)
           ) entries GROUP BY asset
+        ), transferred AS (
+          SELECT * FROM paid WHERE kind NOT IN ('split', 'fraction', 'dividend', 'trade-cancelled', 'trade-corrected')
+        ), dated AS (
+          SELECT id, time, output, asset, amount FROM transferred t
+          WHERE NOT EXISTS (SELECT FROM transferred first WHERE t.corrects <> 0 AND first.id = t.corrects)
+          UNION ALL
+          SELECT t.id, CASE WHEN split THEN t.time ELSE d.time END, CASE WHEN split THEN t.output ELSE d.output END,
+            t.asset, t.amount
+          FROM transferred t JOIN dated d ON t.corrects <> 0 AND d.id = t.corrects, LATERAL (SELECT EXISTS (
+            SELECT FROM reporting.adjusted_instruments a JOIN units u ON u.id = a.instrument
+            WHERE u.base = t.asset AND a.new_shares <> a.old_shares AND a.output BETWEEN d.output AND t.output
+          ) AS split) since
         ), moved AS (
           SELECT m.time, m.output, a.symbol, m.amount * a.unit AS amount,
             CASE WHEN NOT EXISTS (SELECT FROM units WHERE quote = a.id)
               THEN (SELECT min(id) FROM units WHERE base = a.id) END AS instrument
           FROM (
-            SELECT time, output, asset, amount FROM paid
-            WHERE kind NOT IN ('split', 'fraction', 'dividend', 'trade-cancelled', 'trade-corrected')
+            SELECT time, output, asset, sum(amount) AS amount FROM dated GROUP BY time, output, asset
             UNION ALL
             SELECT coalesce(least((SELECT min(time) FROM paid),
               (SELECT min(time) FROM reporting.executions WHERE account = $1)), $2), 0, asset, amount

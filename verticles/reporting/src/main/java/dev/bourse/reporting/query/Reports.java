@@ -145,15 +145,22 @@ public final class Reports {
                 .compose(limited -> query.apply(connection)));
     }
 
-    /** Reads the rows of a query in parts, so that they need not fit into memory. */
+    /**
+     * Reads the rows of a query in parts, so that they need not fit into memory. The server's time limit begins
+     * again with each part, so this checks it for all of them.
+     */
     static Future<Void> forEachRow(SqlConnection connection, String query, Tuple values, Consumer<Row> action) {
-        return connection.prepare(query).compose(prepared -> read(prepared.cursor(values), action));
+        long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
+        return connection.prepare(query).compose(prepared -> read(prepared.cursor(values), action, deadline));
     }
 
-    private static Future<Void> read(Cursor cursor, Consumer<Row> action) {
+    private static Future<Void> read(Cursor cursor, Consumer<Row> action, long deadline) {
+        if (System.nanoTime() - deadline > 0) {
+            return Future.failedFuture("the history takes more than " + TIME_LIMIT.toSeconds() + " s to read");
+        }
         return cursor.read(ROWS_AT_ONCE).compose(rows -> {
             rows.forEach(action);
-            return cursor.hasMore() ? read(cursor, action) : cursor.close();
+            return cursor.hasMore() ? read(cursor, action, deadline) : cursor.close();
         });
     }
 
