@@ -72,6 +72,12 @@ class ListingsIT {
     }
 
     @Test
+    void aRefusedSymbolNamesTheOneRuleThatItBreaks() {
+        assertThat(post(0, "/v1/assets", operator, asset("=A")).json().getString("detail"))
+                .startsWith("The symbol '=A' cannot begin with =");
+    }
+
+    @Test
     void ofEightListingsWithOneSymbolExactlyOneSucceeds() {
         List<Answer> assets = atOnce(n -> post(n, "/v1/assets", operator, asset("SAME")));
         List<Answer> instruments = atOnce(n -> post(n, "/v1/instruments", operator, instrument("SAME", "SAME")));

@@ -31,6 +31,10 @@ class ShortSalesIT {
             JsonObject low = JsonObject.of("asset", "USD", "maxShortValue", "10");
 
             expect(403, gateway.call("PUT", limit, sam, low));
+            assertThat(gateway.call("PUT", limit, operator, low.copy().put("maxShortValue", "2000000000000000"))
+                            .json()
+                            .getString("detail"))
+                    .isEqualTo("maxShortValue is at most 1152921504606846.976");
             assertThat(expect(200, gateway.call("PUT", limit, operator, low))
                             .json()
                             .getJsonObject("before"))

@@ -10,11 +10,14 @@ import dev.bourse.gateway.json.ShortDocuments;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
+import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
 import io.vertx.core.Future;
 
 /** Lets an operator allow an account to sell short. */
 final class ShortLimitCalls {
+    private static final long MAX_UNITS = 1L << 60;
 
     private final ExchangeService exchange;
     private final AccountAccess accounts;
@@ -36,8 +39,13 @@ final class ShortLimitCalls {
             throw body.invalid("asset", "an asset in which an instrument has its prices");
         }
         long units = asset.step().count("maxShortValue", body.value("maxShortValue"));
-        return exchange.change(
+        String rule = units > MAX_UNITS
+                ? "maxShortValue is at most " + asset.step().text(MAX_UNITS)
+                : "The account has sold " + asset.symbol() + " short, so its limit cannot be in that asset";
+        Future<Reply> changed = exchange.change(
                 exchange.commands().setShortLimit(account, asset.id(), units),
                 answer -> ShortDocuments.limit(answer, asset).put("account", account));
+        return changed.recover(failure -> Future.failedFuture(Rejections.explain(
+                failure, ErrorCode.INVALID_SHORT_LIMIT, units > MAX_UNITS ? "maxShortValue" : "asset", rule)));
     }
 }

@@ -62,17 +62,12 @@ final class AllocationCalls {
         Side side = body.choice("side", List.of(Side.BUY, Side.SELL));
         Function<Fields, PreparedCommand> prepare = item -> {
             String reference = item.clientId("reference");
-            byte[] command = exchange.commands()
-                    .allocate(
-                            block,
-                            reference,
-                            instrument.id(),
-                            side,
-                            item.steps("quantity", instrument.lot()),
-                            receiver(request, item));
+            long lots = item.steps("quantity", instrument.lot());
+            int receiver = receiver(request, item);
+            byte[] command = exchange.commands().allocate(block, reference, instrument.id(), side, lots, receiver);
             return new PreparedCommand(
                     command,
-                    answer -> result(answer, block, reference, instrument)
+                    answer -> result(answer, block, reference, instrument, receiver)
                             .map(done -> done.containsKey("repeated") ? Reply.ok(done) : Reply.created(done)));
         };
         return CommandBatches.execute(
@@ -103,14 +98,18 @@ final class AllocationCalls {
         ListedInstrument instrument =
                 exchange.model().instrument(giveUp.portion().instrument()).orElseThrow();
         return exchange.submit(exchange.commands().endGiveUp(giveUp, next, receiver))
-                .compose(answer -> result(answer, giveUp.account(), giveUp.reference(), instrument))
+                .compose(answer -> result(answer, giveUp.account(), giveUp.reference(), instrument, receiver))
                 .map(Reply::ok);
     }
 
     private Future<JsonObject> result(
-            CommittedAnswer answer, int block, String reference, ListedInstrument instrument) {
+            CommittedAnswer answer, int block, String reference, ListedInstrument instrument, int receiver) {
         CommandOutcome outcome = CommandOutcome.of(answer, 0);
         RejectReason reason = outcome.rejection().orElse(null);
+        if (reason == RejectReason.INVALID_RECEIVER) {
+            throw Problem.of(ErrorCode.INVALID_RECEIVER, "The receiver " + receiver + whyNot(receiver, block))
+                    .field("receiver");
+        }
         if (reason != null && reason != RejectReason.ALLOCATION_REPEATED) {
             throw Rejections.problem(reason, outcome.allowed(), instrument, /* buy= */ true);
         }
@@ -120,6 +119,15 @@ final class AllocationCalls {
             JsonObject json = FirmDocuments.allocation(stored, exchange.model());
             return reason == null ? json : json.put("repeated", true);
         });
+    }
+
+    private String whyNot(int receiver, int block) {
+        if (receiver == block) {
+            return " is the block account itself";
+        }
+        return firms().firmOf(receiver) == receiver
+                ? " is the own firm. Name one of its accounts"
+                : " is an account of another firm";
     }
 
     private Reply list(Request request) {

@@ -59,7 +59,22 @@ final class CalendarCalls {
         Future<Reply> changed = exchange.reply(
                 exchange.commands().overrideDay(action, date, byMicros, reason), answer -> Reply.ok(calendar()));
         return changed.recover(failure -> Future.failedFuture(
-                Rejections.explain(failure, ErrorCode.INVALID_OVERRIDE, "action", brokenRule(action))));
+                        Rejections.explain(failure, ErrorCode.INVALID_OVERRIDE, "action", brokenRule(action))))
+                .recover(failure -> Future.failedFuture(Rejections.explain(
+                        failure,
+                        ErrorCode.DATE_NOT_SCHEDULED,
+                        holiday ? "date" : "action",
+                        holiday ? whyNotScheduled(date(body)) : "The market has no trading day to change")));
+    }
+
+    private String whyNotScheduled(LocalDate date) {
+        return exchange.model().plan().planned().stream()
+                .map(Planned::date)
+                .min(LocalDate::compareTo)
+                .map(first -> date.isBefore(first)
+                        ? "The date " + date + " is over"
+                        : "The date " + date + " is not scheduled yet. Such a holiday belongs in the calendar")
+                .orElse("The market has no scheduled dates");
     }
 
     private static String brokenRule(DayOverride action) {

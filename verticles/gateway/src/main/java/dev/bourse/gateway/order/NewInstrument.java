@@ -6,6 +6,7 @@ import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Step;
+import dev.bourse.market.csv.Csv;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -80,6 +81,13 @@ public record NewInstrument(
         String symbol = fields.text(name, 16);
         if (symbol.chars().anyMatch(c -> c <= ' ' || c > '~')) {
             throw fields.invalid(name, "1 to 16 printable ASCII characters without spaces");
+        }
+        if (Csv.startsFormula((byte) symbol.charAt(0))) {
+            throw Problem.of(
+                            ErrorCode.INVALID_SYMBOL,
+                            "The symbol '" + symbol + "' cannot begin with " + symbol.charAt(0)
+                                    + ", because a spreadsheet would read it as a formula")
+                    .field(name);
         }
         return symbol;
     }
