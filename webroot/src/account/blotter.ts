@@ -39,14 +39,15 @@ export class Blotter {
       case 'replaced':
         if (order !== undefined) {
           const { event: _, sequence, time, orderId, automatic, corporateAction, reason, ...changed } = event;
-          const { price, trailingDistance, trailingBps, ...unchanged } = order;
+          const { price, trailingDistance, trailingBps, suspended, ...unchanged } = order;
           // A new trail ends the old one, which may be of the other kind.
           const keepsTrail = changed.trailingDistance === undefined && changed.trailingBps === undefined;
           const trail = keepsTrail && {
             ...(trailingDistance && { trailingDistance }),
             ...(trailingBps && { trailingBps }),
           };
-          this.orders.set(order.id, { ...unchanged, ...trail, ...changed });
+          const stays = suspended && corporateAction !== undefined && { suspended };
+          this.orders.set(order.id, { ...unchanged, ...trail, ...stays, ...changed });
         }
         break;
       case 'cancelled':

@@ -124,13 +124,14 @@ export function describeOrder(order: EnteredOrder, quote: string): string {
 }
 
 /** A new order or an open one. */
-type Described = EnteredOrder & Pick<OpenOrder, 'triggered'>;
+type Described = EnteredOrder & Pick<OpenOrder, 'triggered' | 'suspended'>;
 
 /** One phrase for each option that an order has. */
 export function describeOptions(order: Described): readonly string[] {
   const { trailingBps, participationBps, startTime, durationSeconds } = order;
   const percent = (bps: number): string => formatDecimal(text({ units: BigInt(bps), decimals: 2 }));
   return [
+    phrase(order, 'suspended', 'another order has its shares'),
     startTime === undefined ? '' : `from ${formatMinute(Number(startTime) / 1_000)}`,
     durationSeconds === undefined ? '' : `over ${formatDecimal(minutesOf(durationSeconds))} min`,
     phrase(order, 'intervalSeconds', 'a slice every # s'),

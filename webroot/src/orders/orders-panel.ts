@@ -51,13 +51,17 @@ const OPEN: readonly Column<Row>[] = [
   },
   numberColumn('Limit', (order) => order.price),
   numberColumn('Stop', (order) => (isParent(order) ? undefined : order.stopPrice)),
-  { title: 'In force', text: (order) => (isParent(order) ? stateOf(order) : TIMES_IN_FORCE[order.timeInForce]) },
+  { title: 'In force', text: (order) => (isParent(order) ? stateOf(order) : inForce(order)) },
   timeColumn((order) => (isParent(order) ? order.startTime : order.creationTime)),
   {
     title: 'Details',
     text: (order) => (isParent(order) ? detailsOf(order) : describeOptions({ ...order })).join(', '),
   },
 ];
+
+function inForce({ suspended, timeInForce }: OpenOrder): string {
+  return suspended ? 'Suspended' : TIMES_IN_FORCE[timeInForce];
+}
 
 function buttons(order: Row): unknown {
   const { id } = order;

@@ -21,6 +21,11 @@ describe('a position with a bracket', () => {
     const trips = journal.locator('tbody tr');
     await expect(trips).toHaveText([/Long\s*–\s*10\s*100\.00.*open/s]);
 
+    const offer = await user.api.sell(symbol, 4, { price: '105.00' });
+    await expect(orders).toContainText(/Suspended.*another order has its shares/s);
+    await user.api.cancel(offer.id);
+    await expect(orders).not.toContainText('Suspended');
+
     await user.api.sell(symbol, 4);
     await expect(orders.locator('tbody tr:not(.gone)').getByRole('cell', { name: '6', exact: true })).not.toHaveCount(
       0,

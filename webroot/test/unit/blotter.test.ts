@@ -89,6 +89,16 @@ describe('the blotter', () => {
     );
   });
 
+  it('keeps an exit suspended over a split, and not over its return', () => {
+    const blotter = new Blotter();
+    blotter.load([order('7')], false, []);
+    const states = [{ suspended: true }, { corporateAction: '1' }, {}].map((more, index) => {
+      blotter.apply({ ...replaced(index + 1, '7'), ...more } as AccountEvent);
+      return blotter.orders.get('7')?.suspended;
+    });
+    assert.deepEqual(states, [true, true, undefined]);
+  });
+
   it('removes a cancelled order, and the price of an order that no longer has one', () => {
     const blotter = new Blotter();
     blotter.load([order('7'), order('8')], false, []);

@@ -50,6 +50,28 @@ class OrderOptionsIT {
     }
 
     @Test
+    void anExitSaysThatItIsSuspendedWhileAnotherOrderHasItsShares() throws Exception {
+        String all = expect(200, gateway.call("GET", "/v1/account", ann, null)).json().getJsonArray("balances").stream()
+                .map(JsonObject.class::cast)
+                .filter(balance -> !balance.getString("asset").equals("USD"))
+                .findFirst()
+                .orElseThrow()
+                .getString("available");
+        String exit = place(ann, order("sell", "105", all).put("reduceOnly", true));
+        try (SocketClient client = new SocketClient(gateway).logIn(ann)) {
+            client.send("{\"type\":\"subscribe\"}");
+            client.next();
+
+            String sale = place(ann, order("sell", "103", "1"));
+            assertThat(fields(client.next(), "orderId", "event", "suspended")).isEqualTo(exit + " replaced true");
+            assertThat(read(exit).getBoolean("suspended")).isTrue();
+
+            expect(200, gateway.call("DELETE", "/v1/orders/" + sale, ann, null));
+            assertThat(read(exit).fieldNames()).doesNotContain("suspended");
+        }
+    }
+
+    @Test
     void theExitOfABracketIsAnOcoOrderThatCanBeChanged() throws Exception {
         try (SocketClient client = new SocketClient(gateway).logIn(ann)) {
             String entry = place(

@@ -51,6 +51,7 @@ public final class OrderDocuments {
         if (order.isTriggered()) {
             json.put("triggered", true);
         }
+        putSuspended(json, order.isSuspended());
         return putReason(putTrading(putId(json, order.clientOrderId()), order), order.cancelReason());
     }
 
@@ -191,7 +192,7 @@ public final class OrderDocuments {
         return switch (event) {
             case AccountEvent.Accepted accepted ->
                 putFields(
-                        json.put("event", "accepted"),
+                        putSuspended(json.put("event", "accepted"), accepted.suspended()),
                         order,
                         order.placed(),
                         order.placed().price(),
@@ -238,6 +239,7 @@ public final class OrderDocuments {
                 putField(json, field, change.get(field), order);
             }
         }
+        putSuspended(json, replaced.suspended());
         return replaced.automatic() ? json.put("automatic", true) : json;
     }
 
@@ -303,6 +305,10 @@ public final class OrderDocuments {
         if (order.account() >= Accounts.FIRST_OF_FIRMS) {
             json.put("account", order.account());
         }
+    }
+
+    private static JsonObject putSuspended(JsonObject json, boolean suspended) {
+        return suspended ? json.put("suspended", true) : json;
     }
 
     private static JsonObject putId(JsonObject json, String clientOrderId) {

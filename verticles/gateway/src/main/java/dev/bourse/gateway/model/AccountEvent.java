@@ -32,7 +32,11 @@ public sealed interface AccountEvent extends Sequenced {
     }
 
     /** The order was accepted, as {@link Order#placed} has it. */
-    record Accepted(long sequence, long timeMicros, Order order) implements AccountEvent {}
+    record Accepted(
+            long sequence,
+            long timeMicros,
+            Order order,
+            @Since(3) boolean suspended) implements AccountEvent {}
 
     /**
      * The order was executed, in part or completely.
@@ -87,6 +91,7 @@ public sealed interface AccountEvent extends Sequenced {
      * @param stopPrice 0 unless the order waits for it
      * @param automatic whether the exchange changed the order, and not the account
      * @param change the new peak, expiry, trail and bracket
+     * @param suspended whether the order {@link Order#isSuspended is suspended} afterwards
      */
     record Replaced(
             long sequence,
@@ -98,7 +103,8 @@ public sealed interface AccountEvent extends Sequenced {
             long remaining,
             boolean keptPriority,
             boolean automatic,
-            @Since(3) OrderChange change)
+            @Since(3) OrderChange change,
+            @Since(3) boolean suspended)
             implements AccountEvent {}
 
     /**

@@ -163,6 +163,11 @@ public final class Order {
         return triggered;
     }
 
+    /** Returns true if this is an exit that sells, and whose shares another order has. */
+    public boolean isSuspended() {
+        return placed.isExit() && !isBuy() && status == Status.NEW && held == 0;
+    }
+
     public long quantity() {
         return quantity;
     }

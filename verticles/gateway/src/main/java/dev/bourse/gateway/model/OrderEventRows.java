@@ -39,7 +39,10 @@ final class OrderEventRows extends EventRows<AccountEvent> {
     /** Returns the object of the row. */
     private Object setDetails(int row, AccountEvent event) {
         return switch (event) {
-            case AccountEvent.Accepted _ -> Kind.ACCEPTED;
+            case AccountEvent.Accepted accepted -> {
+                rows.set(row, DETAILS, accepted.suspended() ? 1 : 0);
+                yield Kind.ACCEPTED;
+            }
             case AccountEvent.Executed fill -> {
                 rows.set(row, DETAILS, fill.id(), fill.match(), fill.price(), fill.quantity());
                 rows.set(row, DETAILS + 4, fill.value(), fill.fee(), fill.remaining());
@@ -52,7 +55,12 @@ final class OrderEventRows extends EventRows<AccountEvent> {
             case AccountEvent.Replaced replace
             when replace.change().equals(OrderChange.NONE) -> {
                 rows.set(row, DETAILS, replace.price(), replace.quantity(), replace.stopPrice(), replace.remaining());
-                rows.set(row, DETAILS + 4, replace.keptPriority() ? 1 : 0, replace.automatic() ? 1 : 0);
+                rows.set(
+                        row,
+                        DETAILS + 4,
+                        replace.keptPriority() ? 1 : 0,
+                        replace.automatic() ? 1 : 0,
+                        replace.suspended() ? 1 : 0);
                 yield Kind.REPLACED;
             }
             case AccountEvent.Replaced _, AccountEvent.Triggered _, AccountEvent.Amended _, AccountEvent.Adjusted _ ->
@@ -86,7 +94,7 @@ final class OrderEventRows extends EventRows<AccountEvent> {
             return new AccountEvent.Cancelled(sequence(row), time, order, detail(row, 0), reason);
         }
         return kind == Kind.ACCEPTED
-                ? new AccountEvent.Accepted(sequence(row), time, order)
+                ? new AccountEvent.Accepted(sequence(row), time, order, detail(row, 0) != 0)
                 : new AccountEvent.Replaced(
                         sequence(row),
                         time,
@@ -97,7 +105,8 @@ final class OrderEventRows extends EventRows<AccountEvent> {
                         detail(row, 3),
                         detail(row, 4) != 0,
                         detail(row, 5) != 0,
-                        OrderChange.NONE);
+                        OrderChange.NONE,
+                        detail(row, 6) != 0);
     }
 
     @Override

@@ -272,7 +272,8 @@ final class OutputApplier implements OutputListener {
                 event.remaining(),
                 event.keptPriority() == Flag.YES,
                 event.automatic() == Flag.YES,
-                order.takeChange()));
+                order.takeChange(),
+                order.isSuspended()));
     }
 
     @Override
@@ -645,7 +646,7 @@ final class OutputApplier implements OutputListener {
     }
 
     private void publishAccepted(long sequence, Order order) {
-        model.publish(new AccountEvent.Accepted(sequence, order.createdMicros(), order));
+        model.publish(new AccountEvent.Accepted(sequence, order.createdMicros(), order, order.isSuspended()));
     }
 
     private void settle(Order order, ExecutedDecoder event) {
