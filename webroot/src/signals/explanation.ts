@@ -60,7 +60,9 @@ export function explain(signal: SignalPart, panel: Panel): void {
           </div>
         </details>
       </div>
-      <div class="actions"><button type="button" class="button" @click=${reveal}>Show on the chart</button></div>`;
+      <div class="actions">
+        <button type="button" class="button" autofocus @click=${reveal}>Show on the chart</button>
+      </div>`;
   });
 }
 

@@ -65,8 +65,8 @@ final class RecordedSignalQueries {
                 + " QUALIFY row_number() OVER (PARTITION BY date_trunc('minute', time) ORDER BY sequence) = 1";
     }
 
-    private SignalBatch signals(SignalRequest request) throws IOException {
-        String sql = "SELECT epoch_ms(time), symbol, sequence, engine, version, class, strength, inputs FROM signals"
+    static String sql(SignalRequest request) {
+        return "SELECT epoch_ms(time), symbol, sequence, engine, version, class, strength, inputs FROM signals"
                 + " WHERE true"
                 + request.symbol()
                         .map(symbol -> " AND symbol = " + HistorySql.quoted(symbol))
@@ -78,9 +78,12 @@ final class RecordedSignalQueries {
                 + (request.neutral() ? "" : " AND NOT " + RecordedSignal.isNeutral())
                 + request.earlier().map(RecordedSignalQueries::onePerMinute).orElse("")
                 + " ORDER BY time DESC, sequence DESC LIMIT " + request.limit();
+    }
+
+    private SignalBatch signals(SignalRequest request) throws IOException {
         Universe universe = node.instruments().universe();
         List<Signal> found = new ArrayList<>();
-        database.query(sql, limits, new RowWriter() {
+        database.query(sql(request), limits, new RowWriter() {
             @Override
             public void columns(List<String> names) {}
 

@@ -14,16 +14,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SignalReasonTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        range NEW_HIGH   | maximum=100.90                                 | Above the recent high of 100.90
-        range NEW_HIGH   | maximum=1 breakout_minutes=30 relative_volume=309.9 | Highest price of 30 minutes, on 3 times the usual volume
-        range NEW_LOW    | minimum=1 breakout_minutes=-179                | Lowest price of 2 hours
-        range NEW_LOW    | minimum=1 breakout_minutes=-5 session_low=101  | Lowest price of the day
-        range INSIDE     | maximum=102 minimum=100 relative_volume=200    | No new high or low. The recent range is 100.00 to 102.00
-        crossover ABOVE  | long=100.126000 breakout_minutes=-7            | The short average is now above the long one of 100.13
-        crossover BELOW  | long=100.126000 breakout_minutes=-7            | The short average is now below the long one, at the lowest price of 7 minutes
-        reversion HIGH   | mean=100.500000 deviation=0.19                 | 2.6 standard deviations above the recent average of 100.50
-        reversion LOW    | mean=102.000000 deviation=0                    | The price had stood still at 102.00, and is now below it
-        trend UP         | rsi_14_5m=71.5000                              | The engine gives no reason. It saw last 101.00, rsi_14_5m 71.50
+        range NEW_HIGH | maximum=100.90 | Above the recent high of 100.90
+        range NEW_HIGH | maximum=1 breakout_minutes=30 relative_volume=309.9 | \
+        Highest price of 30 minutes, on 3 times the usual volume
+        range NEW_LOW | minimum=1 breakout_minutes=-179 | Lowest price of 2 hours
+        range NEW_LOW | minimum=1 breakout_minutes=-5 session_low=101 | Lowest price of the day
+        range INSIDE | maximum=102 minimum=100 relative_volume=200 | \
+        No new high or low. The recent range is 100.00 to 102.00
+        crossover ABOVE | long=100.126000 breakout_minutes=-7 | The short average is now above the long one of 100.13
+        crossover BELOW | long=100.126000 breakout_minutes=-7 | \
+        The short average is now below the long one, at the lowest price of 7 minutes
+        reversion HIGH | mean=100.500000 deviation=0.19 | 2.6 standard deviations above the recent average of 100.50
+        reversion LOW | mean=102.000000 deviation=0 | The price had stood still at 102.00, and is now below it
+        trend UP | rsi_14_5m=71.5000 | The engine gives no reason. It saw last 101.00, rsi_14_5m 71.50
         """)
     void aSignalHasASentenceWithItsFigures(String kind, String inputs, String sentence) {
         Signal.Source source = new Signal.Source(kind.split(" ", 2)[0], "1");

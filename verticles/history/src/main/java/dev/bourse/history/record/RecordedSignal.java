@@ -2,10 +2,9 @@ package dev.bourse.history.record;
 
 import dev.bourse.market.message.Signal;
 import java.math.BigDecimal;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.StringJoiner;
 
@@ -53,7 +52,8 @@ public final class RecordedSignal {
             text.add(NEUTRAL);
         }
         if (!signal.reasonTemplate().isEmpty()) {
-            text.add(REASON + URLEncoder.encode(signal.reasonTemplate(), StandardCharsets.UTF_8));
+            text.add(REASON
+                    + Base64.getEncoder().encodeToString(signal.reasonTemplate().getBytes(StandardCharsets.UTF_8)));
         }
         return text.toString();
     }
@@ -76,7 +76,8 @@ public final class RecordedSignal {
             if (word.equals(NEUTRAL)) {
                 neutral = true;
             } else if (word.startsWith(REASON)) {
-                template = URLDecoder.decode(word.substring(REASON.length()), StandardCharsets.UTF_8);
+                template =
+                        new String(Base64.getDecoder().decode(word.substring(REASON.length())), StandardCharsets.UTF_8);
             } else if (word.contains("=")) {
                 inputs.add(input(word));
             }
