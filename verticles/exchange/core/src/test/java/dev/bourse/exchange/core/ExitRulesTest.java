@@ -230,8 +230,8 @@ class ExitRulesTest {
     }
 
     private void act(Random random) {
-        long price = 1000 + random.nextInt(-20, 21);
-        long lots = 1 + random.nextInt(8);
+        long price = 1000L + random.nextInt(-20, 21);
+        long lots = 1L + random.nextInt(8);
         switch (random.nextInt(10)) {
             case 0, 1 ->
                 exchange.placeWith(
