@@ -63,11 +63,6 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
         }
     }
 
-    /** Whether a gateway has something to do for this user. */
-    boolean isActive() {
-        return !alerts.isEmpty() || firings.stream().anyMatch(Firing::isPending);
-    }
-
     /** Adds an alert, or replaces the one with its id. */
     AlertBook put(Alert alert, Limits limits) {
         Optional<Alert> before =

@@ -27,7 +27,8 @@ final class AlertBooks {
     private final AlertJson json;
     private final Users users;
     private final Map<String, Long> versions = new HashMap<>();
-    private final Map<String, AlertBook> active = new HashMap<>();
+    private final Map<String, List<Alert>> waiting = new HashMap<>();
+    private final Map<String, AlertBook> sending = new HashMap<>();
     /** The last change of each user that is under way. The next one waits for it, since they would conflict. */
     private final Map<String, Future<?>> changing = new HashMap<>();
 
@@ -54,20 +55,35 @@ final class AlertBooks {
         return versions.getOrDefault(user, 0L);
     }
 
-    /** The books with something to do. Those of disabled users rest. */
-    List<Map.Entry<String, AlertBook>> active() {
-        return active.entrySet().stream()
-                .filter(entry ->
-                        users.user(entry.getKey()).filter(User::enabled).isPresent())
+    /** The users of one kind who have alerts. */
+    List<String> watched(boolean verified) {
+        return waiting.keySet().stream()
+                .filter(user -> users.isVerified(user) == verified)
+                .toList();
+    }
+
+    /** The alerts of a user. Those of a disabled one rest. */
+    List<Alert> waiting(String user) {
+        return isEnabled(user) ? waiting.getOrDefault(user, List.of()) : List.of();
+    }
+
+    /** The books with a firing that waits for the webhook. Those of disabled users rest. */
+    List<Map.Entry<String, AlertBook>> sending() {
+        return sending.entrySet().stream()
+                .filter(entry -> isEnabled(entry.getKey()))
                 .map(entry -> Map.entry(entry.getKey(), entry.getValue()))
                 .toList();
+    }
+
+    private boolean isEnabled(String user) {
+        return users.user(user).filter(User::enabled).isPresent();
     }
 
     Future<Versioned> read(String user) {
         long known = version(user);
         return store.read(user).map(found -> {
             if (found.isEmpty() && versions.remove(user, known)) {
-                active.remove(user);
+                index(user, AlertBook.EMPTY);
             }
             return found.map(stored -> remember(user, stored.version(), json.read(stored.content())))
                     .orElse(new Versioned(0, AlertBook.EMPTY));
@@ -135,11 +151,19 @@ final class AlertBooks {
     private Versioned remember(String user, long version, AlertBook book) {
         if (version > version(user)) {
             versions.put(user, version);
-            active.remove(user);
-            if (book.isActive()) {
-                active.put(user, book);
-            }
+            index(user, book);
         }
         return new Versioned(version, book);
+    }
+
+    private void index(String user, AlertBook book) {
+        waiting.remove(user);
+        sending.remove(user);
+        if (!book.alerts().isEmpty()) {
+            waiting.put(user, book.alerts());
+        }
+        if (book.firings().stream().anyMatch(Firing::isPending)) {
+            sending.put(user, book);
+        }
     }
 }

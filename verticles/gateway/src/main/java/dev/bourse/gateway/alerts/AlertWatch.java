@@ -1,6 +1,7 @@
 package dev.bourse.gateway.alerts;
 
 import dev.bourse.exchange.protocol.ActionKind;
+import dev.bourse.gateway.alerts.AlertRound.Waiting;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
@@ -8,10 +9,9 @@ import dev.bourse.market.bar.Split;
 import dev.bourse.platform.cluster.ConditionChecks;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -33,50 +33,62 @@ final class AlertWatch {
     private final Supplier<String> ids;
     private final Counter fired;
     private final Counter unchecked;
-    /** Up to when nothing has met each alert. It only saves the analysis work. */
-    private Map<Waiting, Long> searched = new HashMap<>();
+    /** Anybody can register thousands of users. Their alerts must not delay those of the verified ones. */
+    private final Lane ofVerified;
 
-    private int count;
+    private final Lane ofUnverified;
     /** In a row. A single one is usual when a process ends. */
     private long failures;
 
-    private record Waiting(String user, Alert alert) {}
+    private static final class Lane {
+        private AlertRound round;
+        private int count;
+
+        Lane(AlertRound round) {
+            this.round = round;
+        }
+    }
 
     AlertWatch(FeatureContext gateway, AlertBooks books, AnalysisChecks analysis, Supplier<String> ids) {
         this.gateway = gateway;
         this.books = books;
         this.analysis = analysis;
         this.ids = ids;
+        ofVerified = new Lane(new AlertRound(books::waiting));
+        ofUnverified = new Lane(new AlertRound(books::waiting));
         fired = gateway.telemetry().counter("alerts.fired", "alerts that this gateway has fired");
         unchecked = gateway.telemetry()
                 .counter(
                         "alerts.unchecked",
                         "checks of alerts that the analysis has not answered, and that are repeated");
-        gateway.telemetry().gauge("alerts.waiting", "alerts of all users that wait", () -> count);
+        gateway.telemetry()
+                .gauge("alerts.waiting", "alerts of all users that wait", () -> ofVerified.count + ofUnverified.count);
     }
 
-    Future<?> round() {
-        List<Waiting> all = books.active().stream()
-                .flatMap(book -> book.getValue().alerts().stream().map(alert -> new Waiting(book.getKey(), alert)))
-                .toList();
-        count = all.size();
-        Map<Waiting, Long> before = searched;
-        searched = new HashMap<>();
-        all.forEach(waiting -> searched.put(waiting, before.getOrDefault(waiting, 0L)));
-        return all.isEmpty() ? Future.succeededFuture() : checkFrom(all, 0);
+    /** Checks the alerts of the verified users, or those of the others. A round of each kind can be under way. */
+    Future<?> round(boolean verified) {
+        Lane lane = verified ? ofVerified : ofUnverified;
+        AlertRound round = lane.round.next(books.watched(verified));
+        lane.round = round;
+        Promise<Void> ended = Promise.promise();
+        checkRest(round, ended);
+        return ended.future().onSuccess(all -> lane.count = round.count());
     }
 
-    private Future<Void> checkFrom(List<Waiting> all, int first) {
-        int end = Math.min(all.size(), first + ConditionChecks.MAX_CONDITIONS);
-        return check(all.subList(first, end))
-                .transform(checked -> end == all.size()
-                        ? Future.succeededFuture()
-                        : gateway.vertx().timer(PAUSE_MILLIS).compose(paused -> checkFrom(all, end)));
+    /** A chain of futures would be as deep as the round has batches, and overflow the stack when it ends. */
+    private void checkRest(AlertRound round, Promise<Void> ended) {
+        if (!round.hasMore()) {
+            ended.complete();
+            return;
+        }
+        Future.succeededFuture(round.batch(ConditionChecks.MAX_CONDITIONS))
+                .compose(batch -> check(round, batch))
+                .onComplete(checked -> gateway.vertx().setTimer(PAUSE_MILLIS, paused -> checkRest(round, ended)));
     }
 
-    private Future<?> check(List<Waiting> batch) {
+    private Future<?> check(AlertRound round, List<Waiting> batch) {
         return analysis.check(batch.stream()
-                        .map(waiting -> AlertJson.condition(waiting.alert(), searched.getOrDefault(waiting, 0L)))
+                        .map(waiting -> AlertJson.condition(waiting.alert(), waiting.searchTime()))
                         .toList())
                 .andThen(answer -> {
                     if (answer.failed()) {
@@ -90,11 +102,11 @@ final class AlertWatch {
                     }
                 })
                 .compose(results -> Future.join(IntStream.range(0, batch.size())
-                        .mapToObj(index -> take(batch.get(index), results.get(index)))
+                        .mapToObj(index -> take(round, batch.get(index), results.get(index)))
                         .toList()));
     }
 
-    private Future<?> take(Waiting waiting, JsonObject result) {
+    private Future<?> take(AlertRound round, Waiting waiting, JsonObject result) {
         Alert alert = waiting.alert();
         String symbol = Optional.ofNullable(result.getString("symbol"))
                 .or(() -> gateway.exchange().model().instrument(alert.symbol()).map(ListedInstrument::symbol))
@@ -109,7 +121,7 @@ final class AlertWatch {
             case "split" -> {
                 return gateway.exchange().caughtUp().compose(current -> replace(waiting, afterSplits(alert, result)));
             }
-            case "waiting" -> searched.put(waiting, result.getLong("searchTime", 0L));
+            case "waiting" -> round.searched(waiting, result.getLong("searchTime", 0L));
             case "unavailable" -> unchecked.increment();
             default -> {
                 // The instrument has not traded yet, or was removed. The alert waits for it.

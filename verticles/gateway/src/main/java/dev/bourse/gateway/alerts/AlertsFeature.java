@@ -63,7 +63,8 @@ public final class AlertsFeature implements Feature {
     public void start() {
         repeat(FOLLOW_MILLIS, books::follow);
         repeat(FORGET_MILLIS, books::forgetRemoved);
-        repeat(ROUND_MILLIS, watch::round);
+        repeat(ROUND_MILLIS, () -> watch.round(/* verified= */ true));
+        repeat(ROUND_MILLIS, () -> watch.round(/* verified= */ false));
         gateway.vertx().setPeriodic(ROUND_MILLIS, timer -> deliveries.sendDue());
     }
 

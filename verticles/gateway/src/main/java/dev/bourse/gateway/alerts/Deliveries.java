@@ -44,7 +44,7 @@ final class Deliveries {
     /** Begins the attempts that are due. Users who had none for the longest time come first. */
     void sendDue() {
         long now = gateway.clock().millis();
-        books.active().stream()
+        books.sending().stream()
                 .filter(book ->
                         book.getValue().due(now, books.limits(book.getKey())).isPresent())
                 .sorted(Comparator.comparingLong(book -> book.getValue()

@@ -72,7 +72,7 @@ class AlertBookTest {
         fire("f");
         List<Long> seconds = new ArrayList<>();
 
-        for (long now = NOW; book.isActive(); now += 1_000) {
+        for (long now = NOW; book.firings().stream().anyMatch(Firing::isPending); now += 1_000) {
             if (book.due(now, UNVERIFIED).isPresent()) {
                 seconds.add((now - NOW) / 1_000);
                 book = book.beginAttempt(now, UNVERIFIED);
