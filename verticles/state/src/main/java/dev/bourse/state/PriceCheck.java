@@ -27,7 +27,7 @@ final class PriceCheck {
             search.last().ifPresent(last -> result.put("price", last.price().toPlainString()));
             return result.put("nextTime", (search.newestTime() + 1) * MICROS);
         }
-        long known = condition.getLong("splitTime", 0L);
+        long known = Math.max(0, condition.getLong("splitTime", 0L));
         if (splitTime > known) {
             return result.put("status", "split")
                     .put("newShares", split.orElseThrow().newShares())

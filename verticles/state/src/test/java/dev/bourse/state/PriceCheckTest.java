@@ -75,6 +75,13 @@ class PriceCheckTest {
     }
 
     @Test
+    void aSplitTimeBefore1970MeansNoSplit() {
+        trade(0, 100_00);
+
+        assertThat(check(condition("rises", "105").put("splitTime", -1))).isEqualTo("waiting");
+    }
+
+    @Test
     void oneQuerySearchesFarBackOnlyAFewTimes() {
         trade(0, 100_00);
         JsonObject old = condition("rises", "105");
