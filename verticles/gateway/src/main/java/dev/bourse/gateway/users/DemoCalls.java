@@ -88,7 +88,7 @@ final class DemoCalls implements SimulatedAccounts {
     private void allowEarlierAccounts() {
         if (gateway.exchange().isCurrent()) {
             gateway.users().all().stream()
-                    .filter(user -> user.name().startsWith(User.DEMO_PREFIX))
+                    .filter(User::isDemo)
                     .flatMap(user -> account(user).stream())
                     .filter(account ->
                             account.collaterals().isEmpty() && !account.isClosed() && account.kyc() == Kyc.VERIFIED)
