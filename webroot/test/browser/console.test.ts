@@ -150,6 +150,39 @@ describe('the console', () => {
     await expect(part(firms, 'Positions')).toContainText('None');
   });
 
+  it('attaches an account that has no user, and offers to detach only such a one', async () => {
+    // Only a lost database leaves an account without a user. RestoredStoresIT has one.
+    const [{ name, account }, user] = await Promise.all([newTrader(), operator()]);
+    const { page } = await open({ path: '?panels=users', user });
+    const users = panel(page, 'users');
+    const sent: string[] = [];
+    await page.route('**/v1/unattachedAccounts?*', (route) =>
+      route.fulfill({ json: { accounts: [{ account, balances: [] }] } }),
+    );
+    await page.route(`**/v1/users/${name}/account`, (route) => {
+      sent.push(`${route.request().method()} ${route.request().postData() ?? ''}`);
+      return route.fulfill({ json: {} });
+    });
+    await page.route(
+      ({ pathname }) => pathname.endsWith(`/v1/users/${name}`),
+      async (route) => {
+        const json = await operate('GET', `/v1/users/${name}`);
+        return route.fulfill({ json: { ...json, attached: sent.length === 1 } });
+      },
+    );
+
+    await enter(users.getByLabel('Find user'), name);
+    await users.getByRole('row', { name }).press('Enter');
+    await expect(button(users, 'End sessions')).toBeVisible();
+    await expect(button(users, 'Detach account')).toBeHidden();
+    await button(users, 'Accounts without a user').press('Enter');
+    await button(page, `Attach account ${account}`).press('Enter');
+    await send(page, { user: name, legalName: 'Ada' });
+    await act(users, 'Detach account');
+
+    expect(sent).toEqual([`PUT {"account":${account},"legalName":"Ada"}`, 'DELETE ']);
+  });
+
   it('logs a FIX session out, changes a capacity, and queries the history', async () => {
     // FixSessionsIT has a real client. The tests of the page do not know the port of FIX.
     let sessions = [SESSION];

@@ -49,7 +49,7 @@ function allFirms(view: ConsoleView, shown: Value<Shown>): HTMLElement {
       { title: 'Name', text: ({ name }) => name },
       { title: 'Number', text: ({ firm }) => String(firm), numeric: true },
       numberColumn('Accounts', ({ accounts }) => accounts),
-      numberColumn('Most', ({ maxAccounts }) => maxAccounts),
+      numberColumn('Maximum', ({ maxAccounts }) => maxAccounts),
       badgeColumn('Status', ({ killed }) => (killed ? 'kill-switch' : 'active')),
     ],
     key: ({ firm }) => firm,

@@ -117,7 +117,7 @@ class Overview {
       const isShown = count > 0 || standing === 'continuous' || standing === 'halted';
       return isShown ? this.figure(label, value, ['instruments', { standing }]) : nothing;
     });
-    const days = traded?.flatMap(({ quote = '', day }) => (day ? [{ quote, ...day }] : []));
+    const days = traded?.flatMap(({ quote = '', day }) => (day && !isZero(day.turnover) ? [{ quote, ...day }] : []));
     const turnover = sumsOf(days?.map(({ quote, turnover }) => [quote, turnover]) ?? []);
     const ofTurnover: Target = this.hasServers ? ['reports', { report: 'turnover' }] : ['instruments'];
     const phase = market.haltReason === 'circuit-breaker' ? 'Circuit breaker' : 'Phase';

@@ -18,6 +18,7 @@ export function attachForm(given: { readonly user?: string; readonly account?: n
     ],
     action: 'Attach account',
     danger: true,
+    done: 'The account is attached.',
     submit: ({ user = given.user ?? '', account = given.account, legalName }) =>
       change('PUT', `/v1/users/${encodeURIComponent(user)}/account`, { account: Number(account), legalName }),
   };

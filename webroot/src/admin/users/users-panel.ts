@@ -88,6 +88,7 @@ async function details({ user: name }: User): Promise<unknown> {
       </div>`,
   );
   const access = facts({
+    ...(user.signInName && { 'Signs in as': user.signInName }),
     Role: wordText(user.role),
     Status: badge(statusOf(user)),
     'Second factor': user.secondFactor ? 'Yes' : 'No',
@@ -101,7 +102,7 @@ async function details({ user: name }: User): Promise<unknown> {
 }
 
 function accessForms(
-  { user, role, enabled, account, secondFactor }: User,
+  { user, role, enabled, account, attached, secondFactor }: User,
   path: `/v1/users/${string}`,
 ): readonly Form[] {
   const toggle = enabled ? 'Disable' : 'Enable';
@@ -121,8 +122,9 @@ function accessForms(
   };
   const detach: Form = {
     title: `Detach account ${account} from ${user}`,
-    text: 'For an account that was attached to the wrong user. A user who has handed in identity documents keeps the account.',
+    text: 'For an account that was attached to the wrong user. Its money and orders stay, and wait for another user.',
     action: 'Detach account',
+    done: 'The account is detached.',
     danger: true,
     submit: () => change('DELETE', `${path}/account`),
   };
@@ -163,7 +165,8 @@ function accessForms(
         password && showSecrets(`Password of ${user}`, { Password: password }),
     },
     ...(secondFactor ? [resetFactor] : []),
-    ...(account === undefined ? [newRole] : [detach]),
+    ...(account === undefined ? [newRole] : []),
+    ...(attached ? [detach] : []),
     ...(account === undefined && role === 'trader' ? [attachForm({ user })] : []),
   ];
 }

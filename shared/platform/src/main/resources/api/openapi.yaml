@@ -3156,8 +3156,7 @@ paths:
       operationId: capacities
       tags: [Market]
       summary: Get the capacities of the exchange, and how much of them is used
-      description: >-
-        Roles: operator, auditor. The gateway asks the exchange with a command that changes nothing, so do not poll this call.
+      description: 'Roles: operator, auditor.'
       x-roles: [operator, auditor]
       responses:
         '200':
@@ -4382,6 +4381,7 @@ components:
         secondFactor: {type: boolean, description: Whether the user has a second factor}
         keys: {type: integer, format: int64, description: Number of API keys}
         account: {type: integer, format: int64, description: Account number. Missing if the user has no account}
+        attached: {type: boolean, description: 'True if an operator has attached the account, and so can detach it. Otherwise missing'}
         sessions: {type: integer, format: int64, description: Number of sessions}
         keyList: {type: array, items: {$ref: '#/components/schemas/Key'}}
         firm: {type: integer, format: int64, description: Number of the firm. Only for its members}

@@ -177,6 +177,10 @@ class RestoredStoresIT {
             assertThat(gateway.call("DELETE", "/v1/users/ann/account", operator, null)
                             .code())
                     .isEqualTo("conflict");
+            assertThat(call(gateway, operator, "GET", "/v1/users/ann", null).getMap())
+                    .doesNotContainKey("attached");
+            assertThat(call(gateway, operator, "GET", "/v1/users/bob", null).getMap())
+                    .containsEntry("attached", true);
             call(gateway, operator, "DELETE", "/v1/users/bob/account", null);
             assertThat(gateway.call("GET", "/v1/orders", bob, null).code()).isEqualTo("no-account");
         }

@@ -214,6 +214,7 @@ final class UserCalls {
                 .put("secondFactor", user.credentials().secondFactor().isPresent())
                 .put("keys", user.credentials().keys().size());
         user.claim().ifPresent(claim -> json.put("account", claim.account()));
+        user.claim().filter(claim -> claim.documents().isEmpty()).ifPresent(claim -> json.put("attached", true));
         user.membership().ifPresent(member -> json.put("firm", member.firm()));
         describeDemo(user, json);
         return json;
