@@ -221,6 +221,11 @@ class RiskIT {
         assertThat(none.field()).isEqualTo("orders");
 
         JsonObject before = read("/v1/market/capacities");
+        for (int reads = 0; reads < 20; reads++) {
+            assertThat(read("/v1/market/capacities").getLong("sequence"))
+                    .as("reads add nothing to the journal")
+                    .isLessThan(before.getLong("sequence") + 20);
+        }
         expect(201, place(ann, order("buy", "1.00", "1")));
         JsonObject after = read("/v1/market/capacities");
         assertThat(after.getInteger("ordersPerAccount")).isEqualTo(5_000);

@@ -28,11 +28,20 @@ final class CapacityCalls {
         calls.put(Call.CAPACITIES, request -> read()).put(Call.SET_CAPACITIES, this::set);
     }
 
-    /** The snapshots of a model of release 0.2.0 lack the capacities. A command that keeps them all returns them. */
     private Future<Reply> read() {
-        return exchange.change(
-                exchange.commands().setCapacities(field -> 0),
-                answer -> RuleDocuments.capacities(answer).put("used", used(exchange.model())));
+        return exchange.caughtUp().compose(current -> known()).map(known -> {
+            ReadModel model = exchange.model();
+            return Reply.ok(RuleDocuments.capacities(model.maxima().orElseThrow())
+                    .put("used", used(model))
+                    .put("sequence", model.applied()));
+        });
+    }
+
+    /** The snapshots of a model of release 0.2.0 lack the capacities. One command that keeps them tells all gateways. */
+    private Future<?> known() {
+        return exchange.model().maxima().isPresent()
+                ? Future.succeededFuture()
+                : exchange.submitAndApply(exchange.commands().setCapacities(field -> 0));
     }
 
     private Future<Reply> set(Request request) {

@@ -5,6 +5,7 @@ import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.risk.AuctionDurations;
 import dev.bourse.exchange.risk.BreakerRules;
+import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.state.AccountRiskLimits;
 import dev.bourse.exchange.state.Allocation;
 import dev.bourse.exchange.state.CorporateAction;
@@ -57,6 +58,11 @@ final class ModelSeed implements ExchangeStateVisitor {
     @Override
     public void market(boolean halted) {
         model.halted = halted;
+    }
+
+    @Override
+    public void capacities(Capacities capacities) {
+        model.maxima = Maxima.of(capacities);
     }
 
     @Override

@@ -20,6 +20,7 @@ import dev.bourse.exchange.protocol.BalanceAdjustedDecoder;
 import dev.bourse.exchange.protocol.BoundsSetDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
 import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.protocol.CapacitiesSetDecoder;
 import dev.bourse.exchange.protocol.CircuitBreakerSetDecoder;
 import dev.bourse.exchange.protocol.CollateralChangedDecoder;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
@@ -558,6 +559,11 @@ final class OutputApplier implements OutputListener {
     @Override
     public void onMarketHaltSet(MarketHaltSetDecoder event) {
         model.halted = event.halted() == Flag.YES;
+    }
+
+    @Override
+    public void onCapacitiesSet(CapacitiesSetDecoder event) {
+        model.maxima = Maxima.of(event);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.state.AmendedTrades;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
@@ -69,6 +70,7 @@ public final class ReadModel implements ExchangeModel {
     long applied;
     int highestAccount;
     boolean halted;
+    Maxima maxima = Maxima.of(new Capacities());
     /** The id of the output that ended the last trading day. Executions of the present day have a higher one. */
     long dayEnd;
 
@@ -137,6 +139,9 @@ public final class ReadModel implements ExchangeModel {
         }
         if (snapshot.since(3)) {
             dayEnd = snapshot.number("end of the last day", dayEnd);
+            maxima = snapshot.value("capacities", maxima);
+        } else if (snapshot.isLoading()) {
+            maxima = Maxima.UNKNOWN;
         }
         snapshot.values("assets", assets.values(), Asset.class, asset -> assets.put(asset.id(), asset));
         snapshot.storeAsNumber(Asset.class, Asset::id, id -> assets.get((int) id));
@@ -226,6 +231,11 @@ public final class ReadModel implements ExchangeModel {
     /** Returns true if an operator or the circuit breaker has halted the whole market. */
     public boolean isHalted() {
         return halted;
+    }
+
+    /** The capacities of the exchange. After a snapshot before version 3, they are unknown until they are set. */
+    public Optional<Maxima> maxima() {
+        return Optional.of(maxima).filter(known -> !known.equals(Maxima.UNKNOWN));
     }
 
     /** All assets by number. */

@@ -18,8 +18,8 @@ class AlertRoundTest {
 
     @Test
     void aBatchLooksOnlyAtItsOwnUsersHoweverManyThereAre() {
-        AlertRound round =
-                none.next(IntStream.range(0, 10_000).mapToObj(user -> "u" + user).toList());
+        AlertRound round = none.next(
+                IntStream.range(0, 10_000).mapToObj(user -> "u" + user).toList());
 
         assertThat(round.batch(4)).extracting(Waiting::user).containsExactly("u0", "u0", "u0", "u1");
         assertThat(asked).containsExactly("u0", "u1");

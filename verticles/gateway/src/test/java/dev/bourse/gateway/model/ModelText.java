@@ -55,6 +55,7 @@ final class ModelText {
                 }
             }
         }
+        lines.add(String.valueOf(model.maxima()));
         lines.add(model.breaker.rules + " " + model.breaker.index + " " + model.breaker.weights() + model.feeSchedules);
         model.assets().forEach(asset -> lines.add("limit " + model.transfers().approvalLimit(asset)));
         model.transfers()

@@ -51,6 +51,7 @@ final class CoreExchangeState implements ExchangeState {
     public void visit(ExchangeStateVisitor visitor) {
         visitor.version(state.version.number());
         visitor.market(state.phases.isHalted());
+        visitor.capacities(state.capacities);
         if (state.transfers.isFrozen()) {
             visitor.marketFrozen();
         }

@@ -4,6 +4,7 @@ import dev.bourse.exchange.account.BlockTrades;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.risk.AuctionDurations;
 import dev.bourse.exchange.risk.BreakerRules;
+import dev.bourse.exchange.risk.Capacities;
 
 /** Receives the state of the exchange item by item. */
 public interface ExchangeStateVisitor {
@@ -12,6 +13,9 @@ public interface ExchangeStateVisitor {
 
     /** Receives whether the whole market is halted. */
     default void market(boolean halted) {}
+
+    /** Receives the capacities, which the visitor must neither keep nor change. */
+    default void capacities(Capacities capacities) {}
 
     /** Is called if the withdrawals of the whole market are frozen. */
     default void marketFrozen() {}
