@@ -300,7 +300,10 @@ export class OrderEntry {
     const stopAsking = (): void => {
       if (epoch === this.bourse.session.epoch) {
         this.asksFirst.set(false);
-        this.page.notify('Orders are now sent at once. “Ask first” in the ticket undoes that.', 'warning');
+        this.page.notify(
+          'Orders are now sent at once. “Ask first” in the ticket or the ladder undoes that.',
+          'warning',
+        );
       }
     };
     return question.warnings?.some((warning) => !accepted.includes(warning))

@@ -2,6 +2,7 @@ import { html, render } from 'lit';
 import { faultOf, readNumber } from '../account/entered-number.ts';
 import { trading } from '../account/trading.ts';
 import { text } from '../format/decimal.ts';
+import { fieldText } from '../format/number.ts';
 import { iconButton, segments } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
 import { openMenu } from '../kit/menu.ts';
@@ -34,7 +35,13 @@ export class LadderTools {
   ) {
     this.isCumulative = panel.setting('cumulative', false);
     this.ticks = panel.setting('ticks', 0);
-    this.size = panel.setting('size', '10');
+    // The layout keeps a plain number, since a browser in another language would misread `1.000`.
+    const savedSize = panel.setting('size', '10');
+    this.size = new Value(fieldText(savedSize.value));
+    this.size.watch((typed) => {
+      const number = readNumber(typed);
+      savedSize.set(number === undefined ? '' : text(number));
+    });
     for (const source of [trading.orders.asksFirst, this.orderType, this.size, trading.session]) {
       source.watch(() => render(this.content(), this.element), panel.closed);
     }
@@ -75,13 +82,13 @@ export class LadderTools {
         <span title="Type of the orders. A click or Enter with Shift also places a stop.">
           ${segments({ label: 'Order type', options: ORDER_TYPES, value: orderType.value, change: (type) => orderType.set(type) })}
         </span>
-        <label class=${asksFirst.value ? '' : 'warn'} title="Sends orders without a question, in all panels"
+        <label class=${asksFirst.value ? 'quiet' : 'warn'} title="Ask before an order is sent, in all panels"
           ><input
             type="checkbox"
-            .checked=${!asksFirst.value}
+            .checked=${asksFirst.value}
             ?disabled=${trading.session.role !== 'trader'}
             @change=${() => asksFirst.set(!asksFirst.value)}
-          />One-click</label
+          />Ask first</label
         >
         ${this.check}
       </div>`;

@@ -137,7 +137,7 @@ describe('the ladder', () => {
     await dialog.getByRole('button', { name: 'Buy' }).click();
     await expect(cell(page, '99.95', BUYS)).toHaveText('10');
 
-    await page.getByLabel('One-click').check();
+    await page.getByLabel('Ask first').uncheck();
     await expect(page.getByRole('grid', { name: 'Price ladder' }), 'Space must not switch it').toBeFocused();
     await cell(page, '99.95', BUYS).dragTo(cell(page, '99.92', BUYS));
     await expect(cell(page, '99.92', BUYS)).toHaveText('10');
@@ -186,7 +186,7 @@ describe('the ladder', () => {
     await expect(position.locator('dd')).toHaveText(['Long 30', '100.00', '+1.50', '+1.50']);
     await expect(page.locator('.ladder-average')).toHaveText('100.00');
 
-    await page.getByLabel('One-click').check();
+    await page.getByLabel('Ask first').uncheck();
     await cell(page, '99.98', BID).click();
     await expect(cell(page, '99.98', QUEUE)).toHaveText('70');
     await stock.bid('99.98', 500);
