@@ -10,6 +10,7 @@ export async function askTrader({
   text,
   facts = [],
   warnings = [],
+  note,
   action,
   tone,
   stopAsking,
@@ -23,7 +24,7 @@ export async function askTrader({
     title,
     (close) =>
       html`<p class="account-question">${text}</p>
-        ${review(facts, warnings)}
+        ${review(facts, warnings)} ${note && html`<p class="quiet">${note}</p>`}
         <div class="actions" @keydown=${guardKeys}>
           ${stopAsking === undefined ? nothing : lastTime}
           <button type="button" class="button" ?autofocus=${isRisky} @click=${() => close(false)}>Back</button>

@@ -17,11 +17,14 @@ import { algorithmFacts, factsOf, warningsOf, type DryRun, type Fact } from './o
 import { describeAlgorithm, describeAnswer, describeOrder, SIDES, type EnteredOrder } from './order-text.ts';
 import { messageOf } from './problem-text.ts';
 
+const WHY_ASKED = 'A capital letter may be meant as text, so it asks. Add Alt to the key to send at once.';
+
 export interface OrderQuestion {
   readonly title: string;
   readonly text: string;
   readonly facts?: readonly Fact[];
   readonly warnings?: readonly string[];
+  readonly note?: string;
   /** Text and colour of the button that confirms. */
   readonly action: string;
   readonly tone: Side | 'danger';
@@ -37,10 +40,15 @@ export interface Surroundings {
 }
 
 export interface EntryOptions {
-  /** False sends without a question, whatever `asksFirst` says. A warning needs a confirmation nevertheless. */
+  /** Whether to ask, whatever `asksFirst` says. A warning needs a confirmation nevertheless. */
   readonly confirm?: boolean;
   /** Shows an error in place of the notification. */
   failed?(message: string, field: string | undefined): void;
+}
+
+/** The options for an order by a key. */
+export function byKey(mayBeText = false): EntryOptions {
+  return mayBeText ? { confirm: true } : {};
 }
 
 /**
@@ -286,8 +294,8 @@ export class OrderEntry {
     return this.askIfNeeded(question, options, accepted);
   }
 
-  private asks({ confirm = true }: EntryOptions): boolean {
-    return confirm && this.asksFirst.value;
+  private asks({ confirm }: EntryOptions): boolean {
+    return confirm ?? this.asksFirst.value;
   }
 
   /** Asks if the user wants it, or if there is a warning that is not among the accepted ones. */
@@ -308,7 +316,8 @@ export class OrderEntry {
     };
     return question.warnings?.some((warning) => !accepted.includes(warning))
       ? this.ask(question)
-      : !this.asks(options) || this.ask({ ...question, stopAsking });
+      : !this.asks(options) ||
+          this.ask(this.asksFirst.value ? { ...question, stopAsking } : { ...question, note: WHY_ASKED });
   }
 
   /** What the order would do now. Fails with the rejection of the exchange. */

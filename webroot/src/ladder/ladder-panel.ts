@@ -1,4 +1,5 @@
 import type { Side } from '../../../clients/typescript/src/bourse.ts';
+import { byKey } from '../account/order-entry.ts';
 import { openSignIn } from '../account/sign-in-dialog.ts';
 import { trading } from '../account/trading.ts';
 import { confirm } from '../kit/dialog.ts';
@@ -130,7 +131,7 @@ class Ladder {
     panel.hotkey({
       key: 'Shift+C',
       label: 'Flatten: cancel the orders and close the position',
-      run: () => void trading.orders.close(panel.symbol.value ?? ''),
+      run: (mayBeText) => void trading.orders.close(panel.symbol.value ?? '', byKey(mayBeText)),
     });
     panel.hotkey({ key: 'Delete', label: 'Cancel the orders at the cursor', run: () => void this.cancel(atCursor()) });
     panel.hotkey({ key: 'Shift+ArrowUp', label: 'Move them up, until Enter', run: () => move(-1) });

@@ -2,6 +2,7 @@ import { html } from 'lit';
 import { openDialog } from '../kit/dialog.ts';
 import { isKey, keyLabel } from '../kit/key-name.ts';
 import { nextTheme } from '../kit/theme.ts';
+import { toast } from '../kit/toast.ts';
 import { workspaceCommands } from '../workspace/commands.ts';
 import type { Layouts } from '../workspace/layouts.ts';
 import type { Hotkey, PanelType } from '../workspace/panel.ts';
@@ -9,6 +10,8 @@ import { PRESETS } from '../workspace/presets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 const TEXT_FIELDS = 'input:not([type=checkbox], [type=radio], [type=range]), select, textarea';
+/** Such a key also works with Alt, and is then certainly no text. */
+const CAPITAL = /^Shift\+[A-Z]$/;
 
 /** The keys of the page and of its panels, and the help that lists them. */
 export class Keyboard {
@@ -19,6 +22,7 @@ export class Keyboard {
     // Commands of the workspace come before the handlers of a panel, and plain keys after them.
     document.addEventListener('keydown', (event) => isChord(event) && this.pressed(event), { capture: true });
     document.addEventListener('keydown', (event) => isChord(event) || this.pressed(event));
+    catchStrayText();
   }
 
   showHelp(): void {
@@ -39,6 +43,7 @@ export class Keyboard {
       'Keys and notices',
       () =>
         html` <p tabindex="-1" autofocus>Change is measured from the previous close. Times are those of your zone.</p>
+          <p>An order by Shift and a letter always asks first. Add Alt to send it at once while “Ask first” is off.</p>
           ${[...sections].map(
             ([title, keys]) =>
               html`<h3 class="caption">${title}</h3>
@@ -69,16 +74,20 @@ export class Keyboard {
 
   /** The keys of a panel that is hidden, not loaded, or no part of the layout. They show it first. */
   private ofHidden({ id, globalKeys = {} }: PanelType): readonly Hotkey[] {
-    const run = async (key: string): Promise<void> => {
+    const run = async (key: string, mayBeText?: boolean): Promise<void> => {
       const { workspace } = this;
       const link = workspace.active?.link.value ?? 'blue';
       workspace.open(id, link);
       const ofType = workspace.panels.filter((panel) => panel.type.id === id && panel.link.value === link);
       const panel = ofType.find(({ visible }) => visible.value) ?? ofType[0];
       await panel?.mounted();
-      panel?.hotkeys.find((hotkey) => hotkey.key === key)?.run();
+      panel?.hotkeys.find((hotkey) => hotkey.key === key)?.run(mayBeText);
     };
-    return Object.entries(globalKeys).map(([key, label]) => ({ key, label, run: () => void run(key) }));
+    return Object.entries(globalKeys).map(([key, label]) => ({
+      key,
+      label,
+      run: (mayBeText) => void run(key, mayBeText),
+    }));
   }
 
   private pressed(event: KeyboardEvent): void {
@@ -91,18 +100,45 @@ export class Keyboard {
     const linked = panels.filter(({ visible, symbol }) => visible.value && symbol.value === active?.symbol.value);
     const globals = linked.flatMap(({ hotkeys }) => hotkeys.filter(({ global }) => global));
     const hidden = types.flatMap((type) => this.ofHidden(type));
-    const hotkey = [...(active?.hotkeys ?? []), ...globals, ...hidden, ...this.ofPage()].find(({ key }) =>
-      isKey(event, key),
+    const hotkey = [...(active?.hotkeys ?? []), ...globals, ...hidden, ...this.ofPage()].find(
+      ({ key }) => isKey(event, key) || (CAPITAL.test(key) && isKey(event, `Alt+${key}`)),
     );
     if (hotkey !== undefined) {
       event.preventDefault();
       event.stopPropagation();
       // A key that is held down must not send one order after the other.
       if (!event.repeat || event.key.startsWith('Arrow')) {
-        hotkey.run();
+        hotkey.run(!event.altKey);
       }
     }
   }
+}
+
+/** A word that has missed the search ends with `Enter`. That must not press a button or a price of the ladder. */
+function catchStrayText(): void {
+  let typedOn: EventTarget | null = null;
+  document.addEventListener('pointerdown', () => (typedOn = null), { capture: true });
+  document.addEventListener('keydown', (event) => {
+    const element = event.target as Element;
+    const isUnused = !event.defaultPrevented && !isChord(event) && !event.metaKey;
+    if (isUnused && /^\p{L}$/u.test(event.key) && !element.matches(`${TEXT_FIELDS}, dialog *`)) {
+      typedOn = element;
+    }
+  });
+  document.addEventListener(
+    'keydown',
+    (event) => {
+      if (event.target === typedOn && (event.key === 'Enter' || event.key === ' ')) {
+        event.preventDefault();
+        event.stopPropagation();
+        toast('No text field has the focus. Press / to search.', 'warning', 'key');
+      }
+      if (event.key.length > 1 && event.key !== 'Shift' && event.key !== 'Backspace') {
+        typedOn = null;
+      }
+    },
+    { capture: true },
+  );
 }
 
 function isChord({ altKey, ctrlKey }: KeyboardEvent): boolean {

@@ -6,6 +6,7 @@ import { showAccount } from '../account/account-panel.ts';
 import { review } from '../account/confirmation.ts';
 import { sellable } from '../account/exits.ts';
 import type { TradedInstrument } from '../account/fees.ts';
+import { byKey, type EntryOptions } from '../account/order-entry.ts';
 import { algorithmFacts, factsOf, warningsOf, type DryRun } from '../account/order-review.ts';
 import { formatAverage, sideOf, type EnteredOrder } from '../account/order-text.ts';
 import { messageOf } from '../account/problem-text.ts';
@@ -102,14 +103,19 @@ class Ticket {
         account.findInstrument(symbol).catch(console.warn);
       }
     });
-    const key = (name: keyof typeof ORDER_KEYS, run: () => unknown): void =>
-      panel.hotkey({ key: name, label: ORDER_KEYS[name], global: true, run: () => void this.pressed(name, run) });
-    key('Shift+B', () => this.quickOrder('buy', 'market'));
-    key('Shift+S', () => this.quickOrder('sell', 'market'));
-    key('Shift+D', () => this.quickOrder('buy', 'limit'));
-    key('Shift+A', () => this.quickOrder('sell', 'limit'));
-    key('Shift+C', () => this.send(() => orders.close(this.symbol)));
-    key('Shift+R', () => this.send(() => orders.reverse(this.symbol)));
+    const key = (name: keyof typeof ORDER_KEYS, run: (options: EntryOptions) => unknown): void =>
+      panel.hotkey({
+        key: name,
+        label: ORDER_KEYS[name],
+        global: true,
+        run: (mayBeText) => void this.pressed(name, () => run(byKey(mayBeText))),
+      });
+    key('Shift+B', (options) => this.quickOrder('buy', 'market', options));
+    key('Shift+S', (options) => this.quickOrder('sell', 'market', options));
+    key('Shift+D', (options) => this.quickOrder('buy', 'limit', options));
+    key('Shift+A', (options) => this.quickOrder('sell', 'limit', options));
+    key('Shift+C', (options) => this.send(() => orders.close(this.symbol, options)));
+    key('Shift+R', (options) => this.send(() => orders.reverse(this.symbol, options)));
     key('Shift+X', () => this.send(() => orders.cancelAll(this.symbol)));
   }
 
@@ -257,7 +263,7 @@ class Ticket {
   }
 
   /** An order with the size of the draft, and none of its options but the short sale. */
-  private quickOrder(side: Side, kind: 'market' | 'limit'): void {
+  private quickOrder(side: Side, kind: 'market' | 'limit', options: EntryOptions): void {
     const { draft } = this;
     const size = sizeOf(draft);
     const price = this.best(side) ?? '';
@@ -266,18 +272,21 @@ class Ticket {
     } else if (kind === 'limit' && price === '') {
       this.showFaults({}, `The book has no ${side === 'buy' ? 'bid' : 'ask'}.`);
     } else {
-      this.submit({
-        ...EMPTY,
-        side,
-        kind,
-        size,
-        sellShort: draft.sellShort && has('sellShort', draft),
-        values: { [size]: draft.values[size], price: fieldText(price) },
-      });
+      this.submit(
+        {
+          ...EMPTY,
+          side,
+          kind,
+          size,
+          sellShort: draft.sellShort && has('sellShort', draft),
+          values: { [size]: draft.values[size], price: fieldText(price) },
+        },
+        options,
+      );
     }
   }
 
-  private submit(draft: Draft): void {
+  private submit(draft: Draft, options: EntryOptions = {}): void {
     const { instrument } = this;
     if (instrument === undefined) {
       return;
@@ -289,7 +298,7 @@ class Ticket {
     const { faults, order } = this.plan(draft, instrument);
     this.showFaults(faults);
     if (order !== undefined) {
-      void this.send(() => orders.place(order, { failed }));
+      void this.send(() => orders.place(order, { ...options, failed }));
     }
   }
 

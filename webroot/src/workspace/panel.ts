@@ -65,7 +65,8 @@ export interface Hotkey {
   readonly label: string;
   /** The key also works if the panel is visible without the focus. */
   readonly global?: boolean;
-  run(): void;
+  /** `mayBeText` tells that the key was a capital letter, which the user may have meant for a text field. */
+  run(mayBeText?: boolean): void;
 }
 
 /** What the workspace gives to one open panel. */

@@ -201,6 +201,17 @@ describe('the ticket', () => {
     await expect(page.getByRole('dialog'), 'a warning still asks').toContainText('above the market price');
     await page.keyboard.press('Escape');
 
+    await enter(page, { quantity: '3', price: '100.50' });
+    await page.getByTestId('review').focus();
+    await page.keyboard.type('acme1\n');
+    await expect(told.last(), 'a word that misses the search').toContainText('No text field has the focus');
+    await page.keyboard.press('Shift+B');
+    await expect(page.getByRole('dialog')).toContainText(/Buy 3 [^]*Add Alt/);
+    await page.keyboard.press('Escape');
+    await expect(page.getByTestId('review')).toBeEnabled();
+    await page.keyboard.press('Alt+Shift+B');
+    await expect(told.last()).toContainText(/Bought 3 .* long 3\./);
+
     await expect.poll(() => user.api.preferences.get('confirmations')).toMatchObject({ value: false });
     await page.getByLabel('Ask first').press('Space');
     await expect.poll(() => user.api.preferences.get('confirmations')).toMatchObject({ value: true });
