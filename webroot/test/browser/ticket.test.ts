@@ -215,6 +215,9 @@ describe('the ticket', () => {
     await expect.poll(() => user.api.preferences.get('confirmations')).toMatchObject({ value: false });
     await page.getByLabel('Ask first').press('Space');
     await expect.poll(() => user.api.preferences.get('confirmations')).toMatchObject({ value: true });
+    await page.getByRole('tab', { name: 'Ladder' }).click();
+    await expect(page.getByLabel('Ask first')).toBeChecked();
+    await expect(page.getByRole('grid', { name: 'Price ladder' }).getByRole('row').nth(16)).toBeInViewport();
   });
 
   it('comes forward for a key, and keeps a draft for its user only', async () => {
