@@ -10,6 +10,7 @@ import { watchAlerts } from './alerts/service.ts';
 import { byId } from './kit/dom.ts';
 import { during } from './kit/value.ts';
 import { PANELS } from './panels.ts';
+import { parseAddress } from './shell/address.ts';
 import { publish } from './shell/diagnostics.ts';
 import { mountLayouts, mountTools } from './shell/header.ts';
 import { mountInstrument } from './shell/instrument.ts';
@@ -28,6 +29,8 @@ import { presetNamed } from './workspace/presets.ts';
 import { Workspace } from './workspace/workspace.ts';
 
 const query = new URLSearchParams(location.search);
+/** Read before the page writes its own symbol into the address. */
+const hasSymbol = parseAddress(location.hash).symbol !== undefined;
 
 document.body.classList.toggle('own-window', isOwnWindow);
 addEventListener('online', () => feed.link.retryNow());
@@ -76,6 +79,7 @@ function showLayouts(workspace: Workspace): Layouts {
   const saved = preference<SavedLayouts>('layouts', {});
   const layouts = new Layouts(workspace, saved, configuration.value.trading ? 'Trade' : 'Watch');
   mountTips(byId('tips'), configuration.value);
+  leadLinksToChart(layouts, workspace);
   layouts.start(presetNamed(query.get('layout')));
   saved.replaced.on(() => layouts.reload());
   leadStaffToConsole(layouts);
@@ -86,6 +90,16 @@ function showLayouts(workspace: Workspace): Layouts {
     }
   });
   return layouts;
+}
+
+/** On a narrow screen, a link to an instrument opens on its chart. A reload keeps the panel that was in front. */
+function leadLinksToChart(layouts: Layouts, workspace: Workspace): void {
+  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  layouts.first = hasSymbol && visit?.type === 'navigate' ? 'chart' : undefined;
+  for (const type of ['pointerdown', 'keydown']) {
+    addEventListener(type, () => (layouts.first = undefined), { capture: true, once: true });
+  }
+  addEventListener('hashchange', () => workspace.isNarrow.value && workspace.bringForward('chart'));
 }
 
 function leadStaffToConsole(layouts: Layouts): void {

@@ -15,6 +15,8 @@ const SAVE_AFTER = 300;
 /** Shows one named layout in the workspace, and saves its changes. */
 export class Layouts {
   readonly current = new Value('');
+  /** The panel that a narrow screen shows first, whichever was in front when the layout was saved. */
+  first: string | undefined;
 
   /** The layout that the address or the user has chosen since the page was loaded. */
   private chosen: string | undefined;
@@ -105,6 +107,9 @@ export class Layouts {
     } catch (error) {
       console.warn(`the saved layout ${name} cannot be read:`, error);
       this.workspace.show(fitted(preset));
+    }
+    if (this.screen === 'narrow' && this.first !== undefined) {
+      this.workspace.bringForward(this.first);
     }
     this.source = JSON.stringify(saved[this.screen]?.[name]);
     this.unchanged = JSON.stringify(this.workspace.layout);

@@ -113,6 +113,12 @@ export class Workspace implements PanelHost {
     }
   }
 
+  /** Shows a panel of the main instrument if the layout has one. The focus stays. */
+  bringForward(type: string): void {
+    this.find(type, 'blue')?.api.setActive();
+    this.rearranged();
+  }
+
   changed(): void {
     this.changes.emit();
   }

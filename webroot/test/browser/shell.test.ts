@@ -74,7 +74,14 @@ describe('a phone', () => {
     await page.locator('[name=quantity]').fill('10');
     await page.getByTestId('review').tap();
     await page.getByTestId('confirm-send').tap();
-    await page.getByRole('tab', { name: 'Chart' }).tap();
+    const message = await page.locator('.toast', { hasText: 'Bought 10' }).boundingBox();
+    const tabs = await page.getByRole('tab', { name: 'Ticket' }).boundingBox();
+    expect(message!.y + message!.height, 'a message covers no panel').toBeLessThan(tabs!.y);
+    const link = page.url();
+    await page.goto('about:blank');
+    await page.goto(link);
+    await expect(page.getByTestId('bar-position')).toBeVisible();
+    await expect(panel(page, 'chart'), 'a link opens on the chart').toBeVisible();
 
     await stock.trade('100.00', 1);
     await expect(page.getByTestId('bar-position')).toHaveText(/Long 10\s*at 101\.00\s*−10\.00/);
