@@ -33,6 +33,7 @@ export function openNaming(): void {
         So far, only this browser can open your demo account. With a name and a password, any browser can. Your
         positions, orders and settings stay, and the money stays play money.
       </p>
+      <p class="quiet">The name is for signing in. In the chat and to operators, you stay ${trading.session.user}.</p>
       ${field('Name', html`<input name="user" autocomplete="username" autocapitalize="none" minlength="3" maxlength="32" required autofocus />`, { hint: '3 to 32 letters or digits', error: errors.user })}
       ${field('Password', html`<input name="password" type="password" autocomplete="new-password" required />`, { hint: 'At least 12 characters', error: errors.password })}
       <div class="actions"><button class="button primary" ?disabled=${isSending}>Keep account</button></div>
