@@ -2,12 +2,16 @@ import { Problem } from '../../../clients/typescript/src/bourse.ts';
 import { tookEffect } from '../actions/applied.ts';
 import { termsText } from '../actions/terms.ts';
 import { closeOn } from '../kit/schedule.ts';
+import { stored } from '../kit/storage.ts';
 import { toast } from '../kit/toast.ts';
 import { during } from '../kit/value.ts';
 import { server } from '../rest.ts';
 import { mainGroup } from '../workspace/links.ts';
 import { parseAddress } from './address.ts';
 import { configuration, feed } from './services.ts';
+
+/** An address without a symbol opens the instrument of the last visit. */
+const lastSymbol = stored('symbol', '');
 
 /** Keeps the instrument of the first link colour, the address and the title of the page in step. */
 export function followAddress(): void {
@@ -25,6 +29,7 @@ export function followAddress(): void {
   during(mainGroup.symbol, (symbol, until) => {
     if (symbol !== undefined) {
       writeAddress(symbol);
+      lastSymbol.set(symbol);
       closeOn(
         until,
         feed.status(({ phase }) => {
@@ -49,6 +54,10 @@ async function readAddress(): Promise<void> {
       }
     }
     toast(`No instrument has the symbol ${symbol}.`, 'warning');
+  }
+  const last = lastSymbol.value;
+  if (mainGroup.symbol.value === undefined && last !== '' && (await exists(last))) {
+    mainGroup.symbol.set(mainGroup.symbol.value ?? last);
   }
   if (mainGroup.symbol.value === undefined) {
     selectFirst();

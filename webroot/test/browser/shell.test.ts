@@ -89,6 +89,8 @@ describe('a phone', () => {
     await bar.getByRole('button', { name: 'Close' }).press('Enter');
     await page.getByTestId('confirm-send').press('Enter');
     await expect(page.getByTestId('bar-position')).toBeHidden();
+    await page.goto(new URL('/', link).href);
+    await expect(page, 'the next visit has the same instrument').toHaveURL(new RegExp(`#${stock.symbol}`));
   });
 });
 
