@@ -1,4 +1,6 @@
 import { html, render } from 'lit';
+import { trading as trader } from '../account/trading.ts';
+import { make } from '../kit/dom.ts';
 import { stored } from '../kit/storage.ts';
 import type { Configuration } from '../rest.ts';
 
@@ -9,8 +11,12 @@ import type { Configuration } from '../rest.ts';
 export function mountTips(root: HTMLElement, { demo, trading, sandbox }: Configuration): void {
   const seen = stored('tips-seen', false);
   const start = demo ? '“Try it” gives you play money.' : 'Sign in, then click a price.';
+  const how = make('span', '');
+  trader.session.watch(
+    () => (how.textContent = trader.session.state === 'in' ? 'Use the ticket or the chart.' : start),
+  );
   const second = trading
-    ? html`<b>Place an order.</b> ${start}`
+    ? html`<b>Place an order.</b> ${how}`
     : html`<b>Use the keyboard.</b> <kbd>?</kbd> lists all keys.`;
   render(
     html`<ol>
