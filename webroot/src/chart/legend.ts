@@ -1,5 +1,7 @@
 import { html, nothing } from 'lit';
-import { formatCompact, formatPlain, formatScaled } from '../format/number.ts';
+import { readNumber } from '../account/entered-number.ts';
+import { text } from '../format/decimal.ts';
+import { fieldText, formatCompact, formatPlain, formatScaled } from '../format/number.ts';
 import { FIRST_INDICATOR, type BarTuple } from '../frame/wire.ts';
 import { iconButton } from '../kit/controls.ts';
 import type { Content } from './chart-data.ts';
@@ -72,8 +74,9 @@ function study(name: string, values: unknown, { studies }: Choices, choose: Choo
   const [kind = '', ...parameters] = name.split(':');
   const title = titleOf(kind);
   const edit = (index: number, input: HTMLInputElement): void => {
-    if (input.reportValidity()) {
-      const edited = [kind, ...parameters.with(index, String(Number(input.value)))].join(':');
+    const number = readNumber(input.value);
+    if (input.reportValidity() && number !== undefined) {
+      const edited = [kind, ...parameters.with(index, String(Number(text(number))))].join(':');
       choose({ studies: [...new Set(studies.map((each) => (each === name ? edited : each)))] });
     }
   };
@@ -82,9 +85,9 @@ function study(name: string, values: unknown, { studies }: Choices, choose: Choo
       html`<input
         required
         inputmode="decimal"
-        pattern="[0-9]{1,4}([.][0-9]{1,6})?"
+        pattern="[0-9]{1,4}([.,][0-9]{1,6})?"
         aria-label="Parameter ${index + 1} of ${title}"
-        .value=${value}
+        .value=${fieldText(value)}
         @change=${(event: Event) => edit(index, event.target as HTMLInputElement)}
       />`,
   );
