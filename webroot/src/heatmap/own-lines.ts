@@ -1,4 +1,5 @@
 import type { Execution, OpenOrder, Position, Side } from '../../../clients/typescript/src/bourse.ts';
+import { isExit } from '../account/exits.ts';
 import { SIDES } from '../account/order-text.ts';
 import { averageText, openProfit, positionText } from '../account/profit.ts';
 import { isZero } from '../format/decimal.ts';
@@ -42,9 +43,10 @@ export function ownLines(
   const sizes = new Map<string, number>();
   const lines = new Map<string, OwnLine>();
   for (const { order, isStop, price, size } of marks) {
-    const key = `${order.side} ${isStop} ${price}`;
+    const name = isExit(order) ? (isStop ? 'Stop loss' : 'Take profit') : SIDES[order.side] + (isStop ? ' stop' : '');
+    const key = `${name} ${price}`;
     const sum = size + (sizes.get(key) ?? 0);
-    const label = `${SIDES[order.side]} ${isStop ? 'stop ' : ''}${sizeText(sum, scale.size)} at ${text(price)}`;
+    const label = `${name} ${sizeText(sum, scale.size)} at ${text(price)}`;
     sizes.set(key, sum);
     lines.set(key, { price, label, tone: order.side === 'buy' ? 'up' : 'down', isDashed: isStop });
   }
