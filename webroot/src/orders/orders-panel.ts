@@ -38,19 +38,19 @@ function isParent(order: Row): order is ParentOrder {
   return 'algorithm' in order;
 }
 
-/** The buttons come first, so that they are in view in a narrow panel. */
+/** Buttons, size and prices come first, so that they are in view in a narrow panel. */
 const OPEN: readonly Column<Row>[] = [
   { title: '', cell: buttons },
   SYMBOL,
   SIDE,
-  { title: 'Type', text: (order) => (isParent(order) ? ALGORITHMS[order.algorithm] : orderName(order)) },
   numberColumn('Quantity', (order) => order.quantity),
+  numberColumn('Limit', (order) => order.price),
+  numberColumn('Stop', (order) => (isParent(order) ? undefined : order.stopPrice)),
+  { title: 'Type', text: (order) => (isParent(order) ? ALGORITHMS[order.algorithm] : orderName(order)) },
   {
     ...numberColumn<Row>('Filled', (order) => (isParent(order) ? order.filledQuantity : filled(order))),
     cell: (order) => (isParent(order) ? progress(order) : formatDecimal(filled(order))),
   },
-  numberColumn('Limit', (order) => order.price),
-  numberColumn('Stop', (order) => (isParent(order) ? undefined : order.stopPrice)),
   { title: 'In force', text: (order) => (isParent(order) ? stateOf(order) : inForce(order)) },
   timeColumn((order) => (isParent(order) ? order.startTime : order.creationTime)),
   {
