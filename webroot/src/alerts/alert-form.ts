@@ -74,7 +74,7 @@ export async function openAlertForm(draft: Draft): Promise<void> {
       try {
         const set = await changeAlerts(bourse.alerts.set(id, alert));
         close();
-        toast(`Alert for ${set.symbol} is set. ${conditionText(set)}`);
+        toast(`Alert for ${set.symbol} is set. ${conditionText(set)}.`);
       } catch (refusal) {
         [error, isBusy] = [messageOf(refusal), false];
       }
