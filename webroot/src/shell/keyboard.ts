@@ -12,6 +12,8 @@ import type { Workspace } from '../workspace/workspace.ts';
 const TEXT_FIELDS = 'input:not([type=checkbox], [type=radio], [type=range]), select, textarea';
 /** Such a key also works with Alt, and is then certainly no text. */
 const CAPITAL = /^Shift\+[A-Z]$/;
+/** Milliseconds after which a letter no longer belongs to the word before it. */
+const WORD_PAUSE = 2_000;
 
 /** The keys of the page and of its panels, and the help that lists them. */
 export class Keyboard {
@@ -114,31 +116,35 @@ export class Keyboard {
   }
 }
 
-/** A word that has missed the search ends with `Enter`. That must not press a button or a price of the ladder. */
+/**
+ * A word that has missed the search is no series of commands: its `o` must not open the ticket, its digits must not
+ * change a size, and its `Enter` must not press a button or a price of the ladder.
+ */
 function catchStrayText(): void {
-  let typedOn: EventTarget | null = null;
-  document.addEventListener('pointerdown', () => (typedOn = null), { capture: true });
-  document.addEventListener('keydown', (event) => {
-    const element = event.target as Element;
-    const isUnused = !event.defaultPrevented && !isChord(event) && !event.metaKey;
-    if (isUnused && /^\p{L}$/u.test(event.key) && !element.matches(`${TEXT_FIELDS}, dialog *`)) {
-      typedOn = element;
+  let word: { readonly target: EventTarget | null; readonly time: number } | undefined;
+  const isPlain = (event: KeyboardEvent): boolean => !isChord(event) && !event.metaKey;
+  const begin = (event: KeyboardEvent): void => {
+    const { target, key, timeStamp, defaultPrevented } = event;
+    const isUnused = !defaultPrevented && !(target as Element).matches(`${TEXT_FIELDS}, dialog *`);
+    if (isUnused && isPlain(event) && /^\p{L}$/u.test(key)) {
+      word = { target, time: timeStamp };
     }
-  });
-  document.addEventListener(
-    'keydown',
-    (event) => {
-      if (event.target === typedOn && (event.key === 'Enter' || event.key === ' ')) {
-        event.preventDefault();
-        event.stopPropagation();
-        toast('No text field has the focus. Press / to search.', 'warning', 'key');
-      }
-      if (event.key.length > 1 && event.key !== 'Shift' && event.key !== 'Backspace') {
-        typedOn = null;
-      }
-    },
-    { capture: true },
-  );
+  };
+  const goOn = (event: KeyboardEvent): void => {
+    const { target, key, timeStamp } = event;
+    const isText = /^[\p{L}\d ]$/u.test(key) && timeStamp - (word?.time ?? 0) < WORD_PAUSE;
+    if (target === word?.target && isPlain(event) && (isText || key === 'Enter')) {
+      event.preventDefault();
+      event.stopPropagation();
+      toast('No text field has the focus. Press / to search.', 'warning', 'key');
+      word = isText ? { target, time: timeStamp } : undefined;
+    } else if (key.length > 1 && key !== 'Shift' && key !== 'Backspace') {
+      word = undefined;
+    }
+  };
+  document.addEventListener('keydown', begin);
+  document.addEventListener('keydown', goOn, { capture: true });
+  document.addEventListener('pointerdown', () => (word = undefined), { capture: true });
 }
 
 function isChord({ altKey, ctrlKey }: KeyboardEvent): boolean {
