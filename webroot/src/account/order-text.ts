@@ -189,14 +189,17 @@ export function describeAlgorithm(order: ParentOrder): string {
   return `${subject} ${state}${reason ? `: ${reasonText(reason)}` : ''}.${(!isOpen(order) && traded) || ''}`;
 }
 
-export function describeAnswer({ side, symbol }: NewOrder, answer: OrderAnswer): string {
+export function describeAnswer(order: NewOrder, answer: OrderAnswer): string {
+  const { side, symbol } = order;
+  const level = phrase(order, 'stopPrice', ' with the stop #');
+  const limit = order.orderType === 'stop' ? '' : phrase(order, 'price', ' at #');
   const { status, filledQuantity = '0', remainingQuantity = '0', averagePrice, cancelReason = 'unknown' } = answer;
   const hasTraded = !isZero(filledQuantity);
   const price = averagePrice === undefined ? '' : ` at ${formatAverage(averagePrice)}`;
   return [
     answer.repeated && 'The order was placed before.',
     hasTraded && `${TRADED[side]} ${formatDecimal(filledQuantity)} ${symbol}${price}.`,
-    status === 'new' && `The order to ${side} ${formatDecimal(remainingQuantity)} ${symbol} is open.`,
+    status === 'new' && `The order to ${side} ${formatDecimal(remainingQuantity)} ${symbol}${limit}${level} is open.`,
     status === 'cancelled' && `The ${hasTraded ? 'rest' : 'order'} was cancelled: ${reasonText(cancelReason)}.`,
   ]
     .filter(Boolean)

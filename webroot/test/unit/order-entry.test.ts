@@ -42,7 +42,7 @@ describe('order entry', () => {
     for (const price of ['100.00', '109.00']) {
       await orders.place({ symbol: 'ACME', side: 'buy', quantity: '1', price }, { confirm: false });
     }
-    assert.deepEqual(log, ['POST /v1/order', 'The order to buy 1 ACME is open.', 'Confirm the order']);
+    assert.deepEqual(log, ['POST /v1/order', 'The order to buy 1 ACME at 100.00 is open.', 'Confirm the order']);
   });
 
   it('asks only about warnings once the question is turned off', async () => {
@@ -117,7 +117,7 @@ describe('order entry', () => {
     await orders.place(order, { confirm: false });
     Object.defineProperty(bourse.session, 'user', { value: 'bob' });
     await orders.place(order, { confirm: false });
-    assert.deepEqual(log, ['No answer', 'POST /v1/order', 'The order to buy 1 ACME is open.']);
+    assert.deepEqual(log, ['No answer', 'POST /v1/order', 'The order to buy 1 ACME at 100.00 is open.']);
   });
 
   it('asks again if a fill turns the confirmed sale into a purchase', async () => {
