@@ -57,8 +57,8 @@ describe('the heat map', () => {
     await expect(page.getByRole('list', { name: 'Your position and orders' }).getByRole('listitem')).toHaveText([
       'Long 30 at 100.00 · +0.30',
       'Buy 5 at 99.97',
-      '↓ Sell stop 20 at 98.00',
-      '↑ Take profit 10 at 102.50',
+      /Sell stop 20 at 98\.00/,
+      /Take profit 10 at 102\.50/,
     ]);
     await map.press('ArrowDown');
     await expect(page.getByTestId('readout')).toContainText(/at 100\.00 .* delta \+22 · day's volume here 31$/);

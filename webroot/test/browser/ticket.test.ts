@@ -201,9 +201,10 @@ describe('the ticket', () => {
     await expect(page.getByRole('dialog'), 'a warning still asks').toContainText('above the market price');
     await page.keyboard.press('Escape');
 
-    await enter(page, { quantity: '3', price: '100.50' });
+    await stock.offer('102.51', 50);
+    await enter(page, { quantity: '3', price: '102.51' });
     await page.getByTestId('review').focus();
-    await page.keyboard.type('acme1\n');
+    await page.keyboard.type('aero01\n');
     await expect(told.last(), 'a word that misses the search').toContainText('No text field has the focus');
     await page.keyboard.press('Shift+B');
     await expect(page.getByRole('dialog')).toContainText(/Buy 3 [^]*Add Alt/);

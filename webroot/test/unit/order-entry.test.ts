@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { afterEach, describe, it, mock } from 'node:test';
 import { Bourse, Problem } from '../../../clients/typescript/src/bourse.ts';
 import type { AccountStore } from '../../src/account/account-store.ts';
-import { OrderEntry } from '../../src/account/order-entry.ts';
+import { byKey, OrderEntry } from '../../src/account/order-entry.ts';
 
 /** The dry run of an order that fills completely. */
 const FILLS = { accepted: true, remainingQuantity: '0', cancelledQuantity: '0', value: '1000.00', fee: '0.00' };
@@ -45,16 +45,17 @@ describe('order entry', () => {
     assert.deepEqual(log, ['POST /v1/order', 'The order to buy 1 ACME at 100.00 is open.', 'Confirm the order']);
   });
 
-  it('asks only about warnings once the question is turned off', async () => {
+  it('asks only about warnings and capital letters once the question is turned off', async () => {
     const { orders, log } = entry(() => false, { ...FILLS, status: 'new', remainingQuantity: '1' });
     orders.asksFirst.set(false);
     for (const price of ['100.00', '109.00']) {
-      await orders.place({ symbol: 'ACME', side: 'buy', quantity: '1', price }, { confirm: true });
+      await orders.place({ symbol: 'ACME', side: 'buy', quantity: '1', price });
     }
     await orders.close('ACME');
+    await orders.close('ACME', byKey(true));
     assert.deepEqual(
       log.filter((line) => !/preview|is open/.test(line)),
-      ['POST /v1/order', 'Confirm the order', 'DELETE /v1/orders', 'POST /v1/order'],
+      ['POST /v1/order', 'Confirm the order', 'DELETE /v1/orders', 'POST /v1/order', 'Confirm the order'],
     );
   });
 
