@@ -49,16 +49,16 @@ describe('the heat map', () => {
     await user.api.buy(stock.symbol, 30, { price: '100.00' });
     await user.api.buy(stock.symbol, 5, { price: '99.97' });
     await user.api.place({ symbol: stock.symbol, side: 'sell', orderType: 'stop', stopPrice: '98.00', quantity: '20' });
-    await user.api.sell(stock.symbol, 10, { price: '102.50', reduceOnly: true });
+    await user.api.sell(stock.symbol, 10, { price: '100.02', reduceOnly: true });
     const { page } = await open({ path: `?panels=heatmap#${stock.symbol}`, user });
     const map = page.locator('[data-panel=heatmap]').getByRole('img');
     await stock.trade('100.01', 9, 'sell');
 
     await expect(page.getByRole('list', { name: 'Your position and orders' }).getByRole('listitem')).toHaveText([
       'Long 30 at 100.00 · +0.30',
+      'Take profit 10 at 100.02',
       'Buy 5 at 99.97',
-      /Sell stop 20 at 98\.00/,
-      /Take profit 10 at 102\.50/,
+      '↓ Sell stop 20 at 98.00',
     ]);
     await map.press('ArrowDown');
     await expect(page.getByTestId('readout')).toContainText(/at 100\.00 .* delta \+22 · day's volume here 31$/);
