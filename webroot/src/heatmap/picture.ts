@@ -61,8 +61,10 @@ export class Picture {
 
   /** Moves the map by a part of its width. A negative one goes into the past. */
   scrollBy(widths: number): void {
-    const seconds = widths * (this.view?.columns ?? 0);
-    this.scrollTo((this.end ?? this.trail.now + 1) + Math.sign(seconds) * Math.max(1, Math.abs(seconds)));
+    if (this.view !== undefined) {
+      const seconds = widths * this.view.columns;
+      this.scrollTo((this.end ?? this.trail.now + 1) + Math.sign(seconds) * Math.max(1, Math.abs(seconds)));
+    }
   }
 
   /** Whether the map shows the oldest data that there is, after the user has scrolled. */
