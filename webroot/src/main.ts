@@ -8,7 +8,7 @@ import { registrationWanted, secondFactorWanted } from './account/sign-in-dialog
 import { trading } from './account/trading.ts';
 import { watchAlerts } from './alerts/service.ts';
 import { byId } from './kit/dom.ts';
-import { during } from './kit/value.ts';
+import { during, Value } from './kit/value.ts';
 import { PANELS } from './panels.ts';
 import { parseAddress } from './shell/address.ts';
 import { publish } from './shell/diagnostics.ts';
@@ -78,8 +78,10 @@ function offeredPanels(): readonly PanelType[] {
 function showLayouts(workspace: Workspace): Layouts {
   const saved = preference<SavedLayouts>('layouts', {});
   const layouts = new Layouts(workspace, saved, configuration.value.trading ? 'Trade' : 'Watch');
-  mountTips(byId('tips'), configuration.value);
-  leadLinksToChart(layouts, workspace);
+  const isSignedIn = new Value(false);
+  trading.session.watch(() => isSignedIn.set(trading.session.state === 'in'));
+  mountTips(byId('tips'), configuration.value, isSignedIn);
+  leadLinksToChart(layouts);
   layouts.start(presetNamed(query.get('layout')));
   saved.replaced.on(() => layouts.reload());
   leadStaffToConsole(layouts);
@@ -93,13 +95,12 @@ function showLayouts(workspace: Workspace): Layouts {
 }
 
 /** On a narrow screen, a link to an instrument opens on its chart. A reload keeps the panel that was in front. */
-function leadLinksToChart(layouts: Layouts, workspace: Workspace): void {
+function leadLinksToChart(layouts: Layouts): void {
   const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   layouts.first = hasSymbol && visit?.type === 'navigate' ? 'chart' : undefined;
   for (const type of ['pointerdown', 'keydown']) {
     addEventListener(type, () => (layouts.first = undefined), { capture: true, once: true });
   }
-  addEventListener('hashchange', () => workspace.isNarrow.value && workspace.bringForward('chart'));
 }
 
 function leadStaffToConsole(layouts: Layouts): void {

@@ -1,22 +1,24 @@
 import { html, render } from 'lit';
-import { trading as trader } from '../account/trading.ts';
-import { make } from '../kit/dom.ts';
 import { stored } from '../kit/storage.ts';
+import type { Value } from '../kit/value.ts';
 import type { Configuration } from '../rest.ts';
+
+const seen = stored('tips-seen', false);
 
 /**
  * Three tips, until the user dismisses them. They cover nothing and do not take the focus.
  * A sandbox has its bar in their place.
  */
-export function mountTips(root: HTMLElement, { demo, trading, sandbox }: Configuration): void {
-  const seen = stored('tips-seen', false);
+export function mountTips(root: HTMLElement, offered: Configuration, isSignedIn: Value<boolean>): void {
+  for (const source of [seen, isSignedIn]) {
+    source.watch(() => draw(root, offered, isSignedIn.value));
+  }
+}
+
+function draw(root: HTMLElement, { demo, trading, sandbox }: Configuration, isSignedIn: boolean): void {
   const start = demo ? '“Try it” gives you play money.' : 'Sign in, then click a price.';
-  const how = make('span', '');
-  trader.session.watch(
-    () => (how.textContent = trader.session.state === 'in' ? 'Use the ticket or the chart.' : start),
-  );
   const second = trading
-    ? html`<b>Place an order.</b> ${how}`
+    ? html`<b>Place an order.</b> ${isSignedIn ? 'Use the ticket or the chart.' : start}`
     : html`<b>Use the keyboard.</b> <kbd>?</kbd> lists all keys.`;
   render(
     html`<ol>
@@ -27,5 +29,5 @@ export function mountTips(root: HTMLElement, { demo, trading, sandbox }: Configu
       <button type="button" class="button" @click=${() => seen.set(true)}>Got it</button>`,
     root,
   );
-  seen.watch((isSeen) => (root.hidden = isSeen || sandbox !== undefined));
+  root.hidden = seen.value || sandbox !== undefined;
 }

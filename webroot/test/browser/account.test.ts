@@ -84,9 +84,9 @@ describe('the panels of the account', () => {
     await expect(panel('positions').locator('td.number')).toHaveText([
       '25',
       '102.40',
+      '+40.00',
       '104.00',
       '2,600.00',
-      '+40.00',
       '+20.00',
       /^(\+60|0)\.00$/, // The trading day can end during the test.
       '0.00',
