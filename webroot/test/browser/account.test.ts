@@ -101,7 +101,7 @@ describe('the panels of the account', () => {
     await expect(panel('transfers').locator('tbody tr').first()).toContainText(/5,000,000.00.*requested/);
     await expect(page.getByTestId('equity')).toHaveText('99,985.00 USD');
     await expect(page.getByTestId('day-result')).toHaveText(/^[-−]15.00$/);
-    expect(await csvOf(panel('positions'))).toContain(`${stock.symbol},25,102.40,101.00,2525.00,-35.00,20.00,`);
+    expect(await csvOf(panel('positions'))).toContain(`${stock.symbol},25,102.40,-35.00,101.00,2525.00,20.00,`);
     expect(await violations(page, 'main')).toEqual([]);
 
     await panel('fills').getByLabel('Last day').fill('2020-01-01');
