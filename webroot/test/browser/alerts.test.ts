@@ -76,7 +76,7 @@ describe('alerts', () => {
   });
 
   it('are the same in two browsers, with those of 0.2.0, and sound at once', async () => {
-    const [stock, user] = await Promise.all([newStock({ traded: false }), newTrader()]);
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
     const earlier = { symbol: stock.symbol, direction: 'falls' };
     await user.api.preferences.put('alerts', {
       value: [
@@ -135,7 +135,7 @@ describe('alerts', () => {
     // The engine looks back twenty trades.
     await Promise.all([...Array<string>(20).fill('100.00'), '100.20'].map((price) => stock.offer(price, 1)));
     await stock.bid('100.20', 21);
-    await expect(row).toContainText(/Signal: New high.*Highest price.*100.20/s);
+    await expect(row).toContainText(/Signal: New high.*high of 100.00.*100.20/s);
 
     const { api } = await newTrader();
     await api.alerts.set('index', { symbol: '^INDEX', type: 'price', direction: 'rises', price: '0' });

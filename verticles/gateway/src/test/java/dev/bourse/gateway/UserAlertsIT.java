@@ -165,6 +165,25 @@ class UserAlertsIT {
     }
 
     @Test
+    void beforeTheFirstTradeTheReferencePriceGivesTheDirection() {
+        expect(201, first.call("POST", "/v1/assets", operator, JsonObject.of("symbol", "USD", "decimals", 2)));
+        expect(201, first.call("POST", "/v1/assets", operator, JsonObject.of("symbol", "IPO", "decimals", 0)));
+        JsonObject listing =
+                JsonObject.of("symbol", "IPO", "base", "IPO", "quote", "USD", "tickSize", "0.01", "lotSize", "1");
+        expect(201, first.call("POST", "/v1/instruments", operator, listing.put("referencePrice", "50.00")));
+        JsonObject alert = JsonObject.of("symbol", "IPO", "type", "price", "price", "49.50");
+
+        for (String status : List.of("unknown", "waiting")) {
+            RESULTS.put("IPO null", JsonObject.of("status", status, "nextTime", 0, "splitTime", 0));
+
+            assertThat(expect(200, first.call("PUT", "/v1/alerts/ipo", operator, alert))
+                            .json()
+                            .getString("direction"))
+                    .isEqualTo("falls");
+        }
+    }
+
+    @Test
     void theAlertsOfARemovedUserEnd() throws Exception {
         set(first, user("gone"), "a", "ACME", "1");
 

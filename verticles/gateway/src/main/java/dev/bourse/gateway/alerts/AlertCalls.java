@@ -127,7 +127,7 @@ final class AlertCalls {
         return analysis.check(List.of(JsonObject.of("symbol", symbol, "type", "present")))
                 .otherwise(List.of(JsonObject.of("status", "unavailable")))
                 .map(results -> switch (results.getFirst().getString("status")) {
-                    case "waiting" -> results.getFirst();
+                    case "waiting" -> withPrice(results.getFirst());
                     case "unknown" -> beforeFirstTrade(symbol);
                     default ->
                         throw Problem.of(ErrorCode.UNAVAILABLE, "Alerts need the analysis, which does not answer")
@@ -135,7 +135,7 @@ final class AlertCalls {
                 });
     }
 
-    /** The analysis knows a listed instrument only from its first trade on. Until then, it has its reference price. */
+    /** The analysis may know a listed instrument only from its first trade on. */
     private JsonObject beforeFirstTrade(String symbol) {
         ListedInstrument listed = gateway.exchange()
                 .model()
@@ -143,10 +143,21 @@ final class AlertCalls {
                 .orElseThrow(
                         () -> Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "No instrument has the symbol '" + symbol + "'")
                                 .field("symbol"));
-        long now = gateway.marketClock().millis() * 1_000;
-        long reference = listed.rules().referencePrice();
-        JsonObject present = JsonObject.of("symbol", listed.symbol(), "nextTime", now, "splitTime", 0);
-        return reference > 0 ? present.put("price", listed.tick().text(reference)) : present;
+        return withPrice(JsonObject.of("symbol", listed.symbol(), "splitTime", 0));
+    }
+
+    /** While the analysis has no price of a listed instrument, the exchange gives price and time. */
+    private JsonObject withPrice(JsonObject present) {
+        if (!present.containsKey("price")) {
+            gateway.exchange().model().instrument(present.getString("symbol")).ifPresent(listed -> {
+                long ticks = listed.lastPrice() > 0
+                        ? listed.lastPrice()
+                        : listed.rules().referencePrice();
+                present.put("price", listed.tick().text(ticks))
+                        .put("nextTime", gateway.marketClock().millis() * 1_000);
+            });
+        }
+        return present;
     }
 
     private Future<Reply> markSeen(Request request) {
