@@ -152,7 +152,10 @@ class TradingWeekIT {
         }
     }
 
-    /** The equity is the cash and the worth of the shares above. Ann gains nothing from the shares that she got by mistake. */
+    /**
+     * The equity is the cash and the worth of the shares above. Ann gains nothing from the shares that she got by
+     * mistake.
+     */
     @Test
     void theJournalsEndWithTheEquityOfTheAccounts() {
         assertThat(List.of(ANN, BEN, CLEO))

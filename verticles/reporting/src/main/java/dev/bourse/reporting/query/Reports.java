@@ -146,8 +146,8 @@ public final class Reports {
     }
 
     /**
-     * Reads the rows of a query in parts, so that they need not fit into memory. The server's time limit begins
-     * again with each part, so this checks it for all of them.
+     * Reads the rows of a query in parts, so that they need not fit into memory. The server's time limit begins again
+     * with each part, so this checks it for all of them.
      */
     static Future<Void> forEachRow(SqlConnection connection, String query, Tuple values, Consumer<Row> action) {
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The newest signals, and a second ring of those that are not neutral. Signals that arrive again, for example
- * after a failover, are ignored. Used by one thread.
+ * The newest signals, and a second ring of those that are not neutral. Signals that arrive again, for example after a
+ * failover, are ignored. Used by one thread.
  */
 public final class SignalLog extends SignalRing {
     /** Number of engines whose repeated signals are detected. Signals of further engines are always added. */
