@@ -101,8 +101,8 @@ class ReportCommandTest {
         assertThat(run(Map.of(), "trade")).isEqualTo(1);
         assertThat(run(Map.of(), "trades", "AERO01")).isEqualTo(1);
         assertThat(err.toString()).isEqualTo("""
-            bourse: NAME: 'trade' is not allowed, allowed are trades, orders, tax, settlement, customers, execution, \
-            compliance, reconciliation
+            bourse: NAME: 'trade' is not allowed, allowed are trades, orders, tax, journal, settlement, customers, \
+            execution, compliance, reconciliation
             bourse: 'AERO01' is one word too many, './report --help' shows what is allowed
             """);
         assertThat(calls).isEmpty();

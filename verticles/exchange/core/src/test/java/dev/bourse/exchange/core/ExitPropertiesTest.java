@@ -157,7 +157,7 @@ class ExitPropertiesTest {
     private int place(int account) {
         Side side = side();
         int worse = side == Side.BUY ? 1 : -1;
-        long price = price() + 2 * worse;
+        long price = price() + 2L * worse;
         PlaceOrderEncoder order = exchange.writer
                 .place(0, account, random.nextInt(12) == 0 ? OTHER_INSTRUMENT : ACME_USD)
                 .side(side)
@@ -247,7 +247,7 @@ class ExitPropertiesTest {
     }
 
     private long price() {
-        return 100 + random.nextInt(-8, 9);
+        return 100L + random.nextInt(-8, 9);
     }
 
     private long distance() {
