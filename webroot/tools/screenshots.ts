@@ -33,7 +33,7 @@ async function open({ browser, url }: Session): Promise<Page> {
   return page;
 }
 
-/** Opens a demo account with some positions and open orders. */
+/** Opens a demo account with some positions, their exits, and open orders. */
 async function trade(page: Page, url: string): Promise<void> {
   const [answer] = await Promise.all([
     page.waitForResponse(/\/v1\/demo/),
@@ -45,9 +45,10 @@ async function trade(page: Page, url: string): Promise<void> {
   const bourse = new Bourse(url);
   const { instruments } = await bourse.call('GET', '/v1/instruments');
   for (const { symbol } of instruments.filter((_, index) => index % 23 === 0).slice(0, 5)) {
-    const { bids } = await bourse.call('GET', `/v1/marketdata/orderBook/L2?symbol=${symbol}&depth=10`);
-    await buy({ symbol, orderType: 'market', quantity: '30' });
-    await buy({ symbol, orderType: 'limit', quantity: '20', price: bids.at(-1)?.price });
+    const { bids, asks } = await bourse.call('GET', `/v1/marketdata/orderBook/L2?symbol=${symbol}&depth=10`);
+    const exits = { takeProfitPrice: asks.at(-1)?.price, stopLossPrice: bids.at(-1)?.price };
+    await buy({ symbol, orderType: 'market', quantity: '60', ...exits });
+    await buy({ symbol, orderType: 'limit', quantity: '20', price: bids.at(-2)?.price });
   }
 }
 
