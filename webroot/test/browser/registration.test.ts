@@ -131,7 +131,9 @@ describe('a newcomer', () => {
     const panel = page.locator('[data-panel=keys]');
     await expect(panel).toContainText('You have no keys');
 
-    await act(panel, 'Create key', { label: 'robot', scopes: 'read, trade', maxDayValue: '500', collarBps: '150' });
+    // Another test can have added a second currency.
+    const limits = { asset: 'USD', maxDayValue: '500', collarBps: '150' };
+    await act(panel, 'Create key', { label: 'robot', scopes: 'read, trade', ...limits });
     const shown = (label: string): Promise<string> => page.getByLabel(label, { exact: true }).inputValue();
     const program = new Bourse(SERVER, { key: await shown('Key'), secret: await shown('Secret') });
     await page.keyboard.press('Escape');
