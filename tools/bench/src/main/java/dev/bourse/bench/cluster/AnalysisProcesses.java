@@ -59,7 +59,7 @@ final class AnalysisProcesses implements AutoCloseable {
         AnalysisProcesses processes = new AnalysisProcesses("1g");
         try {
             List<String> settings =
-                    new ArrayList<>(List.of("--cluster.join=true", "--log.file=logs/bench.log", FEW_PARTITIONS));
+                    new ArrayList<>(List.of("--cluster.join=true", "--log.console=true", FEW_PARTITIONS));
             settings.addAll(ticks(rate, instruments));
             List<String> command = JavaCommand.of(BeforeWeb.class, "-Xms1g", "-Xmx1g", COMPACT_HEADERS);
             command.addAll(settings);
