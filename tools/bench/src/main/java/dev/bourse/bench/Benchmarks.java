@@ -11,6 +11,7 @@ import dev.bourse.bench.gateway.GatewayBench;
 import dev.bourse.bench.gateway.ProtocolsBench;
 import dev.bourse.bench.history.HistoryBench;
 import dev.bourse.bench.matching.MatchingBench;
+import dev.bourse.bench.page.PageBench;
 import dev.bourse.bench.pipeline.CacheBench;
 import dev.bourse.bench.pipeline.PipelineBench;
 import dev.bourse.bench.pipeline.ScaleBench;
@@ -49,6 +50,7 @@ import picocli.CommandLine.Unmatched;
             CacheBench.class,
             ClusterBench.class,
             BrowsersBench.class,
+            PageBench.class,
             EngineBench.class,
             HistoryBench.Start.class,
             AnalyseBench.class,
