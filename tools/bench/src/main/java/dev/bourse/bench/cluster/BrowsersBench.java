@@ -54,7 +54,9 @@ public final class BrowsersBench implements Callable<Integer> {
 
     private long web() throws IOException {
         int port = FreePorts.tcp();
-        List<String> settings = List.of("--web.port=" + port, "--web.max-sockets=" + browsers);
+        // All browsers come from one address.
+        List<String> settings = List.of(
+                "--web.port=" + port, "--web.max-sockets=" + browsers, "--web.max-connections-of-address=" + browsers);
         try (AnalysisProcesses processes = AnalysisProcesses.startForBrowsers(settings, rate, INSTRUMENTS);
                 SimulatedBrowsers load = new SimulatedBrowsers(port)) {
             processes.awaitTicks(4 * rate);
