@@ -2,6 +2,7 @@ import { html, nothing } from 'lit';
 import type { HopBursts, HopLatency } from '../../../clients/typescript/src/bourse.ts';
 import { showTo, STAFF, type ConsoleView } from '../console/access.ts';
 import { showChosen } from '../console/parts.ts';
+import { formatPlain } from '../format/number.ts';
 import { Surface } from '../kit/canvas.ts';
 import { segments } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
@@ -85,7 +86,7 @@ function hopList(view: ConsoleView, flow: string, seconds: number): HTMLElement 
     ([{ hops }, bursts]) => {
       const mean = bursts.counts.reduce((sum, count) => sum + count, 0) / bursts.counts.length;
       shown = bursts;
-      caption.textContent = `Microbursts of ${bursts.hop}: at most ${formatCount(bursts.peak)} in 5 ms, ${mean.toFixed(1)} on average`;
+      caption.textContent = `Microbursts of ${bursts.hop}: at most ${formatCount(bursts.peak)} in 5 ms, ${formatPlain(mean, 1)} on average`;
       table.setRows(hops.filter((hop) => hop.flow === flow));
       plot.invalidate();
     },

@@ -10,7 +10,7 @@ import { byKey, type EntryOptions } from '../account/order-entry.ts';
 import { algorithmFacts, factsOf, warningsOf, type DryRun } from '../account/order-review.ts';
 import { formatAverage, sideOf, type EnteredOrder } from '../account/order-text.ts';
 import { messageOf } from '../account/problem-text.ts';
-import { profit } from '../account/profit.ts';
+import { openProfit, profit } from '../account/profit.ts';
 import { mayReverse, maySellShort, reduceOnlyWarning } from '../account/short-sales.ts';
 import { instrumentOf, marketPrice, trading } from '../account/trading.ts';
 import { registrationButton } from '../account/sign-in-dialog.ts';
@@ -477,11 +477,11 @@ class Ticket {
     if (position === undefined || isZero(position.quantity)) {
       return nothing;
     }
-    const { quantity, averagePrice, unrealisedProfit } = position;
+    const { quantity, averagePrice } = position;
     return html`<div class="ticket-position">
       <span class="number gap"
         ><span class="quiet">${quantity.startsWith('-') ? 'Short' : 'Long'}</span>
-        ${formatDecimal(quantity.replace('-', ''))}${averagePrice && ` at ${formatAverage(averagePrice)}`}<br />${profit(unrealisedProfit)}</span
+        ${formatDecimal(quantity.replace('-', ''))}${averagePrice && ` at ${formatAverage(averagePrice)}`}<br />${profit(openProfit(position, marketPrice(symbol)))}</span
       >
       <button type="button" class="button" title="Shift+C" @click=${() => this.send(() => orders.close(symbol))}>
         Close

@@ -1,5 +1,6 @@
 import { html, nothing, render } from 'lit';
 import { live } from 'lit/directives/live.js';
+import { formatPlain } from '../format/number.ts';
 import { LONGEST_SEARCH, MOST_ROWS, type RowQuery } from '../frame/wire.ts';
 import { icon } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
@@ -205,7 +206,7 @@ class Watchlist implements RowContext {
 
   private showTools(): void {
     const waiting = this.ranking?.waiting(this.list.visible) ?? 0;
-    const total = this.ranking?.isLoaded ? this.ranking.total.toLocaleString('en-US') : '';
+    const total = this.ranking?.isLoaded ? formatPlain(this.ranking.total, 0) : '';
     const { ownList } = this;
     const isEditing = this.isEditing.value;
     const count = html`<small class="quiet number" role="status" data-testid="count"

@@ -6,11 +6,12 @@ import { formButton, type Form, type Input } from '../../console/form.ts';
 import { RemoteTable, SELDOM } from '../../console/loading.ts';
 import { badgeColumn, filterInput } from '../../console/parts.ts';
 import { timeText, wordText } from '../../console/values.ts';
+import { formatDay } from '../../format/time.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
 
 const COLUMNS: readonly Column<Action>[] = [
-  { title: 'Ex-date', text: ({ exDate }) => exDate },
+  { title: 'Ex-date', text: ({ exDate }) => formatDay(exDate) },
   { title: 'Symbol', text: ({ symbol }) => symbol },
   { title: 'Type', text: ({ type }) => wordText(type) },
   { title: 'Terms', text: termsText },

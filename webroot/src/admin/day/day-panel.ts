@@ -5,6 +5,7 @@ import { formButton, type Form, type Input } from '../../console/form.ts';
 import { OFTEN, RemoteTable } from '../../console/loading.ts';
 import { badge } from '../../console/parts.ts';
 import { timeText } from '../../console/values.ts';
+import { formatDay } from '../../format/time.ts';
 import { breakerForm, breakerText } from './circuit-breaker.ts';
 import type { Panel } from '../../workspace/panel.ts';
 import { freezeForm } from '../approvals/transfer-forms.ts';
@@ -38,7 +39,7 @@ export function mount(panel: Panel): void {
     const days = new RemoteTable<ScheduledDay>(view, {
       label: 'Trading days',
       columns: [
-        { title: 'Date', text: ({ date }) => date },
+        { title: 'Date', text: ({ date }) => formatDay(date) },
         { title: 'Day', text: ({ date }) => WEEKDAY.format(Date.parse(date)) },
         { title: 'Schedule', text: ({ schedule }) => schedule, wrap: true },
         { title: 'End of the day', text: ({ end }) => (end === undefined ? '' : timeText(end)) },
