@@ -23,7 +23,8 @@ public final class PageBench implements Callable<Integer> {
         Path chromium = Installer.ofThisUser(System.err::println).provide(Programs.CHROMIUM);
         ProcessBuilder script = new ProcessBuilder(
                         "node", "build/maven.mjs", "tool", "bench", "--seconds=" + seconds, "--minutes=" + minutes)
-                .directory(Path.of(System.getProperty("bourse.root", "."), "webroot").toFile())
+                .directory(Path.of(System.getProperty("bourse.root", "."), "webroot")
+                        .toFile())
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         script.environment().put("BOURSE_CHROMIUM", chromium.toString());
