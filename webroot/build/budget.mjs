@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 
-/** The first screen has no letter that loads this file: see kit/base.css. A browser test counts what is really loaded. */
+/** The first screen has no letter that loads this file: see kit/base.css. A browser test checks that. */
 const WHOLE_FONT = 'inter-latin';
 
 /**
