@@ -46,8 +46,9 @@ class OrderFlowsIT {
                     () -> rows("marketdata/trades?symbol=AERO02", "trades").isEmpty());
             Eventually.equal(
                     true, () -> get("analysis/news?symbol=AERO01").encode().contains("Aldervane"));
-            assertThat(rows("analysis/candles?symbol=AERO01&period=1d&limit=50&simulated=true", "candles"))
-                    .hasSize(50);
+            // The analysis follows the exchange, and knows a stock only after its first tick.
+            String past = "analysis/candles?symbol=AERO01&period=1d&limit=50&simulated=true";
+            Eventually.equal(50, () -> rows(past, "candles").size());
         }
     }
 
