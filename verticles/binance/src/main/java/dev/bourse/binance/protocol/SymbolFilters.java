@@ -1,6 +1,7 @@
 package dev.bourse.binance.protocol;
 
 import static dev.bourse.binance.protocol.BinanceNumbers.decimal;
+import static dev.bourse.exchange.order.OrderOptions.MAX_TRAILING_BPS;
 
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.matching.OrderRequest;
@@ -17,7 +18,6 @@ import java.util.List;
  * because a test order must fail on it, and a replace must fail before it cancels.
  */
 public record SymbolFilters(ListedInstrument instrument) {
-    private static final int MAX_TRAILING_BPS = 5_000;
     private static final long MAX_TICKS = 1_000_000_000_000_000L;
 
     /** The filters for {@code exchangeInfo}. */

@@ -42,8 +42,6 @@ import org.jspecify.annotations.Nullable;
  * one that the order has broken. It decides nothing, so each method only has to tell the rules of its reason apart.
  */
 public final class RefusedOrder {
-    private static final int MAX_TRAILING_BPS = 5_000;
-
     private final NewOrder order;
     private final OrderSteps steps;
     private final long last;
@@ -282,7 +280,7 @@ public final class RefusedOrder {
             return new Rule(TRAILING_BPS, "A stop cannot trail both by a distance and by basis points");
         }
         return order.trailingBps() != 0
-                ? atMost(TRAILING_BPS, "The trail in basis points", String.valueOf(MAX_TRAILING_BPS))
+                ? atMost(TRAILING_BPS, "The trail in basis points", String.valueOf(NewOrder.MAX_TRAILING_BPS))
                 : new Rule(TRAILING_DISTANCE, "The trailing distance " + text(TRAILING_DISTANCE) + " is too large");
     }
 

@@ -1,5 +1,7 @@
 package dev.bourse.simulator.replay;
 
+import static dev.bourse.exchange.matching.OrderRequest.MAX_QUANTITY;
+
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
@@ -44,8 +46,6 @@ import org.jspecify.annotations.Nullable;
  * orders by client order ids, and needs to wait for nothing else.
  */
 public final class ReplayFlow extends OrderFlow {
-    /** The largest quantity that the order book takes. */
-    private static final long MAX_QUANTITY = 1L << 40;
 
     private static final int MAX_PARTS = 256;
     private static final int ORDERS_PER_ACCOUNT = 4_000;

@@ -7,6 +7,9 @@ import dev.bourse.exchange.matching.TickTable;
  * The options of an order, and what follows from them. {@link OrderField} has their units. An option of 0 is unused.
  */
 public interface OrderOptions {
+    /** The widest trail of a stop, in basis points. */
+    int MAX_TRAILING_BPS = 5_000;
+
     /** Returns the value of an option. */
     long get(OrderField field);
 

@@ -11,8 +11,6 @@ import dev.bourse.exchange.protocol.RejectReason;
 
 /** Checks whether the fields of a new order are valid together, independent of the state of the exchange. */
 public final class FieldChecks {
-    private static final int MAX_TRAILING_BPS = 5_000;
-
     private FieldChecks() {}
 
     /** Returns the reason for the first invalid field under a version of the rules, or NULL_VAL. */
@@ -85,7 +83,7 @@ public final class FieldChecks {
                 ? options.trailingDistance() > 0 && options.trailingDistance() < Money.MAX
                 : options.trailingDistance() == 0
                         && options.trailingBps() > 0
-                        && options.trailingBps() <= MAX_TRAILING_BPS;
+                        && options.trailingBps() <= OrderOptions.MAX_TRAILING_BPS;
     }
 
     private static RejectReason checkRare(OrderIntent order, long timestampMicros, int version) {
