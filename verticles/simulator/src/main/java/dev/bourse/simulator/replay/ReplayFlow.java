@@ -46,7 +46,6 @@ import org.jspecify.annotations.Nullable;
  * orders by client order ids, and needs to wait for nothing else.
  */
 public final class ReplayFlow extends OrderFlow {
-
     private static final int MAX_PARTS = 256;
     private static final int ORDERS_PER_ACCOUNT = 4_000;
     private static final long PATIENCE = TimeUnit.SECONDS.toMicros(5);
