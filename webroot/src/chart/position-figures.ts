@@ -60,6 +60,7 @@ function figuresOfExit(exit: OpenOrder, holding: Holding, commands: ExitCommands
     .map((leg) => ({
       ...(lines.find(({ key }) => key === `${exit.id}/${LEGS[leg].field}`) as Figure),
       ...looksOf(leg, exit.remainingQuantity, holding),
+      ...(exit.suspended && { isDashed: true }),
       // The other leg stays.
       ...(exit.orderType === 'oco' && {
         removal: { verb: 'Cancel', run: () => change(exit, { [leg]: undefined }, holding, commands) },

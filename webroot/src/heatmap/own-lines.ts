@@ -48,7 +48,12 @@ export function ownLines(
     const sum = size + (sizes.get(key) ?? 0);
     const label = `${name} ${sizeText(sum, scale.size)} at ${text(price)}`;
     sizes.set(key, sum);
-    lines.set(key, { price, label, tone: order.side === 'buy' ? 'up' : 'down', isDashed: isStop });
+    lines.set(key, {
+      price,
+      label,
+      tone: order.side === 'buy' ? 'up' : 'down',
+      isDashed: isStop || order.suspended === true,
+    });
   }
   return [...(position === undefined ? [] : positionLine(market, position)), ...lines.values()];
 }

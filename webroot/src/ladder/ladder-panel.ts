@@ -265,7 +265,9 @@ class Ladder {
     if (units === 0) {
       return [''];
     }
-    return marks.some(({ isStop }) => isStop) ? [`S ${size(units, 1)}`, `${tone} ladder-stop`] : [size(units), tone];
+    const hasStop = marks.some(({ isStop }) => isStop);
+    const isHollow = hasStop || marks.every(({ order }) => order.suspended);
+    return [hasStop ? `S ${size(units, 1)}` : size(units), isHollow ? `${tone} ladder-hollow` : tone];
   }
 
   /** Of several orders in a row, it has the place of the one that trades first. */

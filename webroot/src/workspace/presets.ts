@@ -3,7 +3,7 @@ import { split, tabs, type Layout } from './layout.ts';
 /** On a low screen the ticket and the ladder need the whole height, so they share the last column. */
 const IS_LOW = globalThis.innerHeight < 800;
 const BOOK = tabs(32, 'book', IS_LOW ? 'trades' : 'ladder');
-const TICKET = IS_LOW ? tabs(20, 'ticket', 'ladder') : split(20, tabs(66, 'ticket'), tabs(34, 'trades'));
+const TICKET = IS_LOW ? tabs(21, 'ticket', 'ladder') : split(21, tabs(66, 'ticket'), tabs(34, 'trades'));
 
 /** What a narrow screen shows in place of all panels of a preset. */
 export const NARROW_PRESETS: Readonly<Record<string, Layout>> = {
@@ -21,7 +21,7 @@ export const PRESETS: Readonly<Record<string, Layout>> = {
     1,
     split(20, tabs(66, 'watchlist'), tabs(34, 'details', 'news', 'chat')),
     split(
-      60,
+      59,
       split(66, tabs(68, 'chart', 'heatmap', 'depth'), BOOK),
       tabs(34, 'orders', 'positions', 'fills', 'journal', 'balances', 'signals', 'alerts', 'reports'),
     ),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
-import { clipped, expect, expectSound, newStock, newTrader, open, violations } from './harness/index.ts';
+import { clipped, expect, expectSound, LAPTOP, newStock, newTrader, open, violations } from './harness/index.ts';
 import { operate } from './harness/system.ts';
 
 const PANELS = ['book', 'ladder', 'trades', 'depth'];
@@ -218,5 +218,21 @@ describe('the ladder', () => {
     await position.getByRole('button', { name: 'Flatten' }).press('Enter');
     await expect(position.locator('dd').first()).toHaveText('Flat');
     await hasOrders();
+  });
+
+  it('has room for the volume on a laptop, and draws an exit hollow while it is not in the book', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    await stock.offer('100.00', 10);
+    await user.api.buy(stock.symbol, 10, { takeProfitPrice: '100.04' });
+    const { page } = await open({ path: `#${stock.symbol}`, user, viewport: LAPTOP });
+    await page.getByRole('tab', { name: 'Ladder' }).click();
+    await expect(cell(page, '100.00', VOLUME)).toHaveText('11');
+    const exit = cell(page, '100.04', SELLS);
+    await expect(exit).toHaveText('10');
+
+    const sale = await user.api.sell(stock.symbol, 4, { price: '100.02' });
+    await expect(exit).toHaveClass(/ladder-hollow/);
+    await user.api.cancel(sale.id);
+    await expect(exit).not.toHaveClass(/ladder-hollow/);
   });
 });
