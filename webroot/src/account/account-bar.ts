@@ -41,12 +41,12 @@ function content(): TemplateResult {
     case 'in':
       return html`${totals()}${chooser()}<button
           type="button"
-          class="button ghost"
+          class="button ghost account-user"
           data-testid="trade-user"
           aria-haspopup="menu"
           @click=${showMenu}
         >
-          ${session.displayName}${icon('down')}
+          ${icon('user')}<span>${session.displayName}</span>${icon('down')}
         </button>`;
   }
 }
@@ -81,7 +81,7 @@ function totals(): unknown {
 }
 
 function showMenu(event: Event): void {
-  const heading = account.details === undefined ? String(session.role) : `Account ${account.details.account}`;
+  const heading = `${session.displayName}, ${account.details ? `account ${account.details.account}` : session.role}`;
   openMenu(event, {
     [heading]: [
       session.isUnnamedDemo

@@ -26,6 +26,7 @@ const ICONS = {
   study: 'M2 8c2-7 4-7 6 0s4 7 6 0',
   trash: 'M3 4.5h10M6.5 2.5h3M4.5 4.5l.5 9h6l.5-9',
   up: 'M4.5 9.5L8 6l3.5 3.5',
+  user: 'M10.5 5a2.5 2.5 0 1 1-5 0 2.5 2.5 0 0 1 5 0M3 13.5c.5-4.5 9.5-4.5 10 0',
 };
 export type Icon = keyof typeof ICONS;
 

@@ -392,7 +392,7 @@ class Ticket {
         </div>
         ${fields}
         <div class="ticket-outlook stack" data-testid="outlook">
-          ${reduceOnlyWarning(account.details)}${order && this.outlook(order, instrument)}
+          ${reduceOnlyWarning(account.details)}${this.shortSaleHint(instrument)}${order && this.outlook(order, instrument)}
         </div>
       </div>
       <div class="ticket-send stack padded">
@@ -469,6 +469,16 @@ class Ticket {
     const warnings = warningsOf(order, last, run);
     const facts = run ? factsOf(order, instrument, run) : algorithmFacts(order, instrument, last);
     return review(facts, rejection ? [...warnings, rejection] : warnings);
+  }
+
+  /** A newcomer who sells without shares means a short sale, and may not know its name. */
+  private shortSaleHint({ quote }: Instrument): unknown {
+    const { draft } = this;
+    const quantity = account.position(this.symbol)?.quantity ?? '0';
+    const isLong = !isZero(quantity) && !quantity.startsWith('-');
+    return has('sellShort', draft) && !draft.sellShort && !isLong && maySellShort(account.details, quote)
+      ? html`<p class="quiet">You have no shares. To sell borrowed ones, tick “Sell short”.</p>`
+      : nothing;
   }
 
   private position(): unknown {

@@ -62,6 +62,11 @@ describe('a phone', () => {
       'Orders',
     ]);
     await expect(page.getByRole('tab', { name: 'Orders' })).toBeInViewport({ ratio: 0.9 });
+    await expect(page.getByTestId('equity')).toBeVisible();
+    const [logo, menu] = await Promise.all(
+      [page.locator('h1'), page.getByRole('button', { name: user.name })].map((part) => part.boundingBox()),
+    );
+    expect(menu!.y, 'the account shares the first row').toBeLessThan(logo!.y + logo!.height);
 
     await panel(page, 'watchlist')
       .getByPlaceholder(/Search/)

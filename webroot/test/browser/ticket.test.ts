@@ -128,6 +128,11 @@ describe('the ticket', () => {
     await expect(page.getByRole('button', { name: 'Back' }), 'a typed symbol confirms nothing').toBeFocused();
     await confirm(page, 'Buy 130');
     expect(await user.api.positions()).toMatchObject([{ quantity: '0', openBuyQuantity: '0' }]);
+
+    await ticket.getByRole('radio', { name: 'Sell' }).press('Space');
+    await expect(ticket).toContainText('You have no shares. To sell borrowed ones, tick “Sell short”.');
+    await ticket.getByLabel('Sell short').press('Space');
+    await expect(ticket).not.toContainText('You have no shares');
   });
 
   it('places an order once despite a held key and a lost answer, and can cancel on disconnect', async () => {
