@@ -13,6 +13,7 @@ import {
 } from '../../src/format/number.ts';
 import { fieldTime, formatDate, formatMinute, formatZone, plainDate, readTime } from '../../src/format/time.ts';
 import { decimalText, sizeText } from '../../src/market/scaled.ts';
+import { reasonText } from '../../src/signals/reason.ts';
 
 const LANGUAGES = ['en-US', 'de-DE', 'de-CH', 'fr-FR', 'en-IN', 'pt-BR', 'ja-JP', 'ko-KR', 'ar-EG', 'th-TH', 'hu-HU'];
 
@@ -38,6 +39,20 @@ describe("the user's language", () => {
       [formatPercent(0.0123), formatCompact(12_400, 0), formatBrief(150_000_000, 8), sizeText(10_000, 0)],
       ['+1,23%', '12,4K', '1,50', '10.000'],
     );
+  });
+
+  it('applies to the numbers in the reason of a signal, but not to its names, dates and versions', () => {
+    useLanguage('de-DE');
+    const reasons = [
+      ['Above 1234.50, on 2.5 times the usual volume', 'Above 1.234,50, on 2,5 times the usual volume'],
+      ['It saw rsi_14_5m 30.25, volume 12000', 'It saw rsi_14_5m 30,25, volume 12.000'],
+      ['RSI=71.5: range 9.50-10.25, 1.5x, $3.20, size=5000!', 'RSI=71,5: range 9,50-10,25, 1,5x, $3,20, size=5.000!'],
+      ['Fell by -0.75%.', 'Fell by −0,75%.'],
+      ['Model 1.2.3 of 2026-12-29 09:30 saw band_20_2.5', 'Model 1.2.3 of 2026-12-29 09:30 saw band_20_2.5'],
+    ];
+    for (const [reason, shown] of reasons) {
+      assert.equal(reasonText(reason), shown);
+    }
   });
 
   it('never reaches the API, and what the page shows can be typed', () => {
