@@ -1,4 +1,5 @@
 import { MarketWindow } from '../frame/market.ts';
+import { signalOf } from '../frame/signals.ts';
 import type { ChartPart, ChartQuery, Frame, RowQuery, SignalPart, Summary, View } from '../frame/wire.ts';
 import type { Cause, Phase } from './health.ts';
 import type { Link, LinkListener } from './link.ts';
@@ -155,8 +156,9 @@ export class Feed {
       }
     }
     if (signals !== undefined) {
+      const all = signals.map(signalOf);
       for (const { listener, neutral } of this.signalListeners.values()) {
-        notify(listener, neutral ? signals : signals.filter((signal) => !signal.neutral), signalsSkipped ?? 0);
+        notify(listener, neutral ? all : all.filter((signal) => !signal.neutral), signalsSkipped ?? 0);
       }
     }
     if (summary !== undefined) {

@@ -20,14 +20,11 @@ class Columns {
   readonly direction = new Int8Array(MOST_ROWS);
   readonly time = new Float64Array(MOST_ROWS);
   readonly last = new Float64Array(MOST_ROWS);
-  readonly open = new Float64Array(MOST_ROWS);
   /** The change of the day counts from this price. On an instrument's first day it is the open. */
   readonly previousClose = new Float64Array(MOST_ROWS);
   readonly high = new Float64Array(MOST_ROWS);
   readonly low = new Float64Array(MOST_ROWS);
   readonly volume = new Float64Array(MOST_ROWS);
-  readonly vwap = new Float64Array(MOST_ROWS);
-  readonly trades = new Float64Array(MOST_ROWS);
   readonly signal: (string | null)[] = new Array<string | null>(MOST_ROWS).fill(null);
 
   copy(from: Columns, source: number, target: number): void {
@@ -35,13 +32,10 @@ class Columns {
     this.direction[target] = from.direction[source] as number;
     this.time[target] = from.time[source] as number;
     this.last[target] = from.last[source] as number;
-    this.open[target] = from.open[source] as number;
     this.previousClose[target] = from.previousClose[source] as number;
     this.high[target] = from.high[source] as number;
     this.low[target] = from.low[source] as number;
     this.volume[target] = from.volume[source] as number;
-    this.vwap[target] = from.vwap[source] as number;
-    this.trades[target] = from.trades[source] as number;
     this.signal[target] = from.signal[source] as string | null;
   }
 }
@@ -136,21 +130,23 @@ export class MarketWindow {
     const columns = this.columns;
     const known = (columns.version[place] as number) > 0;
     const before = columns.last[place] as number;
-    if (!known) {
+    const last = row[2] ?? Number.NaN;
+    if (!known || Number.isNaN(last)) {
       columns.direction[place] = 0;
-    } else if (row[2] !== before) {
-      columns.direction[place] = row[2] > before ? 1 : -1;
+    } else if (last !== before) {
+      columns.direction[place] = last > before ? 1 : -1;
     }
     columns.time[place] = row[1];
-    columns.last[place] = row[2] ?? Number.NaN;
-    columns.open[place] = row[3] ?? Number.NaN;
-    columns.previousClose[place] = row[10] ?? row[3] ?? Number.NaN;
-    columns.high[place] = row[4] ?? Number.NaN;
-    columns.low[place] = row[5] ?? Number.NaN;
-    columns.volume[place] = row[6] ?? Number.NaN;
-    columns.vwap[place] = row[7] ?? Number.NaN;
-    columns.trades[place] = row[8] ?? Number.NaN;
-    columns.signal[place] = row[9];
+    columns.last[place] = last;
+    columns.volume[place] = row[3] ?? Number.NaN;
+    if (row[4] !== undefined) {
+      columns.signal[place] = row[4];
+    }
+    if (row[5] !== undefined) {
+      columns.high[place] = row[5] ?? Number.NaN;
+      columns.low[place] = row[6] ?? Number.NaN;
+      columns.previousClose[place] = row[7] ?? Number.NaN;
+    }
     columns.version[place] = (columns.version[place] as number) + 1;
     return true;
   }

@@ -1,4 +1,4 @@
-import type { SignalPart } from './wire.ts';
+import type { SignalPart, SignalTuple } from './wire.ts';
 
 /** The newest signals. They arrive by REST and in frames, and duplicates are dropped. */
 export class SignalLog {
@@ -67,6 +67,13 @@ export class SignalLog {
       }
     }
   }
+}
+
+/** Names the values of a signal in a frame. */
+export function signalOf(tuple: SignalTuple): SignalPart {
+  const [sequence, time, symbol, engine, version, name, reason, price, priceDecimals, neutral = false] = tuple;
+  const signal = { sequence, time, symbol, engine, version, class: name, reason, neutral };
+  return price === null ? signal : { ...signal, price, priceDecimals };
 }
 
 /** Identifies a signal by its state and engine. */

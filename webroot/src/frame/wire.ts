@@ -46,19 +46,16 @@ export interface View {
 
 export type InstrumentTuple = readonly [id: number, symbol: string, priceDecimals: number, sizeDecimals: number];
 
-/** A row of the watchlist. Unknown values are null. */
+/** A row of the watchlist. It ends early if the rest has not changed. Unknown values are null. */
 export type RowTuple = readonly [
   id: number,
   time: number,
-  last: number,
-  open: number | null,
-  high: number | null,
-  low: number | null,
+  last: number | null,
   volume: number | null,
-  vwap: number | null,
-  trades: number | null,
-  signal: string | null,
-  previousClose?: number,
+  signal?: string | null,
+  high?: number | null,
+  low?: number | null,
+  previousClose?: number | null,
 ];
 
 /** Prices and volumes are scaled integers. VWAP and indicators are plain numbers, null if unknown. */
@@ -98,6 +95,20 @@ export interface ChartPart {
   readonly bars: readonly BarTuple[];
 }
 
+export type SignalTuple = readonly [
+  sequence: number,
+  time: number,
+  symbol: string,
+  engine: string,
+  version: string,
+  signalClass: string,
+  reason: string,
+  price: number | null,
+  priceDecimals: number,
+  neutral?: true,
+];
+
+/** A signal of a frame or of the REST API. */
 export interface SignalPart {
   readonly sequence: number;
   readonly time: number;
@@ -105,7 +116,6 @@ export interface SignalPart {
   readonly engine: string;
   readonly version: number | string;
   readonly class: string;
-  readonly strength: number;
   /** Why it was sent, with numbers as in the API. */
   readonly reason?: string;
   /** True for a return to the engine's normal class. */
@@ -142,7 +152,7 @@ export interface Frame {
   readonly rows?: readonly RowTuple[];
   readonly charts?: readonly WithId<Partial<ChartPart>>[];
   readonly summary?: Summary;
-  readonly signals?: readonly SignalPart[];
+  readonly signals?: readonly SignalTuple[];
   readonly signalsSkipped?: number;
 }
 

@@ -17,7 +17,6 @@ function signal(time: number, name: string, sequence: number, symbol = 'AAA'): S
     engine: 'range',
     version: 1,
     class: name,
-    strength: 0.5,
     price: 100,
     priceDecimals: 2,
   };

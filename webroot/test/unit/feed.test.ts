@@ -45,11 +45,39 @@ describe('the feed', () => {
 
     receive({
       windows: [1, 2].map((id) => ({ id, total: 1, offset: 0, instruments: [[7, 'A', 2, 0]] })),
-      rows: [[7, 0, 101, 100, 101, 100, 5, 100, 2, null]],
+      rows: [[7, 0, 101, 5, null, 101, 100, 100]],
       charts: [{ id: 4 }, { id: 5 }],
     });
 
     assert.deepEqual(seen, [101, 101, '5m']);
+  });
+
+  it('names the values of signals, and gives neutral ones only to those who ask', () => {
+    const { feed, receive } = connected();
+    const seen: unknown[] = [];
+    feed.signals((signals) => seen.push(signals));
+    feed.signals((signals) => seen.push(signals), true);
+
+    receive({
+      signals: [
+        [4, 1_000, 'A', 'range', '1', 'NEW_HIGH', 'Above 1.00', 101, 2],
+        [5, 2_000, 'A', 'range', '1', 'INSIDE', 'Calm', null, 0, true],
+      ],
+    });
+
+    const source = { symbol: 'A', engine: 'range', version: '1' };
+    const price = { price: 101, priceDecimals: 2 };
+    const high = {
+      ...source,
+      ...price,
+      sequence: 4,
+      time: 1_000,
+      class: 'NEW_HIGH',
+      reason: 'Above 1.00',
+      neutral: false,
+    };
+    const inside = { ...source, sequence: 5, time: 2_000, class: 'INSIDE', reason: 'Calm', neutral: true };
+    assert.deepEqual(seen, [[high], [high, inside]]);
   });
 
   it('reports conflation only while frames are left out again and again', () => {

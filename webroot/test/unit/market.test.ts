@@ -8,7 +8,7 @@ function frame(parts: Partial<Frame>): Frame {
 }
 
 function row(id: number, last: number, volume = 100): RowTuple {
-  return [id, 1_000 + last, last, 500, 900, 100, volume, 450, 7, last > 800 ? 'NEW_HIGH' : null];
+  return [id, 1_000 + last, last, volume, last > 800 ? 'NEW_HIGH' : null, 900, 100, 500];
 }
 
 const THREE: readonly InstrumentTuple[] = [
@@ -64,6 +64,28 @@ describe('frames applied to the window', () => {
     });
 
     assert.deepEqual(directions, [1, 1, -1]);
+  });
+
+  it('keep the values that a short row leaves out, also when the window moves', () => {
+    const market = new MarketWindow();
+    market.apply({ total: 3, offset: 0, instruments: THREE }, [row(12, 850)]);
+    const rows: readonly RowTuple[] = [
+      [12, 2_000, 840, 110],
+      [12, 2_001, 830, 120, null],
+      [12, 2_002, 820, 0, null, null, null, 830],
+    ];
+
+    const values = rows.map((next) => {
+      market.apply({ total: 3, offset: 1, instruments: THREE.slice(1) }, [next]);
+      const { last, volume, signal, high, low, previousClose } = market.columns;
+      return [last, volume, signal, high, low, previousClose].map((column) => column[0]);
+    });
+
+    assert.deepEqual(values, [
+      [840, 110, 'NEW_HIGH', 900, 100, 500],
+      [830, 120, null, 900, 100, 500],
+      [820, 0, null, Number.NaN, Number.NaN, 830],
+    ]);
   });
 
   it('move the window and keep the values of instruments that stay in it', () => {

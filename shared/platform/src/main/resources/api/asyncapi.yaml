@@ -588,10 +588,12 @@ components:
         rows:
           type: array
           items:
-            description: 'Id, time, last, open, high, low, volume, vwap, trades, the class of the newest signal unless it is neutral, and the previous close if there is one. Other unknown values are null'
+            description: >-
+              Id, time, last, volume, the class of the newest signal unless it is neutral, high, low and previous close. A row ends after
+              the volume or the class if the rest has not changed. Unknown values are null
             type: array
-            minItems: 10
-            maxItems: 11
+            minItems: 4
+            maxItems: 8
             items: {type: [integer, string, 'null']}
         charts:
           type: array
@@ -625,20 +627,11 @@ components:
         signals:
           type: array
           items:
-            type: object
-            required: [sequence, time, symbol, engine, version, class, strength, reason]
-            properties:
-              reason: {type: string, description: Why it was sent}
-              neutral: {type: boolean}
-              sequence: {type: integer, format: int64}
-              time: {type: integer, format: int64}
-              symbol: {type: string}
-              engine: {type: string}
-              version: {type: [string, integer]}
-              class: {type: string}
-              strength: {type: integer, description: 'In 1/10,000'}
-              price: {type: integer, format: int64}
-              priceDecimals: {type: integer}
+            description: 'Sequence, time, symbol, engine, version, class, reason, price or null, decimals of the price, and true if it is neutral'
+            type: array
+            minItems: 9
+            maxItems: 10
+            items: {type: [integer, string, boolean, 'null']}
         signalsSkipped: {type: integer, format: int64}
         summary:
           description: The whole market, once a second. Changes are basis points since the previous close

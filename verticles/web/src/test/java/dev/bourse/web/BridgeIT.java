@@ -104,9 +104,8 @@ class BridgeIT {
         browser.frame(frame -> frame.containsKey("rows"));
         cluster.publish(StateBatches.signal(2, 9, "NEW_HIGH"));
         JsonObject frame = browser.frame(body -> body.containsKey("signals"));
-        assertThat(frame.getJsonArray("signals").getJsonObject(0).getString("class"))
-                .isEqualTo("NEW_HIGH");
-        assertThat(frame.getJsonArray("rows").getJsonArray(0).getString(9)).isEqualTo("NEW_HIGH");
+        assertThat(frame.getJsonArray("signals").getJsonArray(0).getString(5)).isEqualTo("NEW_HIGH");
+        assertThat(frame.getJsonArray("rows").getJsonArray(0).getString(4)).isEqualTo("NEW_HIGH");
     }
 
     @Test

@@ -23,8 +23,6 @@ public enum RowColumn {
     LOW(StateField.SESSION_LOW),
     /** Volume of the session. */
     VOLUME(StateField.SESSION_VOLUME),
-    /** Volume-weighted average price of the session, with the additional decimals of {@link StateField}. */
-    VWAP(StateField.SESSION_VWAP),
     /** Number of ticks in the session. */
     TRADES(StateField.SESSION_TRADES),
     /** The decimals of the other columns. */

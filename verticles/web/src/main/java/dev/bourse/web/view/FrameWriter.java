@@ -21,6 +21,9 @@ final class FrameWriter {
     private final SharedParts parts;
     private final JsonWriter out = new JsonWriter();
     private final SlotSet rows = new SlotSet();
+    /** The rows that are new in one of the client's windows, and so need all their values. */
+    private final SlotSet entering = new SlotSet();
+
     private final SlotSet known = new SlotSet();
     private boolean listOpen;
     private long ingestedNanos;
@@ -37,6 +40,7 @@ final class FrameWriter {
         timeOfDayMillis = timeOfDay;
         parts.refresh(nowMillis);
         rows.reserve(market.instruments().size());
+        entering.reserve(market.instruments().size());
         known.reserve(market.instruments().size());
     }
 
@@ -79,6 +83,7 @@ final class FrameWriter {
     /** Writes the windows that moved, and each row once that changed or entered a window. */
     private void windows(BrowserClient client) {
         rows.clear();
+        entering.clear();
         ingestedNanos = 0;
         for (ShownWindow window : client.windows) {
             int[] before = window.slots;
@@ -94,7 +99,8 @@ final class FrameWriter {
         }
         endList();
         for (int i = 0; i < rows.size; i++) {
-            item("rows").encoded(parts.row(rows.slots[i]));
+            int slot = rows.slots[i];
+            parts.row(slot).write(item("rows"), entering.contains(slot) ? 0 : client.rowsVersion);
         }
         endList();
         client.rowsVersion = market.version();
@@ -116,6 +122,9 @@ final class FrameWriter {
             boolean entered = moved && !known.contains(slot);
             if ((entered || market.version(slot) > rowsVersion) && market.hasTick(slot)) {
                 rows.add(slot);
+                if (entered) {
+                    entering.add(slot);
+                }
                 long ingested = entered ? 0 : market.ingestedNanos(slot);
                 if (ingested > 0 && (ingestedNanos == 0 || ingested < ingestedNanos)) {
                     ingestedNanos = ingested;

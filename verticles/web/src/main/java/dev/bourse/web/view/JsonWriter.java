@@ -51,9 +51,14 @@ final class JsonWriter {
 
     /** Writes a value or fields that are JSON already. */
     JsonWriter encoded(byte[] json) {
-        separate().reserve(json.length);
-        System.arraycopy(json, 0, bytes, length, json.length);
-        length += json.length;
+        return encoded(json, json.length);
+    }
+
+    /** The same for the first bytes of an array. */
+    JsonWriter encoded(byte[] json, int count) {
+        separate().reserve(count);
+        System.arraycopy(json, 0, bytes, length, count);
+        length += count;
         return this;
     }
 

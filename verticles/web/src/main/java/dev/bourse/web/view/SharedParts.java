@@ -1,6 +1,5 @@
 package dev.bourse.web.view;
 
-import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.Signal;
@@ -10,9 +9,7 @@ import dev.bourse.market.message.StateField;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.market.MarketSummary;
 import dev.bourse.web.market.MarketView;
-import dev.bourse.web.market.RowColumn;
 import dev.bourse.web.market.SignalLog;
-import java.math.BigDecimal;
 import java.util.Map;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +29,7 @@ final class SharedParts {
     private final Map<Chart, ChartChange> chartChanges = new WeakHashMap<>();
     private long instrumentsVersion = -1;
     private byte[][] instruments = {};
-    private byte[][] rows = {};
-    private long[] rowVersions = {};
+    private EncodedRow[] rows = {};
     private byte @Nullable [] summary;
     private long summaryVersion;
     private long summaryMillis;
@@ -54,8 +50,7 @@ final class SharedParts {
             instrumentsVersion = market.instrumentsVersion();
             int size = market.instruments().size();
             instruments = new byte[size][];
-            rows = new byte[size][];
-            rowVersions = new long[size];
+            rows = new EncodedRow[size];
         }
         long elapsed = Math.abs(nowMillis - summaryMillis);
         if (elapsed >= SUMMARY_MILLIS) {
@@ -79,11 +74,11 @@ final class SharedParts {
     }
 
     /** The row of an instrument that has had a tick. */
-    byte[] row(int slot) {
-        if (rowVersions[slot] != market.version(slot)) {
-            rowVersions[slot] = market.version(slot);
-            rows[slot] = encodeRow(slot);
+    EncodedRow row(int slot) {
+        if (rows[slot] == null) {
+            rows[slot] = new EncodedRow();
         }
+        rows[slot].refresh(market, slot, out);
         return rows[slot];
     }
 
@@ -119,51 +114,17 @@ final class SharedParts {
         return summary;
     }
 
-    /** Converts a value with additional decimals to the price's scale, rounded half to even. */
-    static long coarse(long fine, int digits) {
-        long unit = Decimals.power(digits);
-        long whole = Math.floorDiv(fine, unit);
-        long twice = 2 * Math.floorMod(fine, unit);
-        return twice > unit || (twice == unit && (whole & 1) == 1) ? whole + 1 : whole;
-    }
-
-    private byte[] encodeRow(int slot) {
-        out.clear().begin('[').number(market.instruments().instrument(slot).id());
-        out.number(market.value(slot, RowColumn.TIME)).number(market.value(slot, RowColumn.LAST));
-        out.number(market.value(slot, RowColumn.OPEN));
-        out.number(market.value(slot, RowColumn.HIGH)).number(market.value(slot, RowColumn.LOW));
-        Scale scale = market.scale(slot);
-        BigDecimal volume = market.decimal(slot, RowColumn.VOLUME);
-        out.number(volume == null ? null : volume.movePointRight(scale.size()));
-        long vwap = market.value(slot, RowColumn.VWAP);
-        out.number(vwap == StateField.ABSENT ? vwap : coarse(vwap, scale.fine() - scale.price()));
-        out.number(market.value(slot, RowColumn.TRADES));
-        out.string(market.signalClass(slot));
-        long previousClose = market.value(slot, RowColumn.PREVIOUS_CLOSE);
-        if (previousClose != StateField.ABSENT) {
-            out.number(previousClose);
+    private byte[] encode(Signal signal) {
+        out.clear().begin('[').number(signal.cause().sequence());
+        out.number(signal.cause().time()).string(signal.symbol());
+        out.string(signal.source().engine()).string(signal.source().version());
+        out.string(signal.signalClass()).string(SignalReason.of(signal));
+        Signal.@Nullable Input price = SignalPrice.of(signal);
+        out.number(price == null ? StateField.ABSENT : price.value()).number(price == null ? 0 : price.decimals());
+        if (signal.neutral()) {
+            out.bool(true);
         }
         return out.end(']').copy();
-    }
-
-    private byte[] encode(Signal signal) {
-        Signal.@Nullable Input price = SignalPrice.of(signal);
-        out.clear().begin('{').field("sequence").number(signal.cause().sequence());
-        out.field("time").number(signal.cause().time());
-        out.field("symbol").string(signal.symbol());
-        out.field("engine").string(signal.source().engine());
-        out.field("version").string(signal.source().version());
-        out.field("class").string(signal.signalClass());
-        out.field("strength").number(signal.strength());
-        out.field("reason").string(SignalReason.of(signal));
-        if (signal.neutral()) {
-            out.field("neutral").bool(true);
-        }
-        if (price != null) {
-            out.field("price").number(price.value());
-            out.field("priceDecimals").number(price.decimals());
-        }
-        return out.end('}').copy();
     }
 
     private byte[] encode(MarketSummary whole) {

@@ -10,10 +10,10 @@ import dev.bourse.web.StateBatches;
 import dev.bourse.web.chart.Charts;
 import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.view.FrameSink.Reason;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -28,14 +28,58 @@ class BrowserClientsTest extends ClientsFixture {
             {"type":"frame","sequence":1,"time":100,"skipped":0,"live":true,\
             "windows":[{"id":1,"total":5000,\
             "offset":0,"instruments":[[0,"S00000",2,0],[1,"S00001",2,0],[2,"S00002",2,0]]}],\
-            "rows":[[0,50,10100,10000,10100,10000,10,10100,1,null],[2,60,9900,10000,10000,9900,30,9900,3,null]]}\
+            "rows":[[0,50,10100,10,null,10100,10000,10000],[2,60,9900,30,null,10000,9900,10000]]}\
             """);
         states(new StateBatches().state(1, 1, 70, 10_001).state(4_000, 2, 70, 9_901));
         tickAt(200);
         assertThat(sink(client).take()).containsExactly("""
             {"type":"frame","sequence":2,"time":200,"skipped":0,"live":true,\
-            "rows":[[1,70,10001,10000,10001,10000,10,10001,1,null]]}\
+            "rows":[[1,70,10001,10,null,10001,10000,10000]]}\
             """);
+    }
+
+    @Test
+    void aRowEndsWhereItsChangesEndForEachClient() {
+        states(new StateBatches().state(0, 1, 50, 9_900).previousClose(9_000));
+        BrowserClient fast = connect(rows(0, 1));
+        BrowserClient slow = connect(rows(0, 1));
+        tickAt(100);
+        sink(slow).full = true;
+        updates.signals(List.of(StateBatches.signal(0, 1, "NEW_LOW")));
+        tickAt(200);
+        states(new StateBatches().state(0, 2, 60, 9_900).previousClose(9_000));
+        tickAt(300);
+        states(new StateBatches().state(0, 3, 70, 9_900).previousClose(9_500));
+        tickAt(400);
+        updates.signals(List.of(StateBatches.signal(0, 3, "INSIDE")));
+        tickAt(500);
+        sink(slow).full = false;
+        states(new StateBatches().state(0, 4, 80, 9_900).previousClose(9_500));
+        tickAt(600);
+
+        assertThat(rowsOf(fast))
+                .containsExactly(
+                        "[[0,50,9900,10,null,10000,9900,9000]]",
+                        "[[0,50,9900,10,\"NEW_LOW\"]]",
+                        "[[0,60,9900,20]]",
+                        "[[0,70,9900,30,\"NEW_LOW\",10000,9900,9500]]",
+                        "[[0,70,9900,30,null]]",
+                        "[[0,80,9900,40]]");
+        assertThat(rowsOf(slow))
+                .containsExactly("[[0,50,9900,10,null,10000,9900,9000]]", "[[0,80,9900,40,null,10000,9900,9500]]");
+    }
+
+    @Test
+    void aRowThatEntersASecondWindowIsCompleteAlthoughTheFirstOneHasIt() {
+        states(new StateBatches().state(0, 1, 50, 10_100));
+        BrowserClient client = connect(rows(0, 1));
+        tickAt(100);
+        sink(client).take();
+        PageView.Window named = new PageView.Named(2, List.of("S00000"));
+        clients.view(client, new PageView(List.of(range(0, 1), named), List.of(), false, false), now);
+        states(new StateBatches().state(0, 2, 60, 10_100));
+        tickAt(200);
+        assertThat(rowsOf(client)).containsExactly("[[0,60,10100,20,null,10100,10000,10000]]");
     }
 
     @Test
@@ -68,7 +112,7 @@ class BrowserClientsTest extends ClientsFixture {
             {"type":"frame","sequence":3,"time":300,"skipped":0,"live":true,\
             "windows":[{"id":1,"total":5000,\
             "offset":0,"instruments":[[0,"S00000",2,0],[1,"S00001",2,0]]}],\
-            "rows":[[0,50,10100,10000,10100,10000,10,10100,1,null]]}\
+            "rows":[[0,50,10100,10,null,10100,10000,10000]]}\
             """);
     }
 
@@ -131,7 +175,7 @@ class BrowserClientsTest extends ClientsFixture {
         tickAt(2_300);
         assertThat(sink(client).take()).containsExactly("""
             {"type":"frame","sequence":16,"time":2300,"skipped":7,"live":true,\
-            "rows":[[0,22,10022,10000,10022,10000,220,10022,22,null]]}\
+            "rows":[[0,22,10022,220,null,10022,10000,10000]]}\
             """);
     }
 
@@ -239,7 +283,7 @@ class BrowserClientsTest extends ClientsFixture {
         assertThat(sink(client).take()).singleElement().asString().endsWith("""
             "windows":[{"id":1,"total":5000,"offset":0,"instruments":[[0,"S00000",2,0]]},\
             {"id":2,"total":2,"offset":0,"instruments":[[9,"S00009",2,0],[0,"S00000",2,0]]}],\
-            "rows":[[0,50,10100,10000,10100,10000,10,10100,1,null]]}\
+            "rows":[[0,50,10100,10,null,10100,10000,10000]]}\
             """);
     }
 
@@ -283,7 +327,7 @@ class BrowserClientsTest extends ClientsFixture {
                 .singleElement()
                 .asString()
                 .contains(
-                        ",1,null,20200]]",
+                        ",10100,10000,20200]]",
                         "\"advancing\":1,\"declining\":1,\"index\":{\"level\":75250,",
                         "\"best\":{\"symbol\":\"S00001\",\"change\":50}",
                         "\"worst\":{\"symbol\":\"S00000\",\"change\":-5000}");
@@ -299,10 +343,9 @@ class BrowserClientsTest extends ClientsFixture {
         tickAt(200);
         assertThat(sink(client).take()).containsExactly("""
             {"type":"frame","sequence":2,"time":200,"skipped":0,"live":true,\
-            "rows":[[0,50,10100,10000,10100,10000,10,10100,1,"NEW_HIGH"]],\
-            "signals":[{"sequence":1,"time":1000,"symbol":"S00000","engine":"range","version":"1",\
-            "class":"NEW_HIGH","strength":5000,"reason":"The engine gives no reason. It saw last 101.00",\
-            "price":10100,"priceDecimals":2}]}\
+            "rows":[[0,50,10100,10,"NEW_HIGH"]],\
+            "signals":[[1,1000,"S00000","range","1","NEW_HIGH",\
+            "The engine gives no reason. It saw last 101.00",10100,2]]}\
             """);
     }
 
@@ -321,7 +364,7 @@ class BrowserClientsTest extends ClientsFixture {
 
         clients.view(client, new PageView(List.of(), List.of(), true, false, true), now);
         tickAt(200);
-        assertThat(sink(client).take()).singleElement().asString().contains("\"sequence\":199,", "\"neutral\":true");
+        assertThat(sink(client).take()).singleElement().asString().contains("[199,199000,", ",10100,2,true]");
     }
 
     @Test
@@ -338,7 +381,7 @@ class BrowserClientsTest extends ClientsFixture {
         assertThat(sink(client).take())
                 .singleElement()
                 .asString()
-                .contains("\"signals\":[{\"sequence\":4951,", "{\"sequence\":5000,", "\"signalsSkipped\":4950}");
+                .contains("\"signals\":[[4951,", "[5000,", "\"signalsSkipped\":4950}");
     }
 
     @Test
@@ -361,11 +404,7 @@ class BrowserClientsTest extends ClientsFixture {
         assertThat(sink(client).take())
                 .singleElement()
                 .asString()
-                .contains(
-                        "\"signals\":[{\"sequence\":1,\"time\":1000,",
-                        "},{\"sequence\":98,",
-                        "{\"sequence\":100,",
-                        "\"signalsSkipped\":96}");
+                .contains("\"signals\":[[1,1000,", "],[98,", "[100,", "\"signalsSkipped\":96}");
     }
 
     @Test
@@ -380,7 +419,7 @@ class BrowserClientsTest extends ClientsFixture {
             {"type":"frame","sequence":2,"time":200,"skipped":0,"live":true,\
             "windows":[{"id":1,"total":2,\
             "offset":0,"instruments":[[1,"S00001",2,0],[2,"S00002",2,0]]}],\
-            "rows":[[1,50,10100,10000,10100,10000,10,10100,1,null]]}\
+            "rows":[[1,50,10100,10,null,10100,10000,10000]]}\
             """);
     }
 
@@ -392,10 +431,8 @@ class BrowserClientsTest extends ClientsFixture {
         assertThat(List.of(clients.size(), cache.size(), charts.size())).containsOnly(0);
     }
 
-    @Test
-    void fineAveragesAreRoundedHalfEven() {
-        assertThat(LongStream.of(10_000, 14_999, 15_000, 15_001, 25_000, 35_000, -15_000)
-                        .map(fine -> SharedParts.coarse(fine, 4)))
-                .containsExactly(1L, 1L, 2L, 2L, 2L, 4L, -2L);
+    private static Stream<String> rowsOf(BrowserClient client) {
+        return sink(client).take().stream()
+                .map(frame -> new JsonObject(frame).getJsonArray("rows").encode());
     }
 }
