@@ -1,3 +1,5 @@
+import { html, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
 import { preference } from './preferences.ts';
 import { trading } from './trading.ts';
 
@@ -7,4 +9,16 @@ export function keepAsksFirst(): void {
   const saved = preference('confirmations', true);
   saved.watch((asks) => asksFirst.set(asks));
   asksFirst.watch((asks) => asks === saved.value || saved.set(asks));
+}
+
+export function asksFirstSwitch(): TemplateResult {
+  const { asksFirst } = trading.orders;
+  return html`<label class=${asksFirst.value ? 'quiet' : 'warn'} title="Ask before an order is sent, in all panels"
+    ><input
+      type="checkbox"
+      .checked=${live(asksFirst.value)}
+      ?disabled=${trading.session.role !== 'trader'}
+      @change=${() => asksFirst.set(!asksFirst.value)}
+    />Ask first</label
+  >`;
 }

@@ -1,4 +1,4 @@
-/* Columns that the tables of the account share. Their texts are exact, for CSV. */
+/* Columns that the tables of the account and of the console share. Their texts are exact, for CSV. */
 import { html } from 'lit';
 import type { NewOrder } from '../../../clients/typescript/src/bourse.ts';
 import { formatDecimal } from '../format/number.ts';
@@ -17,10 +17,10 @@ export const SIDE: Column<Pick<NewOrder, 'side' | 'sellShort'>> = {
 
 export function numberColumn<Row>(
   title: string,
-  valueOf: (row: Row) => string | undefined,
+  valueOf: (row: Row) => string | number | undefined,
   format: (value: string) => unknown = formatDecimal,
 ): Column<Row> {
-  const text = (row: Row): string => valueOf(row) ?? '';
+  const text = (row: Row): string => String(valueOf(row) ?? '');
   return { title, numeric: true, text, cell: (row) => (text(row) === '' ? '–' : format(text(row))) };
 }
 

@@ -1,4 +1,5 @@
 import { html, nothing } from 'lit';
+import { facts } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
 import './account.css';
 import type { OrderQuestion } from './order-entry.ts';
@@ -8,7 +9,7 @@ import type { Fact } from './order-review.ts';
 export async function askTrader({
   title,
   text,
-  facts = [],
+  facts: figures = [],
   warnings = [],
   note,
   action,
@@ -24,7 +25,7 @@ export async function askTrader({
     title,
     (close) =>
       html`<p class="account-question">${text}</p>
-        ${review(facts, warnings)} ${note && html`<p class="quiet">${note}</p>`}
+        ${review(figures, warnings)} ${note && html`<p class="quiet">${note}</p>`}
         <div class="actions" @keydown=${guardKeys}>
           ${stopAsking === undefined ? nothing : lastTime}
           <button type="button" class="button" ?autofocus=${isRisky} @click=${() => close(false)}>Back</button>
@@ -54,16 +55,9 @@ function guardKeys(event: KeyboardEvent): void {
   }
 }
 
-export function review(facts: readonly Fact[], warnings: readonly string[]): unknown {
-  const list = html`<dl class="facts">
-    ${facts.map(
-      ([label, value]) =>
-        html`<dt>${label}</dt>
-          <dd>${value}</dd>`,
-    )}
-  </dl>`;
+export function review(figures: readonly Fact[], warnings: readonly string[]): unknown {
   return [
     warnings.map((warning) => html`<p class="account-warning">${warning}</p>`),
-    facts.length > 0 ? list : nothing,
+    figures.length > 0 ? facts(figures) : nothing,
   ];
 }

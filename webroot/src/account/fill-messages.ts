@@ -1,9 +1,10 @@
 /* Tells the trader about fills: what has traded at which price, its result, and the position after it. */
 import type { AccountEvent, Clock, OpenOrder, Portfolio, Position } from '../../../clients/typescript/src/bourse.ts';
-import { compare, decimal, isZero, minus, plus, text, ZERO, type Decimal } from '../format/decimal.ts';
+import { compare, decimal, isZero, minus, plus, sum, text, type Decimal } from '../format/decimal.ts';
 import { formatDecimal } from '../format/number.ts';
 import { parentOf } from './algorithms.ts';
 import { describeTrades, orderName, reasonText } from './order-text.ts';
+import { positionText } from './profit.ts';
 
 /** Fills within this time are one message, in milliseconds. */
 const GATHER = 150;
@@ -185,22 +186,20 @@ function outcome(fills: readonly Fill[], from: Holding | undefined, to: Holding 
   if (to === undefined) {
     return [];
   }
-  const { quantity, asset } = to;
-  const size = `${quantity.startsWith('-') ? 'short' : 'long'} ${formatDecimal(quantity.replace('-', ''))}`;
-  const position = isZero(quantity) ? 'Position closed.' : `Position: ${size}.`;
+  const position = isZero(to.quantity) ? 'Position closed.' : `Position: ${positionText(to).toLowerCase()}.`;
   if (from === undefined) {
     return [position];
   }
   const change = (field: Exclude<keyof Holding, 'asset'>): Decimal =>
     minus(decimal(to[field] ?? '0'), decimal(from[field] ?? '0'));
-  const traded = fills.reduce((sum, { event }) => plus(sum, decimal(event.quantity)), ZERO);
+  const traded = sum(fills.map(({ event }) => event.quantity));
   const isExact = compare(plus(change('boughtQuantity'), change('soldQuantity')), traded) === 0;
   const result = minus(change('realisedProfit'), change('dividends'));
   if (!isExact || (result.units === 0n && !fills.some((fill) => reduces(fill, from)))) {
     return [position];
   }
   return [
-    `${result.units < 0n ? 'Loss' : 'Profit'} ${formatDecimal(text(result).replace('-', ''))} ${asset}.`,
+    `${result.units < 0n ? 'Loss' : 'Profit'} ${formatDecimal(text(result).replace('-', ''))} ${to.asset}.`,
     position,
   ];
 }

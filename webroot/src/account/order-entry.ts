@@ -86,14 +86,7 @@ export class OrderEntry {
         ...(!triggered && { orderType, stopPrice }),
       } as NewOrder;
       const warnings = (change.price ?? change.stopPrice) ? warningsOf(order, this.page.marketPrice(symbol)) : [];
-      const question = {
-        title: 'Change the order',
-        text: describeOrder(order, ''),
-        warnings,
-        action: 'Change',
-        tone: side,
-      };
-      if (!(await this.askIfNeeded(question, options))) {
+      if (!(await this.askToChange(order, warnings, options))) {
         return false;
       }
       await this.bourse.call('PUT', `/v1/orders/${id}`, change);
@@ -114,9 +107,8 @@ export class OrderEntry {
       const { symbol, side, quantity } = this.account.algorithms.get(id) ?? refuse('The order is no longer open.');
       const order = { symbol, side, quantity, ...change };
       const warnings = warningsOf(order, this.page.marketPrice(symbol));
-      const question = { title: 'Change the order', text: describeOrder(order, ''), action: 'Change', tone: side };
       return (
-        (await this.askIfNeeded({ ...question, warnings }, { confirm: false })) &&
+        (await this.askToChange(order, warnings, { confirm: false })) &&
         this.report(await this.bourse.call('PUT', `/v1/routing/orders/${id}`, change))
       );
     });
@@ -163,14 +155,7 @@ export class OrderEntry {
   substitute(id: string, order: NewOrder, before: NewOrder, options: EntryOptions = {}): Promise<boolean> {
     return this.attempt(options, async () => {
       const warnings = warningsOf(order, this.page.marketPrice(order.symbol));
-      const question = {
-        title: 'Change the order',
-        text: describeOrder(order, ''),
-        warnings,
-        action: 'Change',
-        tone: order.side,
-      };
-      if (!(await this.askIfNeeded(question, options))) {
+      if (!(await this.askToChange(order, warnings, options))) {
         return false;
       }
       // A halt lets the batch cancel, and refuses both orders. Money that is missing now may be held by the old one.
@@ -292,6 +277,11 @@ export class OrderEntry {
       tone: order.side,
     };
     return this.askIfNeeded(question, options, accepted);
+  }
+
+  private askToChange(order: NewOrder, warnings: readonly string[], options: EntryOptions): Promise<boolean> {
+    const text = describeOrder(order, '');
+    return this.askIfNeeded({ title: 'Change the order', text, warnings, action: 'Change', tone: order.side }, options);
   }
 
   private asks({ confirm }: EntryOptions): boolean {

@@ -9,7 +9,7 @@ import type {
   Side,
   TimeInForce,
 } from '../../../clients/typescript/src/bourse.ts';
-import { average, decimal, isZero, plus, text, times, trimmed, ZERO } from '../format/decimal.ts';
+import { average, decimal, isZero, plus, sum, text, times, trimmed, ZERO } from '../format/decimal.ts';
 import { decimalsOf, formatDecimal, roundDecimal } from '../format/number.ts';
 import { formatMinute } from '../format/time.ts';
 import { isOpen, type Algorithm, type ParentOrder } from './algorithms.ts';
@@ -153,7 +153,7 @@ export function describeOptions(order: Described): readonly string[] {
 }
 
 /** Seconds as minutes, with two decimals at most. */
-export function minutesOf(seconds: number): string {
+function minutesOf(seconds: number): string {
   return text(trimmed({ units: BigInt(Math.round((seconds * 100) / 60)), decimals: 2 }, 0));
 }
 
@@ -163,8 +163,8 @@ export function describeTrades(
   role: string,
 ): string {
   const { symbol, side, price } = trades[0] as Execution;
-  const quantity = trades.reduce((sum, trade) => plus(sum, decimal(trade.quantity)), ZERO);
-  const value = trades.reduce((sum, trade) => plus(sum, times(decimal(trade.quantity), decimal(trade.price))), ZERO);
+  const quantity = sum(trades.map((trade) => trade.quantity));
+  const value = trades.map((trade) => times(decimal(trade.quantity), decimal(trade.price))).reduce(plus);
   const mean = trimmed(average(value, quantity, decimalsOf(price) + 2) ?? ZERO, decimalsOf(price));
   const at = formatDecimal(text(mean)) + (trades.some((trade) => trade.price !== price) ? ' on average' : '');
   const verb = role === '' ? TRADED[side] : `${role}: ${TRADED[side].toLowerCase()}`;

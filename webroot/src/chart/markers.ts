@@ -1,4 +1,4 @@
-import { decimal, plus, text as textOfDecimal, ZERO } from '../format/decimal.ts';
+import { sum, text as textOfDecimal } from '../format/decimal.ts';
 import { formatDecimal } from '../format/number.ts';
 import { directionOf, humanise, type Direction } from '../format/word.ts';
 import type { BarTuple, SignalPart } from '../frame/wire.ts';
@@ -59,7 +59,7 @@ export function marksOfTrades(
   return Array.from(groups.values(), ({ start, members }) => {
     const [{ side, text }] = members as [SpanMark];
     const prices = [...new Set(members.flatMap(({ price }) => price ?? []))];
-    const total = members.reduce((sum, { quantity = '0' }) => plus(sum, decimal(quantity)), ZERO);
+    const total = sum(members.map(({ quantity = '0' }) => quantity));
     const size = total.units === 0n ? '' : formatDecimal(textOfDecimal(total));
     const at = prices.length === 1 ? `at ${formatDecimal(prices[0] as string)}` : '';
     const words = text ?? [humanise(side ?? ''), size, at].filter(Boolean).join(' ');

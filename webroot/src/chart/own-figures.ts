@@ -48,9 +48,7 @@ export function watchFigures(
   const report = (): void =>
     changed([
       ...drawings.value.filter((drawing) => drawing.symbol === symbol).map(ofDrawing),
-      ...alerts.value
-        .filter((alert) => alert.symbol === symbol && alert.firedAt === undefined)
-        .map((alert) => ofAlert(alert, last)),
+      ...alerts.value.filter((alert) => alert.symbol === symbol).map((alert) => ofAlert(alert, last)),
       ...ofAccount(symbol, last),
     ]);
   [drawings, alerts, trading.account].forEach((source) => source.watch(report, until));

@@ -1,6 +1,6 @@
 /* Times on the chart. Those within a day are in the user's zone. A bar of a day or longer has its trading date everywhere. */
 import { notation } from '../format/language.ts';
-import { formatClock, formatDate, formatMinute, formatTradingDate, offsetAt } from '../format/time.ts';
+import { formatClock, formatMinute, formatSecond, formatTradingDate, offsetAt } from '../format/time.ts';
 import { hasSeconds, isIntraday } from '../frame/period.ts';
 import type { Period } from '../frame/wire.ts';
 
@@ -20,7 +20,7 @@ const CLOCK_WEIGHTS = [
 
 export function barTime(start: number, period: Period): string {
   if (hasSeconds(period)) {
-    return `${formatDate(start)} ${formatClock(start)}`;
+    return formatSecond(start);
   }
   return isIntraday(period) ? formatMinute(start) : formatTradingDate(start);
 }

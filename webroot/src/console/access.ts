@@ -36,15 +36,6 @@ export function showTo(panel: Panel, roles: readonly Role[], build: (view: Conso
   during(visitor, show, panel.closed);
 }
 
-/** Like `showTo`, and starts again with an empty root each time the panel becomes visible. */
-export function forRoles(panel: Panel, roles: readonly Role[], work: (until: AbortSignal) => void): void {
-  const start = (until: AbortSignal): void => {
-    panel.root.replaceChildren();
-    work(until);
-  };
-  showTo(panel, roles, (view) => whileVisible(view, start));
-}
-
 export function whileVisible({ panel, until }: ConsoleView, work: (until: AbortSignal) => void): void {
   during(panel.visible, (isVisible, hidden) => isVisible && work(hidden), until);
 }

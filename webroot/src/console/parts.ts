@@ -3,7 +3,7 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { formatDecimal } from '../format/number.ts';
-import { iconButton } from '../kit/controls.ts';
+import { facts, iconButton } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
 import type { Column } from '../kit/table.ts';
 import { during, Value } from '../kit/value.ts';
@@ -24,23 +24,6 @@ export function badge(word: string): TemplateResult {
 
 export function badgeColumn<Row>(title: string, text: (row: Row) => string): Column<Row> {
   return { title, text, cell: (row) => badge(text(row)) };
-}
-
-/** A column of counts or of decimal texts. */
-export function numberColumn<Row>(title: string, of: (row: Row) => string | number | undefined): Column<Row> {
-  const text = (row: Row): string => String(of(row) ?? '');
-  return { title, text, cell: (row) => formatDecimal(text(row)), numeric: true };
-}
-
-export function facts(values: Readonly<Record<string, unknown>>): TemplateResult {
-  const known = Object.entries(values).filter(([, value]) => value !== undefined);
-  return html`<dl class="facts">
-    ${known.map(
-      ([name, value]) =>
-        html`<dt>${name}</dt>
-          <dd>${value}</dd>`,
-    )}
-  </dl>`;
 }
 
 /** A titled part of the details, with buttons for operators. */
@@ -77,7 +60,7 @@ export function ruleSection(subject: string, limits: Limits, rule: Rule): Templa
   };
   return section(
     title,
-    facts(Object.fromEntries(shown)),
+    facts(shown),
     formButton({ title: `${title} of ${subject}`, text, inputs, action: 'Save', submit }, 'Edit'),
   );
 }

@@ -1,7 +1,8 @@
 import { html, type TemplateResult } from 'lit';
 import type { WholeTrade } from '../../../clients/typescript/src/bourse.ts';
 import { formatDecimal } from '../format/number.ts';
-import { badge, facts } from './parts.ts';
+import { facts } from '../kit/controls.ts';
+import { badge } from './parts.ts';
 import { timeText } from './values.ts';
 
 /** Shows a trade with both sides, as an operator must see it before an amendment. */

@@ -1,6 +1,6 @@
 /* Converts between the texts of forms and tables, and the values of the API. */
 
-import { formatClock, formatDate, readTime } from '../format/time.ts';
+import { formatSecond, readTime } from '../format/time.ts';
 import { humanise } from '../format/word.ts';
 
 const MICROS = 1_000;
@@ -32,7 +32,7 @@ export function periodOf(from = '', to = ''): Record<string, number> {
 
 /** Formats a time of the API with its date and `14:05:09`. */
 export function timeText(micros: number): string {
-  return `${formatDate(micros / MICROS)} ${formatClock(micros / MICROS)}`;
+  return formatSecond(micros / MICROS);
 }
 
 /** Formats `opening-auction` as `Opening auction`. */

@@ -11,6 +11,7 @@ import {
 } from '../format/number.ts';
 import { formatMinute } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
+import { facts } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
 import { inTurn, poll } from '../kit/schedule.ts';
 import { fetchState, type InstrumentState } from '../rest.ts';
@@ -89,19 +90,12 @@ function sections(state: InstrumentState): unknown {
 }
 
 /** Leaves out unknown values, and a section that has none. */
-function section(title: string, facts: readonly Fact[]): unknown {
-  const known = facts
-    .filter(([, value]) => value !== undefined)
-    .map(
-      ([name, value]) =>
-        html`<dt>${name}</dt>
-          <dd>${value}</dd>`,
-    );
-  return known.length === 0
+function section(title: string, figures: readonly Fact[]): unknown {
+  return figures.every(([, value]) => value === undefined)
     ? nothing
     : html`<div>
         <h2 class="caption">${title}</h2>
-        <dl class="facts">${known}</dl>
+        ${facts(figures)}
       </div>`;
 }
 

@@ -56,6 +56,10 @@ export function plus(left: Decimal, right: Decimal): Decimal {
   return { units: one + other, decimals: Math.max(left.decimals, right.decimals) };
 }
 
+export function sum(numbers: readonly string[]): Decimal {
+  return numbers.map(decimal).reduce(plus, ZERO);
+}
+
 export function minus(left: Decimal, right: Decimal): Decimal {
   return plus(left, { ...right, units: -right.units });
 }

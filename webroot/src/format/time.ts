@@ -44,7 +44,12 @@ export function formatDay(date: string): string {
 
 /** The date and `14:05`. */
 export function formatMinute(time: number): string {
-  return `${formatDate(time)} ${formatClock(time).slice(0, 5)}`;
+  return formatSecond(time).slice(0, -3);
+}
+
+/** The date and `14:05:09`. */
+export function formatSecond(time: number): string {
+  return `${formatDate(time)} ${formatClock(time)}`;
 }
 
 /** `14:05` on the day of `now`, and `Nov 21` on other days. */

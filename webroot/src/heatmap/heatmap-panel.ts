@@ -1,6 +1,5 @@
 import './heatmap.css';
 import { html, nothing, render } from 'lit';
-import { ref } from 'lit/directives/ref.js';
 import { trading } from '../account/trading.ts';
 import { Surface } from '../kit/canvas.ts';
 import { ARROWS, segments } from '../kit/controls.ts';
@@ -212,9 +211,7 @@ class HeatmapPanel {
       this.scroll(Infinity);
       this.surface.canvas.focus();
     };
-    const aboveThePanes = (element?: Element): void =>
-      (element as HTMLElement | undefined)?.style.setProperty('top', `${picture?.view?.height ?? 0}px`);
-    const past = html`<div class="heatmap-past" ${ref(aboveThePanes)}>
+    const past = html`<div class="heatmap-past" .style=${`top:${picture?.view?.height ?? 0}px`}>
       ${picture?.isAtStart ? html`<span role="status">The recording begins here</span>` : nothing}
       <button type="button" class="pill" title="Back to now (End)" @click=${goBack}>Back to now</button>
     </div>`;

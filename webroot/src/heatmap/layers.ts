@@ -1,5 +1,6 @@
 import { formatCompact } from '../format/number.ts';
 import { formatClock } from '../format/time.ts';
+import { drawArea, type Corner } from '../kit/area.ts';
 import { translucent, type Palette } from '../kit/theme.ts';
 import type { Scale } from '../market/instrument-market.ts';
 import type { PriceText } from '../market/price-text.ts';
@@ -172,32 +173,16 @@ export function drawDelta(scene: Scene, { top, height }: Pane, sums: readonly nu
   const { context, colours, view, scale, width } = scene;
   const [low, high] = [Math.min(0, ...sums), Math.max(0, ...sums)];
   const y = (sum: number): number => top + 5 + (height - 9) * (high === low ? 0.5 : (high - sum) / (high - low));
-  const line = new Path2D();
-  line.moveTo(0, y(0));
+  const zero = Math.round(y(0)) + 0.5;
+  const line: Corner[] = [[0, zero]];
   const every = Math.ceil((2 * sums.length) / view.width);
   for (let column = (sums.length - 1) % every; column < sums.length; column += every) {
-    line.lineTo(view.x(view.seconds.from + column + 1), y(sums[column] as number));
+    line.push([view.x(view.seconds.from + column + 1), y(sums[column] as number)]);
   }
-  const area = new Path2D(line);
-  area.lineTo(view.width, y(0));
-  for (const [colour, edge] of [
-    [colours.up, top],
-    [colours.down, top + height],
-  ] as const) {
-    context.save();
-    context.beginPath();
-    context.rect(0, y(0), view.width, edge - y(0));
-    context.clip();
-    context.fillStyle = translucent(colour, 0.18);
-    context.fill(area);
-    context.strokeStyle = colour;
-    context.lineWidth = 1.25;
-    context.stroke(line);
-    context.restore();
-  }
+  const base = [0, view.width].map((x): Corner => [x, zero]);
+  drawArea(context, line, base, top + height, colours);
   context.fillStyle = colours.border;
   context.fillRect(0, top, width, 1);
-  context.fillRect(0, Math.round(y(0)), view.width, 1);
   const last = sums.at(-1) ?? 0;
   context.textAlign = 'left';
   context.fillStyle = colours.quiet;

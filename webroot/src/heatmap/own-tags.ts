@@ -1,5 +1,4 @@
 import { html, nothing } from 'lit';
-import { ref } from 'lit/directives/ref.js';
 import { profit } from '../account/profit.ts';
 import { stack } from '../chart/layout.ts';
 import type { OwnLine } from './own-lines.ts';
@@ -22,9 +21,7 @@ export function ownTags(lines: readonly OwnLine[], view: Viewport): unknown {
   );
   const tags = shown.map((line, index) => {
     const y = view.y(line.price);
-    const place = (element?: Element): void =>
-      (element as HTMLElement | undefined)?.style.setProperty('top', `${tops[index]}px`);
-    return html`<li data-tone=${line.tone} ${ref(place)}>
+    return html`<li data-tone=${line.tone} .style=${`top:${tops[index]}px`}>
       ${y < 0 ? '↑ ' : y > view.height ? '↓ ' : ''}${line.label}
       ${line.profit === undefined ? nothing : html`· ${profit(line.profit)}`}
     </li>`;

@@ -1,10 +1,11 @@
 import { html, render } from 'lit';
 import { profit } from '../account/profit.ts';
 import { formatDecimal, formatPlain } from '../format/number.ts';
-import { formatClock, formatDate, formatMinute, formatRecent } from '../format/time.ts';
+import { formatClock, formatMinute, formatRecent, formatSecond } from '../format/time.ts';
+import { drawArea, type Corner } from '../kit/area.ts';
 import { Surface } from '../kit/canvas.ts';
 import { make } from '../kit/dom.ts';
-import { translucent, type Palette } from '../kit/theme.ts';
+import { type Palette } from '../kit/theme.ts';
 import { gridOf, type EquityPoint } from './journal.ts';
 
 export type Measure = 'profit' | 'equity';
@@ -58,7 +59,7 @@ export class EquityCurve {
     this.cursor = index === undefined ? undefined : Math.max(0, Math.min(last, index));
     const point = this.points[this.cursor ?? last];
     if (point !== undefined) {
-      const time = `${formatDate(point.time / 1_000)} ${formatClock(point.time / 1_000)}`;
+      const time = formatSecond(point.time / 1_000);
       render(
         html`<span><span class="quiet">Equity</span> ${formatDecimal(point.equity)}</span>
           <span><span class="quiet">Profit</span> ${profit(point.profit)}</span>
@@ -113,7 +114,7 @@ export class EquityCurve {
 
     const corners = (of: readonly number[]): Corner[] => of.map((value, at) => [this.xOf(points[at]!), yOf(value)]);
     const [line, base] = [corners(values), corners(bases)];
-    drawLine(context, line, base, height, colours);
+    drawArea(context, line, base, height, colours);
     const [x, y] = line[this.cursor ?? -1] ?? [];
     if (x !== undefined && y !== undefined) {
       context.fillStyle = colours.quiet;
@@ -133,41 +134,4 @@ export class EquityCurve {
       context.fillText(format(first + ((last - first) * index) / 2), MARGIN + (this.plotWidth * index) / 2, y);
     });
   }
-}
-
-type Corner = readonly [x: number, y: number];
-
-/** The line has the colour of a profit above its base, and that of a loss below. */
-function drawLine(
-  context: CanvasRenderingContext2D,
-  line: readonly Corner[],
-  base: readonly Corner[],
-  height: number,
-  colours: Palette,
-): void {
-  const [left, right] = [base[0]![0], base.at(-1)![0]];
-  context.strokeStyle = colours.signal;
-  context.setLineDash([3, 3]);
-  context.stroke(pathOf(base));
-  context.setLineDash([]);
-  context.lineWidth = 1.5;
-  context.lineJoin = 'round';
-  for (const [colour, edge] of [
-    [colours.down, height],
-    [colours.up, 0],
-  ] as const) {
-    context.save();
-    context.clip(pathOf([...base, [right, edge], [left, edge]]));
-    context.fillStyle = translucent(colour, 0.14);
-    context.fill(pathOf([...line, ...[...base].reverse()]));
-    context.strokeStyle = colour;
-    context.stroke(pathOf(line));
-    context.restore();
-  }
-}
-
-function pathOf(corners: readonly Corner[]): Path2D {
-  const path = new Path2D();
-  corners.forEach(([x, y]) => path.lineTo(x, y));
-  return path;
 }

@@ -103,3 +103,15 @@ export function field(
     <label><span>${label}</span>${control}</label>${note ?? nothing}
   </div>`;
 }
+
+/** Values beside their names. Those that are undefined are left out. */
+export function facts(values: Readonly<Record<string, unknown>> | readonly (readonly unknown[])[]): TemplateResult {
+  const known = (Array.isArray(values) ? values : Object.entries(values)).filter(([, value]) => value !== undefined);
+  return html`<dl class="facts">
+    ${known.map(
+      ([name, value]) =>
+        html`<dt>${name}</dt>
+          <dd>${value}</dd>`,
+    )}
+  </dl>`;
+}

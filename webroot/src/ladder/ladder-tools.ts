@@ -1,4 +1,5 @@
 import { html, render } from 'lit';
+import { asksFirstSwitch } from '../account/asks-first.ts';
 import { faultOf, readNumber } from '../account/entered-number.ts';
 import { trading } from '../account/trading.ts';
 import { text } from '../format/decimal.ts';
@@ -63,7 +64,6 @@ export class LadderTools {
 
   private content(): unknown {
     const { size, orderType } = this;
-    const { asksFirst } = trading.orders;
     return html`<div>
         <input
           class="ladder-size"
@@ -82,15 +82,7 @@ export class LadderTools {
         <span title="Type of the orders. A click or Enter with Shift also places a stop.">
           ${segments({ label: 'Order type', options: ORDER_TYPES, value: orderType.value, change: (type) => orderType.set(type) })}
         </span>
-        <label class=${asksFirst.value ? 'quiet' : 'warn'} title="Ask before an order is sent, in all panels"
-          ><input
-            type="checkbox"
-            .checked=${asksFirst.value}
-            ?disabled=${trading.session.role !== 'trader'}
-            @change=${() => asksFirst.set(!asksFirst.value)}
-          />Ask first</label
-        >
-        ${this.check}
+        ${asksFirstSwitch()} ${this.check}
       </div>`;
   }
 

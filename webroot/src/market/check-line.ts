@@ -1,6 +1,7 @@
 import { html, nothing, render } from 'lit';
 import { formatScaled } from '../format/number.ts';
 import { humanise } from '../format/word.ts';
+import { facts } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { make } from '../kit/dom.ts';
 import type { BookCheck, InstrumentMarket } from './instrument-market.ts';
@@ -36,14 +37,11 @@ export class CheckLine {
   private explain(): void {
     const { check } = this;
     if (check !== undefined) {
-      const facts = html`<dl class="facts">
-        <dt>Hash of the exchange's book</dt>
-        <dd>${check.hash}</dd>
-        <dt>At sequence</dt>
-        <dd>${formatScaled(check.sequence, 0)}</dd>
-        <dt>Repairs</dt>
-        <dd>${formatScaled(check.mismatches, 0)}</dd>
-      </dl>`;
+      const proof = facts({
+        "Hash of the exchange's book": check.hash,
+        'At sequence': formatScaled(check.sequence, 0),
+        Repairs: formatScaled(check.mismatches, 0),
+      });
       void openDialog(
         'Check of the order book',
         () =>
@@ -51,7 +49,7 @@ export class CheckLine {
             <p class="quiet">
               Every few seconds, the exchange and this page each hash their book, and compare the results.
             </p>
-            ${check.result === 'pending' ? nothing : facts}`,
+            ${check.result === 'pending' ? nothing : proof}`,
       );
     }
   }

@@ -60,13 +60,12 @@ export class VolumeProfile {
   }
 
   private addTrades({ trades }: InstrumentMarket): void {
-    const counted = this.lastId;
-    for (const { id, price, size } of trades) {
-      if (counted === undefined || BigInt(id) <= counted) {
-        return;
-      }
-      this.lastId = id === trades[0]?.id ? BigInt(id) : this.lastId;
-      this.add(price, size);
+    const { lastId } = this;
+    if (lastId !== undefined) {
+      const known = trades.findIndex(({ id }) => BigInt(id) <= lastId);
+      const fresh = known < 0 ? trades : trades.slice(0, known);
+      fresh.forEach(({ price, size }) => this.add(price, size));
+      this.lastId = BigInt(fresh[0]?.id ?? lastId);
     }
   }
 

@@ -4,6 +4,7 @@ import type { FeedStatus } from '../connection/feed.ts';
 import type { Cause } from '../connection/health.ts';
 import { formatPlain } from '../format/number.ts';
 import { formatClock, formatZone } from '../format/time.ts';
+import { facts } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { configuration, feed } from './services.ts';
 
@@ -54,19 +55,14 @@ function line({ phase, cause, refusal }: FeedStatus): unknown {
 function showDetails(): void {
   const { frames, bytes, connections, skipped, gaps } = feed.link.counters;
   const seconds = performance.now() / 1_000;
-  const facts = {
+  const figures = {
     Updates: `${formatPlain(frames / seconds, 1)} per second`,
     Data: `${formatPlain(bytes / seconds / 1_000, 1)} kB/s`,
     'Updates left out for a slow page': formatPlain(skipped, 0),
     'Updates lost': formatPlain(gaps, 0),
     Connections: formatPlain(connections, 0),
   };
-  const entries = Object.entries(facts).map(
-    ([name, value]) =>
-      html`<dt>${name}</dt>
-        <dd>${value}</dd>`,
-  );
-  void openDialog('The connection since the page was opened', () => html`<dl class="facts">${entries}</dl>`);
+  void openDialog('The connection since the page was opened', () => facts(figures));
 }
 
 function retry(): unknown {

@@ -2,7 +2,7 @@ import { html, nothing } from 'lit';
 import { until } from 'lit/directives/until.js';
 import { pathOf, type Schema } from '../../../clients/typescript/src/bourse.ts';
 import { formatPercent, formatScaled, formatTrimmed, wayOf } from '../format/number.ts';
-import { formatClock, formatDate } from '../format/time.ts';
+import { formatSecond } from '../format/time.ts';
 import { humanise } from '../format/word.ts';
 import type { SignalPart } from '../frame/wire.ts';
 import { openDialog } from '../kit/dialog.ts';
@@ -47,7 +47,7 @@ export function explain(signal: SignalPart, panel: Panel): void {
             ${price === undefined ? nothing : `at ${formatTrimmed(price, priceDecimals)}`}
           </p>
           <p class="signals-reason" data-testid="reason">${reasonText(signal.reason)}</p>
-          <p class="quiet">${formatDate(time)} ${formatClock(time)} · engine ${engine}, version ${version}</p>
+          <p class="quiet">${formatSecond(time)} · engine ${engine}, version ${version}</p>
         </div>
         <h3 class="caption">After such signals before</h3>
         <div class="signals-outcomes" aria-live="polite" data-testid="outcomes">

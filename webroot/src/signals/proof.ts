@@ -3,6 +3,7 @@ import { pathOf, type Schema } from '../../../clients/typescript/src/bourse.ts';
 import { formatDecimal, formatScaled } from '../format/number.ts';
 import { formatDate, formatMillis } from '../format/time.ts';
 import type { SignalPart } from '../frame/wire.ts';
+import { facts } from '../kit/controls.ts';
 import { server } from '../rest.ts';
 import { classLabel } from './reason.ts';
 
@@ -91,15 +92,4 @@ function tickOf({ sequence, time }: SignalPart, { last, size, last_side: side, b
     Aggressor: side === 1 ? 'Buyer' : side === -1 ? 'Seller' : undefined,
     'Bid and ask': bid && ask && `${bid} / ${ask}`,
   };
-}
-
-function facts(values: State): unknown {
-  const known = Object.entries(values).filter(([, value]) => value !== undefined);
-  return html`<dl class="facts">
-    ${known.map(
-      ([name, value]) =>
-        html`<dt>${name}</dt>
-          <dd>${value}</dd>`,
-    )}
-  </dl>`;
 }

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { live } from 'lit/directives/live.js';
 import type { Instrument, Side } from '../../../clients/typescript/src/bourse.ts';
+import { asksFirstSwitch } from '../account/asks-first.ts';
 import { tookEffect } from '../actions/applied.ts';
 import { showAccount } from '../account/account-panel.ts';
 import { review } from '../account/confirmation.ts';
@@ -377,7 +377,6 @@ class Ticket {
     // The second click of a double click must not send a second order.
     const clicked = (event: MouseEvent): unknown => event.detail > 1 && event.preventDefault();
     const side = sideOf({ side: draft.side, sellShort: draft.sellShort && has('sellShort', draft) });
-    const { asksFirst } = orders;
     return html`<form
       class="ticket"
       data-side=${draft.side}
@@ -401,13 +400,7 @@ class Ticket {
           <button class="button ${draft.side}" data-testid="review" aria-disabled=${this.isSending} @click=${clicked}>
             ${side} ${order?.quantity && formatDecimal(String(order.quantity))} ${instrument.symbol}
           </button>
-          <label class=${asksFirst.value ? 'quiet' : 'warn'} title="Ask before an order is sent, in all panels"
-            ><input
-              type="checkbox"
-              .checked=${live(asksFirst.value)}
-              @change=${() => asksFirst.set(!asksFirst.value)}
-            />Ask first</label
-          >
+          ${asksFirstSwitch()}
         </div>
       </div>
     </form>`;

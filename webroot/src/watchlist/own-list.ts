@@ -23,7 +23,7 @@ const MOVES: Partial<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1 };
 /** One of the user's lists, with bid, ask and a small chart. Only the rows on the screen get data. */
 export class OwnList implements QuoteContext {
   readonly grid = make('div', 'scroll watchlist-grid own-list');
-  readonly announcement = make('p', 'own-list-announcement');
+  readonly announcement = make('p', 'unseen');
   symbols: readonly string[] = [];
   sources: Sources | undefined;
   cursor = 0;

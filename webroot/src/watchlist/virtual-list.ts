@@ -43,10 +43,6 @@ export class VirtualList {
     this.measure();
   }
 
-  get rowElements(): number {
-    return this.rows.length;
-  }
-
   setTotal(total: number): void {
     if (total !== this.total) {
       this.total = total;

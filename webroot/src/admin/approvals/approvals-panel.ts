@@ -1,5 +1,6 @@
 import { html } from 'lit';
 import type { Transfer } from '../../../../clients/typescript/src/bourse.ts';
+import { numberColumn } from '../../account/columns.ts';
 import { destinationsButton, destinationText } from '../../balances/destinations.ts';
 import { ifOperator, showTo, STAFF } from '../../console/access.ts';
 import { get } from '../../console/calls.ts';
@@ -24,7 +25,7 @@ const COLUMNS: readonly Column<Transfer>[] = [
   { title: 'Account', text: ({ account }) => String(account), numeric: true },
   { title: 'Name', text: ({ legalName }) => legalName ?? '', wrap: true },
   { title: 'Type', text: ({ type }) => wordText(type) },
-  { title: 'Amount', text: ({ amount }) => amount, cell: ({ amount }) => formatDecimal(amount), numeric: true },
+  numberColumn('Amount', ({ amount }) => amount),
   {
     title: 'Asset',
     text: ({ asset, cost }) => (cost === undefined ? asset : `${asset} (cost ${formatDecimal(cost)})`),

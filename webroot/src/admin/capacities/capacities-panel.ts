@@ -1,9 +1,9 @@
 import { html } from 'lit';
+import { numberColumn } from '../../account/columns.ts';
 import { ifOperator, showTo, STAFF } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
 import { RemoteTable } from '../../console/loading.ts';
-import { numberColumn } from '../../console/parts.ts';
 import { formatPlain } from '../../format/number.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';

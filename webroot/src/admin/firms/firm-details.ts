@@ -3,9 +3,10 @@ import { Problem, type Schema } from '../../../../clients/typescript/src/bourse.
 import { ifOperator } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, type Form, type Input } from '../../console/form.ts';
-import { facts, section } from '../../console/parts.ts';
+import { section } from '../../console/parts.ts';
 import { wordText } from '../../console/values.ts';
 import { formatPlain } from '../../format/number.ts';
+import { facts } from '../../kit/controls.ts';
 import { accountDetails } from '../users/account-details.ts';
 
 export type Firm = Schema<'Firm'>;

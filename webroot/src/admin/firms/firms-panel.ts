@@ -1,11 +1,12 @@
 import { html } from 'lit';
 import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
+import { numberColumn } from '../../account/columns.ts';
 import { SIDES } from '../../account/order-text.ts';
 import { ifOperator, showTo, STAFF, type ConsoleView } from '../../console/access.ts';
 import { get } from '../../console/calls.ts';
 import { formButton } from '../../console/form.ts';
 import { RemoteTable } from '../../console/loading.ts';
-import { badgeColumn, DetailedList, filterInput, filterSelect, numberColumn } from '../../console/parts.ts';
+import { badgeColumn, DetailedList, filterInput, filterSelect } from '../../console/parts.ts';
 import { make } from '../../kit/dom.ts';
 import { during, Value } from '../../kit/value.ts';
 import type { Panel } from '../../workspace/panel.ts';

@@ -1,10 +1,11 @@
 import { html } from 'lit';
 import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
+import { numberColumn } from '../../account/columns.ts';
 import { ifOperator, showTo, STAFF } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
 import { RemoteTable, SELDOM } from '../../console/loading.ts';
-import { badgeColumn, numberColumn } from '../../console/parts.ts';
+import { badgeColumn } from '../../console/parts.ts';
 import { timeText } from '../../console/values.ts';
 import { revokeButton } from '../../keys/key.ts';
 import type { Column } from '../../kit/table.ts';

@@ -1,9 +1,9 @@
 import { html, nothing, render } from 'lit';
 import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
+import { numberColumn } from '../../account/columns.ts';
 import { messageOf } from '../../account/problem-text.ts';
 import { trading } from '../../account/trading.ts';
 import { showTo, STAFF } from '../../console/access.ts';
-import { numberColumn } from '../../console/parts.ts';
 import { formatPlain } from '../../format/number.ts';
 import { make } from '../../kit/dom.ts';
 import { DataTable, type Column } from '../../kit/table.ts';
@@ -90,7 +90,7 @@ function tableOf({ columns, types, rows, complete }: Schema<'HistoryRows'>): HTM
       const value = values[index] ?? '';
       return typeof value === 'object' ? JSON.stringify(value) : String(value);
     };
-    return NUMERIC.test(types[index] ?? '') ? numberColumn(title, (row) => text(row) || undefined) : { title, text };
+    return NUMERIC.test(types[index] ?? '') ? numberColumn(title, text) : { title, text };
   };
   const count = `${formatPlain(rows.length, 0)} ${rows.length === 1 ? 'row' : 'rows'}`;
   const table = new DataTable<Row>({

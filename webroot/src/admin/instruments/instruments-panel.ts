@@ -8,13 +8,13 @@ import {
   badge,
   badgeColumn,
   DetailedList,
-  facts,
   filterSelect,
   ruleSection,
   section,
   type ListOptions,
 } from '../../console/parts.ts';
 import { filled, type Limits } from '../../console/values.ts';
+import { facts } from '../../kit/controls.ts';
 import type { Panel } from '../../workspace/panel.ts';
 import { readTicks, tickText } from '../../format/tick-sizes.ts';
 import { REOPENING } from '../day/halt.ts';

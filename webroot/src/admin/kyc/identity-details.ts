@@ -1,8 +1,9 @@
 import { html } from 'lit';
 import { change, get } from '../../console/calls.ts';
 import { attempt, formButton, type Form } from '../../console/form.ts';
-import { badge, facts, section } from '../../console/parts.ts';
+import { badge, section } from '../../console/parts.ts';
 import { timeText, wordText } from '../../console/values.ts';
+import { facts } from '../../kit/controls.ts';
 import { openDialog } from '../../kit/dialog.ts';
 import { saveFile } from '../../kit/download.ts';
 import { fromBase64, type KycDocument } from '../../registration/documents.ts';

@@ -5,10 +5,10 @@ import { ifOperator, showTo, STAFF } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton } from '../../console/form.ts';
 import { RemoteTable, SELDOM } from '../../console/loading.ts';
-import { badgeColumn, facts, filterInput } from '../../console/parts.ts';
+import { badgeColumn, filterInput } from '../../console/parts.ts';
 import { timeText, wordText, type Values } from '../../console/values.ts';
 import { formatDecimal } from '../../format/number.ts';
-import { segments } from '../../kit/controls.ts';
+import { facts, segments } from '../../kit/controls.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
 

@@ -5,10 +5,10 @@ import { ifOperator, showTo, STAFF } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, showSecrets, type Form } from '../../console/form.ts';
 import { RemoteTable, SELDOM } from '../../console/loading.ts';
-import { badgeColumn, facts } from '../../console/parts.ts';
+import { badgeColumn } from '../../console/parts.ts';
 import { tradeFacts } from '../../console/trade-facts.ts';
 import { fieldsText, timeText, wordText } from '../../console/values.ts';
-import { segments } from '../../kit/controls.ts';
+import { facts, segments } from '../../kit/controls.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
 

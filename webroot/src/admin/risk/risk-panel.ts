@@ -1,9 +1,10 @@
 import { html } from 'lit';
 import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
+import { numberColumn } from '../../account/columns.ts';
 import { showTo, STAFF, type ConsoleView } from '../../console/access.ts';
 import { get } from '../../console/calls.ts';
 import { onArrival } from '../../console/links.ts';
-import { badge, DetailedList, filterInput, numberColumn, showChosen } from '../../console/parts.ts';
+import { badge, DetailedList, filterInput, showChosen } from '../../console/parts.ts';
 import { wordText } from '../../console/values.ts';
 import { segments } from '../../kit/controls.ts';
 import { Value } from '../../kit/value.ts';

@@ -1,22 +1,14 @@
 import { html, nothing } from 'lit';
 import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
-import { formatAverage, SIDES } from '../../account/order-text.ts';
+import { numberColumn } from '../../account/columns.ts';
+import { ALGORITHMS, formatAverage, reasonText, SIDES } from '../../account/order-text.ts';
 import { showTo, STAFF, type ConsoleView } from '../../console/access.ts';
 import { get } from '../../console/calls.ts';
 import { OFTEN, RemoteTable } from '../../console/loading.ts';
-import {
-  badge,
-  badgeColumn,
-  DetailedList,
-  facts,
-  filterInput,
-  numberColumn,
-  section,
-  showChosen,
-} from '../../console/parts.ts';
+import { badge, badgeColumn, DetailedList, filterInput, section, showChosen } from '../../console/parts.ts';
 import { timeText, wordText, type Values } from '../../console/values.ts';
 import { formatDecimal, formatPlain } from '../../format/number.ts';
-import { segments } from '../../kit/controls.ts';
+import { facts, segments } from '../../kit/controls.ts';
 import { Value } from '../../kit/value.ts';
 import type { Panel } from '../../workspace/panel.ts';
 
@@ -155,8 +147,7 @@ function parentOrders(view: ConsoleView): HTMLElement {
 }
 
 function algorithmText({ algorithm, paper }: Parent): string {
-  const name = ['twap', 'vwap', 'pov'].includes(algorithm) ? algorithm.toUpperCase() : wordText(algorithm);
-  return paper ? `${name}, on paper` : name;
+  return ALGORITHMS[algorithm] + (paper ? ', simulated' : '');
 }
 
 async function details({ id }: Parent): Promise<unknown> {
@@ -165,7 +156,7 @@ async function details({ id }: Parent): Promise<unknown> {
   const { decisions } = await get(`/v1/routing/orders/${id}/decisions`, { after, limit: DECISIONS });
   const state = facts({
     Status: badge(order.status),
-    Reason: order.reason && wordText(order.reason),
+    Reason: order.reason && reasonText(order.reason),
     Sender: `${order.user}, account ${order.account}`,
     Filled: `${formatDecimal(order.filledQuantity)} of ${formatDecimal(order.quantity)}`,
     Limit: order.price && formatDecimal(order.price),

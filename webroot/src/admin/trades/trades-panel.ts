@@ -1,5 +1,6 @@
 import { html } from 'lit';
 import type { Schema, WholeTrade } from '../../../../clients/typescript/src/bourse.ts';
+import { numberColumn } from '../../account/columns.ts';
 import { showTo, STAFF } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, type Form, type Input } from '../../console/form.ts';
@@ -27,7 +28,7 @@ const COLUMNS: readonly Column<Row>[] = [
     cell: ({ quantity }) => formatDecimal(quantity),
     numeric: true,
   },
-  { title: 'Price', text: ({ price }) => price, cell: ({ price }) => formatDecimal(price), numeric: true },
+  numberColumn('Price', ({ price }) => price),
   badgeColumn('Status', ({ amendment }) => amendment ?? 'matched'),
 ];
 

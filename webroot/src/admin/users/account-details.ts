@@ -2,9 +2,10 @@ import { html } from 'lit';
 import { destinationText } from '../../balances/destinations.ts';
 import { change, get } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
-import { badge, facts, ruleSection, section } from '../../console/parts.ts';
+import { badge, ruleSection, section } from '../../console/parts.ts';
 import { isZero } from '../../format/decimal.ts';
 import { formatDecimal } from '../../format/number.ts';
+import { facts } from '../../kit/controls.ts';
 import { depositForm, freezeForm } from '../approvals/transfer-forms.ts';
 import { identityDetails } from '../kyc/identity-details.ts';
 import { feeSection } from './fee-schedule.ts';
@@ -95,11 +96,7 @@ export async function accountDetails(account: number): Promise<unknown> {
     }),
     section('Short sales', shorts.length > 0 ? shorts : 'Not allowed', formButton(shortLimit)),
     feeSection(account, feeSchedule),
-    section(
-      'Balances',
-      amounts.length > 0 ? facts(Object.fromEntries(amounts)) : 'None',
-      isFirm ? '' : formButton(depositForm(account)),
-    ),
+    section('Balances', amounts.length > 0 ? facts(amounts) : 'None', isFirm ? '' : formButton(depositForm(account))),
     holdings,
   ];
 }
@@ -128,7 +125,7 @@ async function holdingsOf(account: number): Promise<unknown> {
     (each) => html`<p>${each.label} <span class="quiet">${destinationText(each)}</span></p>`,
   );
   return [
-    section('Positions', held.length > 0 ? facts(Object.fromEntries([...sums, ...held])) : 'None'),
+    section('Positions', held.length > 0 ? facts([...sums, ...held]) : 'None'),
     section('Destinations', payees === undefined ? 'Not available now' : payees.length > 0 ? payees : 'None'),
   ];
 }

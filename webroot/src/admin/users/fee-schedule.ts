@@ -1,9 +1,10 @@
 import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
 import { change } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
-import { facts, section } from '../../console/parts.ts';
+import { section } from '../../console/parts.ts';
 import { filled } from '../../console/values.ts';
 import { formatDecimal } from '../../format/number.ts';
+import { facts } from '../../kit/controls.ts';
 
 /** The fees of an account or a firm, with the forms that set and remove its schedule. */
 export function feeSection(account: number, schedule: Schema<'FeeSchedule'> = {}): unknown {

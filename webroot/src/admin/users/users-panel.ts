@@ -3,9 +3,10 @@ import type { Schema, With } from '../../../../clients/typescript/src/bourse.ts'
 import { ifOperator, showTo, STAFF, USERS } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { attempt, formButton, showSecrets, type Form } from '../../console/form.ts';
-import { badge, badgeColumn, DetailedList, facts, filterInput, section } from '../../console/parts.ts';
+import { badge, badgeColumn, DetailedList, filterInput, section } from '../../console/parts.ts';
 import { filled, timeText, wordText } from '../../console/values.ts';
 import { KEEP_KEYS, revokeButton } from '../../keys/key.ts';
+import { facts } from '../../kit/controls.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
 import { accountDetails } from './account-details.ts';
