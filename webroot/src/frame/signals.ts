@@ -8,31 +8,13 @@ export class SignalLog {
   taken = 0;
 
   private readonly known = new Set<string>();
-  private signals: SignalPart[] = [];
+  private readonly signals: SignalPart[] = [];
 
   constructor(private readonly capacity: number = 1_000) {}
 
-  get length(): number {
-    return this.signals.length;
-  }
-
-  /** Returns a signal by its index, with 0 for the newest. */
-  newest(index: number): SignalPart | undefined {
-    return index < 0 ? undefined : this.signals[this.signals.length - 1 - index];
-  }
-
-  /** Returns the signals that match, newest first. */
-  filter(matches: (signal: SignalPart) => boolean): readonly SignalPart[] {
-    return this.signals.filter(matches).reverse();
-  }
-
+  /** Oldest first. */
   all(): readonly SignalPart[] {
     return this.signals;
-  }
-
-  clear(): void {
-    this.signals = [];
-    this.known.clear();
   }
 
   /** Adds signals in any order. Returns the number of new ones. */

@@ -6,6 +6,7 @@ import { formatAverage } from '../account/order-text.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { profit } from '../account/profit.ts';
 import { trading } from '../account/trading.ts';
+import { formatDuration } from '../format/duration.ts';
 import { formatDecimal, formatPlain } from '../format/number.ts';
 import { fieldDate, readTime } from '../format/time.ts';
 import { icon, segments } from '../kit/controls.ts';
@@ -18,7 +19,7 @@ import type { Value } from '../kit/value.ts';
 import { marketTime } from '../market-time.ts';
 import type { Panel, PanelStatus } from '../workspace/panel.ts';
 import { EquityCurve, type Measure } from './equity-curve.ts';
-import { formatHeld, formatWinRate, type Journal, type Results, type RoundTrip } from './journal.ts';
+import { formatWinRate, type Journal, type Results, type RoundTrip } from './journal.ts';
 import './journal.css';
 
 const { account, bourse, session } = trading;
@@ -58,7 +59,7 @@ const COLUMNS: readonly Column<RoundTrip>[] = [
     title: 'Held',
     numeric: true,
     text: ({ opened, closed }) => (closed === undefined ? '' : String((closed - opened) / 1_000_000)),
-    cell: ({ opened, closed }) => (closed === undefined ? 'open' : formatHeld(closed - opened)),
+    cell: ({ opened, closed }) => (closed === undefined ? 'open' : formatDuration((closed - opened) / 1_000)),
   },
 ];
 

@@ -7,27 +7,6 @@ export type RoundTrip = Schema<'RoundTrip'>;
 export type Results = Schema<'TradingResults'>;
 export type EquityPoint = Schema<'EquityPoint'>;
 
-const UNITS = [
-  ['d', 86_400],
-  ['h', 3_600],
-  ['min', 60],
-  ['s', 1],
-] as const;
-
-/** The two largest units of a time in microseconds, such as `2 h 5 min`. */
-export function formatHeld(micros: number): string {
-  const seconds = Math.floor(micros / 1_000_000);
-  const first = UNITS.findIndex(([, size]) => seconds >= size);
-  if (first < 0) {
-    return '< 1 s';
-  }
-  return UNITS.slice(first, first + 2)
-    .map(([name, size], index) => ({ name, count: Math.floor((index ? seconds % UNITS[first]![1] : seconds) / size) }))
-    .filter(({ count }) => count > 0)
-    .map(({ name, count }) => `${formatPlain(count, 0)} ${name}`)
-    .join(' ');
-}
-
 export function formatWinRate({ wins, roundTrips }: Pick<Results, 'wins' | 'roundTrips'>): string {
   return roundTrips === 0 ? '–' : `${formatPlain((100 * wins) / roundTrips, 0)}%`;
 }

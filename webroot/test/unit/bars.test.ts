@@ -53,7 +53,7 @@ describe('bars', () => {
 });
 
 describe('signals', () => {
-  it('are stored newest first, without duplicates and up to a limit', () => {
+  it('are stored oldest first, without duplicates and up to a limit', () => {
     const log = new SignalLog(3);
     log.add([signal(1, 'NEW_HIGH', 1), signal(2, 'INSIDE', 2)]);
 
@@ -61,8 +61,8 @@ describe('signals', () => {
 
     assert.equal(added, 2);
     assert.deepEqual(
-      [0, 1, 2, 3].map((index) => log.newest(index)?.sequence),
-      [4, 3, 2, undefined],
+      log.all().map(({ sequence }) => sequence),
+      [2, 3, 4],
     );
     assert.deepEqual([log.taken, log.skipped], [4, 5]);
   });
@@ -72,21 +72,9 @@ describe('signals', () => {
     log.add([signal(5, 'NEW_HIGH', 5)]);
     log.add([signal(1, 'NEW_HIGH', 1), signal(3, 'INSIDE', 3)]);
     assert.deepEqual(
-      [0, 1, 2].map((index) => log.newest(index)?.time),
-      [5, 3, 1],
+      log.all().map(({ time }) => time),
+      [1, 3, 5],
     );
-  });
-
-  it('can be filtered, and removed without a change of their total', () => {
-    const log = new SignalLog();
-    log.add([signal(1, 'NEW_HIGH', 1, 'AAA'), signal(2, 'NEW_LOW', 2, 'BBB'), signal(3, 'INSIDE', 3, 'AAA')]);
-    assert.deepEqual(
-      log.filter((one) => one.symbol === 'AAA').map((one) => one.time),
-      [3, 1],
-    );
-    log.clear();
-    assert.deepEqual([log.length, log.taken], [0, 3]);
-    assert.equal(log.add([signal(1, 'NEW_HIGH', 1, 'AAA')]), 1);
   });
 });
 

@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { formatHeld, formatWinRate, gridOf } from '../../src/journal/journal.ts';
+import { formatDuration } from '../../src/format/duration.ts';
+import { formatWinRate, gridOf } from '../../src/journal/journal.ts';
 
 describe('the journal', () => {
   it('says how long a position was held in its two largest units', () => {
     const seconds = [0.2, 59, 61, 3_600, 7_530, 90_000];
 
     assert.deepEqual(
-      seconds.map((held) => formatHeld(held * 1_000_000)),
+      seconds.map((held) => formatDuration(held * 1_000)),
       ['< 1 s', '59 s', '1 min 1 s', '1 h', '2 h 5 min', '1 d 1 h'],
     );
   });

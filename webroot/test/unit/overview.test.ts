@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { stepsOf, type Listed } from '../../src/admin/instruments/listing.ts';
-import { ageText, healthOf, queueOf } from '../../src/admin/overview/figures.ts';
+import { healthOf, queueOf } from '../../src/admin/overview/figures.ts';
 
 describe('the overview', () => {
   it('adds the transfers of each asset exactly, and knows the oldest', () => {
@@ -19,7 +19,6 @@ describe('the overview', () => {
         ['ACME', '5'],
       ],
     });
-    assert.deepEqual([59_999, 3_599_999, 86_400_000].map(ageText), ['< 1 min', '59 min', '1 d']);
   });
 
   it('names the worst fault of the system', () => {

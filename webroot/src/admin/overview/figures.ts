@@ -5,12 +5,6 @@ import { decimal, plus, text, ZERO, type Decimal } from '../../format/decimal.ts
 
 type Transfers = Schema<'WaitingTransfers'>;
 
-const UNITS = [
-  [86_400_000, 'd'],
-  [3_600_000, 'h'],
-  [60_000, 'min'],
-] as const;
-
 /** Amounts in different assets cannot be added, so each asset has its sum. */
 export function sumsOf(amounts: readonly (readonly [asset: string, amount: string])[]): [string, string][] {
   const sums = new Map<string, Decimal>();
@@ -30,12 +24,6 @@ export function queueOf(transfers: readonly Transfers[]): Schema<'Waiting'> & { 
 /** The group in which the overview counts an instrument. */
 export function standingOf({ phase, delisted }: Pick<Instrument, 'phase' | 'delisted'>): string {
   return delisted ? 'delisted' : phase === 'continuous' || phase === 'halted' || phase === 'closed' ? phase : 'auction';
-}
-
-/** Such as `3 h`. It is rounded down. */
-export function ageText(millis: number): string {
-  const unit = UNITS.find(([size]) => millis >= size);
-  return unit === undefined ? '< 1 min' : `${Math.floor(millis / unit[0])} ${unit[1]}`;
 }
 
 /** One line about the processes. It names the worst fault. */

@@ -9,6 +9,7 @@ import { keepLoaded } from '../../console/loading.ts';
 import { badge } from '../../console/parts.ts';
 import type { Values } from '../../console/values.ts';
 import { isZero } from '../../format/decimal.ts';
+import { formatDuration } from '../../format/duration.ts';
 import { formatDecimal, formatPlain, roundDecimal } from '../../format/number.ts';
 import { formatClock } from '../../format/time.ts';
 import { make } from '../../kit/dom.ts';
@@ -17,7 +18,7 @@ import { configuration } from '../../shell/services.ts';
 import type { Panel } from '../../workspace/panel.ts';
 import { haltForm } from '../day/halt.ts';
 import { listingButtons } from '../instruments/listing-dialog.ts';
-import { ageText, healthOf, queueOf, standingOf, sumsOf } from './figures.ts';
+import { healthOf, queueOf, standingOf, sumsOf } from './figures.ts';
 import './overview.css';
 
 const EVERY = 5_000;
@@ -199,7 +200,7 @@ class Overview {
   }
 
   private queue(label: string, { count, oldestTime }: Schema<'Waiting'>, target: Target, sum = ''): unknown {
-    const age = oldestTime && `oldest ${ageText(marketTime() - oldestTime / 1_000)}`;
+    const age = oldestTime && `oldest ${formatDuration(marketTime() - oldestTime / 1_000)}`;
     return this.figure(label, amount(count, 'warn'), target, [sum, age].filter(Boolean).join(' · '));
   }
 
