@@ -1,6 +1,6 @@
-/* The orders that a price on the chart stands for. */
+/* The orders that a price on the chart or in the ladder stands for. */
 import type { NewOrder, Side } from '../../../clients/typescript/src/bourse.ts';
-import { compare, decimal, stepped, text, times } from '../format/decimal.ts';
+import { abs, compare, decimal, stepped, text, times } from '../format/decimal.ts';
 import { tickAt, type TickSizes } from '../format/tick-sizes.ts';
 
 /** A buy holds its money in advance, so a stop to buy needs a highest price. */
@@ -12,10 +12,31 @@ export function highestPrice(stopPrice: string, ticks: TickSizes): string {
   return stepped(text(least), tickAt(ticks, least) ?? '1', 1);
 }
 
+/** An order at a price, before it has a type. */
+export interface Wanted {
+  readonly side: Side;
+  readonly price: string;
+  readonly quantity: string;
+}
+
+type Terms = Omit<NewOrder, 'symbol'>;
+
+/** A stop within the position is an exit, which follows it. `held` is negative for a short position. */
+export function stopAt({ side, price, quantity }: Wanted, held: string, ticks: TickSizes): Terms {
+  const isExit =
+    side === (held.startsWith('-') ? 'buy' : 'sell') && compare(decimal(quantity), abs(decimal(held))) <= 0;
+  return {
+    side,
+    quantity,
+    orderType: 'stop',
+    stopPrice: price,
+    ...(side === 'buy' && { price: highestPrice(price, ticks) }),
+    ...(isExit && { reduceOnly: true }),
+  };
+}
+
 /** A limit order if it would wait at the price, and else a stop order. So no order from the chart chases the market. */
-export function orderAt(side: Side, price: string, last: string, ticks: TickSizes): Omit<NewOrder, 'symbol'> {
-  if (compare(decimal(price), decimal(last)) !== (side === 'buy' ? 1 : -1)) {
-    return { side, orderType: 'limit', price };
-  }
-  return { side, orderType: 'stop', stopPrice: price, ...(side === 'buy' && { price: highestPrice(price, ticks) }) };
+export function orderAt(wanted: Wanted, last: string, held: string, ticks: TickSizes): Terms {
+  const chases = compare(decimal(wanted.price), decimal(last)) === (wanted.side === 'buy' ? 1 : -1);
+  return chases ? stopAt(wanted, held, ticks) : { ...wanted, orderType: 'limit' };
 }

@@ -72,14 +72,14 @@ export async function openPriceMenu(request: PriceMenu): Promise<void> {
   const item = (label: string, action: () => unknown, isDisabled = false, tone = ''): unknown =>
     html`<button type="button" class=${tone} ?disabled=${isDisabled} @click=${choose(action)}>${label}</button>`;
   const orderItem = (side: Side, level: string, size: string, isDisabled: boolean): unknown => {
+    const held = account.position(symbol)?.quantity ?? '0';
     const isShort =
       side === 'sell' &&
       maySellShort(account.details, instrument?.quote ?? '') &&
-      compare(decimal(size), decimal(account.position(symbol)?.quantity ?? '0')) > 0;
+      compare(decimal(size), decimal(held)) > 0;
     const order: NewOrder = {
       symbol,
-      quantity: size,
-      ...orderAt(side, level, market, ticks ?? {}),
+      ...orderAt({ side, price: level, quantity: size }, market, held, ticks ?? {}),
       ...(isShort && { sellShort: true }),
     };
     const place = (): unknown => {

@@ -2,6 +2,7 @@ import type { Side } from '../../../clients/typescript/src/bourse.ts';
 import { byKey } from '../account/order-entry.ts';
 import { openSignIn } from '../account/sign-in-dialog.ts';
 import { trading } from '../account/trading.ts';
+import { stopAt } from '../chart/orders-at.ts';
 import { confirm } from '../kit/dialog.ts';
 import { poll } from '../kit/schedule.ts';
 import { density } from '../kit/theme.ts';
@@ -17,7 +18,7 @@ import type { VolumeProfile } from '../market/volume-profile.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { ASK, BID, BUYS, COLUMNS, fitOf, PRICE, QUEUE, SELLS, VOLUME, type Fit } from './columns.ts';
 import { LadderTools } from './ladder-tools.ts';
-import { changeOf, marksOf, stopAt, type OwnOrderMark } from './own-orders.ts';
+import { changeOf, marksOf, type OwnOrderMark } from './own-orders.ts';
 import { PositionBar } from './position-bar.ts';
 import { PriceAxis } from './price-axis.ts';
 import { QueuePlaces } from './queue-places.ts';
@@ -326,10 +327,9 @@ class Ladder {
       const quantity = this.tools.quantity();
       if (quantity !== undefined) {
         const held = trading.account.position(symbol)?.quantity ?? '0';
-        const terms = isStop
-          ? stopAt(side, price, quantity, held, tickSizes)
-          : ({ orderType: 'limit', price } as const);
-        void trading.orders.place({ symbol, side, quantity, ...terms });
+        const wanted = { side, price, quantity };
+        const terms = isStop ? stopAt(wanted, held, tickSizes) : ({ ...wanted, orderType: 'limit' } as const);
+        void trading.orders.place({ symbol, ...terms });
       }
     }
   }

@@ -1,8 +1,5 @@
-import type { NewOrder, OpenOrder, OrderChange, Side } from '../../../clients/typescript/src/bourse.ts';
+import type { OpenOrder, OrderChange } from '../../../clients/typescript/src/bourse.ts';
 import { movedStop } from '../account/moved-stop.ts';
-import { highestPrice } from '../chart/orders-at.ts';
-import { abs, compare, decimal } from '../format/decimal.ts';
-import type { TickSizes } from '../format/tick-sizes.ts';
 import type { Scale } from '../market/instrument-market.ts';
 import { decimalText, unitsOf } from '../market/scaled.ts';
 
@@ -29,27 +26,4 @@ export function marksOf(orders: readonly OpenOrder[], scale: Scale): readonly Ow
 export function changeOf({ order, isStop }: OwnOrderMark, target: number, scale: Scale): OrderChange {
   const text = decimalText(target, scale.price);
   return isStop ? movedStop(order, text) : { price: text };
-}
-
-/**
- * The terms of a new stop. A buy holds its money in advance, so it also needs a highest price. A stop within the
- * position is an exit, which follows it.
- *
- * @param held the position, negative if it is short
- */
-export function stopAt(
-  side: Side,
-  stopPrice: string,
-  quantity: string,
-  held: string,
-  ticks: TickSizes,
-): Partial<NewOrder> {
-  const isExit =
-    side === (held.startsWith('-') ? 'buy' : 'sell') && compare(decimal(quantity), abs(decimal(held))) <= 0;
-  return {
-    orderType: 'stop',
-    stopPrice,
-    ...(side === 'buy' && { price: highestPrice(stopPrice, ticks) }),
-    ...(isExit && { reduceOnly: true }),
-  };
 }

@@ -83,7 +83,7 @@ describe('lines on the chart', () => {
 
 describe('an order from the chart', () => {
   it('is a limit order where it would wait, and else a stop', () => {
-    const at = (side: Side, price: string): unknown => orderAt(side, price, '100.00', TICKS);
+    const at = (side: Side, price: string): unknown => orderAt({ side, price, quantity: '10' }, '100.00', '0', TICKS);
     assert.deepEqual(
       [at('buy', '99.00'), at('buy', '100.00'), at('buy', '101.00'), at('sell', '101.00'), at('sell', '99.00')],
       [
@@ -92,7 +92,18 @@ describe('an order from the chart', () => {
         { side: 'buy', orderType: 'stop', stopPrice: '101.00', price: '103.03' },
         { side: 'sell', orderType: 'limit', price: '101.00' },
         { side: 'sell', orderType: 'stop', stopPrice: '99.00' },
-      ],
+      ].map((terms) => ({ ...terms, quantity: '10' })),
+    );
+  });
+
+  it('is an exit if it is a stop that closes no more than the position, so that it ends with it', () => {
+    const isExit = (side: Side, held: string): boolean =>
+      'reduceOnly' in
+      orderAt({ side, price: side === 'buy' ? '101.00' : '99.00', quantity: '10' }, '100.00', held, TICKS);
+    assert.deepEqual([isExit('sell', '10'), isExit('buy', '-30')], [true, true]);
+    assert.deepEqual(
+      [isExit('sell', '9'), isExit('buy', '10'), isExit('buy', '0'), isExit('sell', '-10')],
+      [false, false, false, false],
     );
   });
 });

@@ -3,7 +3,7 @@ import { describe, it } from 'node:test';
 import type { OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 import { curveOf, levelNear, type DepthCurve } from '../../src/depth/depth-curve.ts';
 import { fitOf } from '../../src/ladder/columns.ts';
-import { changeOf, marksOf, stopAt } from '../../src/ladder/own-orders.ts';
+import { changeOf, marksOf } from '../../src/ladder/own-orders.ts';
 import { PriceAxis } from '../../src/ladder/price-axis.ts';
 import { QueuePlaces } from '../../src/ladder/queue-places.ts';
 import type { InstrumentMarket, Level, Print } from '../../src/market/instrument-market.ts';
@@ -50,18 +50,6 @@ describe('an own order that is moved to 9.50', () => {
 
   it('changes one leg of a one-cancels-other order', () => {
     assert.deepEqual(moved({ ...stop, orderType: 'oco', price: '11.00' }), [{ price: '9.50' }, { stopPrice: '9.50' }]);
-  });
-});
-
-describe('a new stop for 10', () => {
-  it('is an exit only if it closes no more than the position', () => {
-    const isExit = (side: 'buy' | 'sell', held: string): boolean =>
-      'reduceOnly' in stopAt(side, '9.00', '10', held, { tickSize: '0.01' });
-    assert.deepEqual([isExit('sell', '10'), isExit('buy', '-30')], [true, true]);
-    assert.deepEqual(
-      [isExit('sell', '9'), isExit('buy', '10'), isExit('buy', '0'), isExit('sell', '-10')],
-      [false, false, false, false],
-    );
   });
 });
 
