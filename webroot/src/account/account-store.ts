@@ -17,6 +17,7 @@ import {
   type PositionTotal,
   type Schema,
 } from '../../../clients/typescript/src/bourse.ts';
+import { isZero } from '../format/decimal.ts';
 import { Emitter, type Value } from '../kit/value.ts';
 import { marketTime } from '../market-time.ts';
 import { Algorithms, parentOf } from './algorithms.ts';
@@ -112,8 +113,9 @@ export class AccountStore extends Store {
     return [...this.orders.values()].filter((order) => order.symbol === symbol);
   }
 
+  /** Leaves out those that the exchange has cancelled. */
   fillsOf(symbol: string): readonly Execution[] {
-    return this.fills.filter((fill) => fill.symbol === symbol);
+    return this.fills.filter((fill) => fill.symbol === symbol && !isZero(fill.quantity));
   }
 
   position(symbol: string): Position | undefined {

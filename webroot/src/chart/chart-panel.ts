@@ -104,6 +104,11 @@ class ChartPanel {
     this.chart.pointed.watch(this.refresh);
     this.chart.isScrolled.watch(this.refresh);
     panel.revealed.on((span) => panel.visible.value && this.startVisit(span), panel.closed);
+    // A round trip belongs to its account.
+    closeOn(
+      panel.closed,
+      trading.session.subscribe(() => this.visit && this.backToNow()),
+    );
     this.addKeys();
     this.followAddress();
     this.render();

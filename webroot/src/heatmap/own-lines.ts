@@ -43,7 +43,11 @@ export function ownLines(
   const sizes = new Map<string, number>();
   const lines = new Map<string, OwnLine>();
   for (const { order, isStop, price, size } of marks) {
-    const name = isExit(order) ? (isStop ? 'Stop loss' : 'Take profit') : SIDES[order.side] + (isStop ? ' stop' : '');
+    const name = isExit(order)
+      ? isStop || order.triggered
+        ? 'Stop loss'
+        : 'Take profit'
+      : SIDES[order.side] + (isStop ? ' stop' : '');
     const key = `${name} ${price}`;
     const sum = size + (sizes.get(key) ?? 0);
     const label = `${name} ${sizeText(sum, scale.size)} at ${text(price)}`;
@@ -73,9 +77,10 @@ function positionLine({ scale, last }: InstrumentMarket, position: Position): re
   ];
 }
 
-/** Leaves out the fills that the exchange has cancelled. */
 export function ownFills({ scale }: InstrumentMarket, fills: readonly Execution[]): readonly OwnFill[] {
-  return fills
-    .filter(({ quantity }) => !isZero(quantity))
-    .map(({ time, price, side }) => ({ second: secondOf(time / 1_000), price: unitsOf(price, scale.price), side }));
+  return fills.map(({ time, price, side }) => ({
+    second: secondOf(time / 1_000),
+    price: unitsOf(price, scale.price),
+    side,
+  }));
 }

@@ -45,6 +45,13 @@ describe('a position with a bracket', () => {
     await expectSound(other.page, '[data-panel=journal]');
 
     await again.locator('tbody tr').last().press('Enter');
-    await expect(other.page.locator('[data-panel=chart]').getByRole('button', { name: 'Back to now' })).toBeVisible();
+    const chart = other.page.locator('[data-panel=chart]');
+    const candles = chart.getByRole('img');
+    await expect(chart.getByRole('button', { name: 'Back to now' })).toBeVisible();
+    await expect(candles).toHaveAccessibleDescription(/: [1-9]$/);
+
+    await other.page.getByTestId('trade-user').press('Enter');
+    await other.page.getByRole('menuitem', { name: 'Sign out' }).press('Enter');
+    await expect(candles, 'the next user does not see the round trip').toHaveAccessibleDescription(/: 0$/);
   });
 });

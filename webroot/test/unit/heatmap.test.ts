@@ -72,6 +72,15 @@ describe('the heat map', () => {
     );
   });
 
+  it('still calls an exit a stop loss when its limit rests in the book', () => {
+    const market = { isListed: true, scale: { price: 2, size: 0 }, tick: 1, last: 890 } as InstrumentMarket;
+    const exit = { side: 'sell', remainingQuantity: '3', reduceOnly: true, price: '9.00', stopPrice: '9.10' };
+
+    const [line] = ownLines(market, undefined, [{ ...exit, triggered: true } as OpenOrder]);
+
+    assert.equal(line?.label, 'Stop loss 3 at 9.00');
+  });
+
   it('joins trades to candles with the volume of each aggressor', () => {
     const trail = new Trail();
     trail.addTrades([buy(1, 10, 101), buy(2, 10, 103), { ...buy(3, 14, 99), aggressor: 'sell' }, buy(4, 15, 200)]);
