@@ -1,4 +1,4 @@
-import { pathOf, type Bourse, type Schema, type Side } from '../../../clients/typescript/src/bourse.ts';
+import { pathOf, type Bourse, type Problem, type Schema, type Side } from '../../../clients/typescript/src/bourse.ts';
 import { Emitter } from '../kit/value.ts';
 
 /** An order that an algorithm executes in slices. */
@@ -72,25 +72,32 @@ export class Algorithms {
   /** Never fails, because the account is of use without its algorithms. */
   async refresh(): Promise<void> {
     if (!this.isLoading && (this.isWanted || this.orders.size > 0)) {
-      this.isLoading = true;
-      await this.load().catch((error: unknown) => console.warn('algorithms:', error));
+      [this.isLoading, this.isWanted] = [true, false];
+      const isLoaded = await this.load().catch((error: unknown) => console.warn('algorithms:', error));
+      this.isWanted ||= !isLoaded;
       this.isLoading = false;
     }
   }
 
-  private async load(): Promise<void> {
+  /** Returns false if the list was outdated when it arrived. */
+  private async load(): Promise<boolean> {
     const { bourse, version } = this;
     const query = { status: 'open', account: bourse.firm.account, limit: PAGE };
     const { orders } = await bourse.call('GET', pathOf('/v1/routing/orders', query));
     const open = new Map(orders.map((order) => [order.id, order]));
     const gone = this.open.filter(({ id }) => !open.has(id));
-    const ended = await Promise.all(gone.map(({ id }) => bourse.call('GET', `/v1/routing/orders/${id}`)));
-    if (version === this.version) {
-      const paused = orders.filter(({ id, status }) => status === 'paused' && this.get(id)?.status === 'running');
-      this.isWanted = false;
-      this.orders = open;
-      [...ended, ...paused].forEach((order) => this.stopped.emit(order));
-      this.changed();
+    // A restore can have taken an order away.
+    const unknown = (error: Problem) => (error.status === 404 ? [] : Promise.reject(error));
+    const ended = await Promise.all(
+      gone.map(({ id }) => bourse.call('GET', `/v1/routing/orders/${id}`).catch(unknown)),
+    );
+    if (version !== this.version) {
+      return false;
     }
+    const paused = orders.filter(({ id, status }) => status === 'paused' && this.get(id)?.status === 'running');
+    this.orders = open;
+    [...ended.flat(), ...paused].forEach((order) => this.stopped.emit(order));
+    this.changed();
+    return true;
   }
 }

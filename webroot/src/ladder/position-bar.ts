@@ -30,7 +30,8 @@ export class PositionBar {
     }
     const position = account.position(symbol);
     const held = position !== undefined && !isZero(position.quantity) ? position : undefined;
-    const working = account.ordersOf(symbol);
+    // Between two slices, an algorithm has no order in the book.
+    const working = [...account.ordersOf(symbol), ...account.algorithms.of(symbol)];
     const average = held && averageText(held, scale.price);
     const open = held && openProfit(held, last === undefined ? undefined : decimalText(last, scale.price));
     // The gateway's figures are up to two seconds old. The day follows the last price, as the open profit does.

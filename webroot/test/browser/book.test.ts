@@ -218,6 +218,20 @@ describe('the ladder', () => {
     await position.getByRole('button', { name: 'Flatten' }).press('Enter');
     await expect(position.locator('dd').first()).toHaveText('Flat');
     await hasOrders();
+
+    const twap = {
+      symbol: stock.symbol,
+      side: 'buy',
+      quantity: '60',
+      price: '90.00',
+      algorithm: 'twap',
+      durationSeconds: 3_600,
+    };
+    await user.api.call('POST', '/v1/routing/orders', twap);
+    await page.reload();
+    await position.getByRole('button', { name: 'Cancel buys' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Cancel all' }).click();
+    await expect(page.getByText('1 order was cancelled.'), 'an algorithm has no order in the book').toBeVisible();
   });
 
   it('has room for the volume on a laptop, and draws an exit hollow while it is not in the book', async () => {
