@@ -1,7 +1,8 @@
 /* Numbers as people type them. */
-import { decimal, isMultiple, parse, type Decimal } from '../format/decimal.ts';
+import { decimal, isMultiple, parse, text, type Decimal } from '../format/decimal.ts';
 import { notation } from '../format/language.ts';
-import { formatDecimal, plainNumber } from '../format/number.ts';
+import { fieldText, formatDecimal, plainNumber } from '../format/number.ts';
+import { Value } from '../kit/value.ts';
 
 /**
  * Reads `1000`, `.5`, `99.50` or `99,50`. Thousands can be separated as the page separates them, so `1,000` is a
@@ -31,4 +32,14 @@ export function faultOf(input: string, step?: string): string | undefined {
     return step === '1' ? 'Must be a whole number' : `Must be a multiple of ${formatDecimal(step)}`;
   }
   return undefined;
+}
+
+/** The text of an input whose number is saved plainly, since a browser in another language would misread `1.000`. */
+export function typedNumber(saved: Value<string>): Value<string> {
+  const typed = new Value(fieldText(saved.value));
+  typed.watch((input) => {
+    const number = readNumber(input);
+    saved.set(number === undefined ? '' : text(number));
+  });
+  return typed;
 }

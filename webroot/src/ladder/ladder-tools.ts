@@ -1,9 +1,8 @@
 import { html, render } from 'lit';
 import { asksFirstSwitch } from '../account/asks-first.ts';
-import { faultOf, readNumber } from '../account/entered-number.ts';
+import { faultOf, readNumber, typedNumber } from '../account/entered-number.ts';
 import { trading } from '../account/trading.ts';
 import { text } from '../format/decimal.ts';
-import { fieldText } from '../format/number.ts';
 import { iconButton, segments } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
 import { openMenu } from '../kit/menu.ts';
@@ -36,13 +35,7 @@ export class LadderTools {
   ) {
     this.isCumulative = panel.setting('cumulative', false);
     this.ticks = panel.setting('ticks', 0);
-    // The layout keeps a plain number, since a browser in another language would misread `1.000`.
-    const savedSize = panel.setting('size', '10');
-    this.size = new Value(fieldText(savedSize.value));
-    this.size.watch((typed) => {
-      const number = readNumber(typed);
-      savedSize.set(number === undefined ? '' : text(number));
-    });
+    this.size = typedNumber(panel.setting('size', '10'));
     for (const source of [trading.orders.asksFirst, this.orderType, this.size, trading.session]) {
       source.watch(() => render(this.content(), this.element), panel.closed);
     }

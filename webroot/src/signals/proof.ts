@@ -85,11 +85,12 @@ function content(signal: SignalPart, { verdict, published, recomputed, states }:
 }
 
 function tickOf({ sequence, time }: SignalPart, { last, size, last_side: side, bid, ask }: State): State {
+  const shown = (value: unknown): string => formatDecimal(String(value));
   return {
     Number: formatScaled(sequence, 0),
     Time: `${formatDate(time)} ${formatMillis(time)}`,
-    'Newest trade': size && `${size} at ${last}`,
+    'Newest trade': size && `${shown(size)} at ${shown(last)}`,
     Aggressor: side === 1 ? 'Buyer' : side === -1 ? 'Seller' : undefined,
-    'Bid and ask': bid && ask && `${bid} / ${ask}`,
+    'Bid and ask': bid && ask && `${shown(bid)} / ${shown(ask)}`,
   };
 }

@@ -7,6 +7,7 @@ import type { SignalPart } from '../frame/wire.ts';
 import { iconButton, segments } from '../kit/controls.ts';
 import { DataTable, type Column } from '../kit/table.ts';
 import { during } from '../kit/value.ts';
+import { decimalText } from '../market/scaled.ts';
 import { showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { classLabel, reasonText } from './reason.ts';
@@ -25,7 +26,7 @@ const COLUMNS: readonly Column<SignalPart>[] = [
   {
     title: 'Price',
     numeric: true,
-    text: ({ price, priceDecimals = 0 }) => (price === undefined ? '' : formatBrief(price, priceDecimals)),
+    text: ({ price, priceDecimals = 0 }) => (price === undefined ? '' : decimalText(price, priceDecimals)),
     cell: ({ price, priceDecimals = 0 }) => (price === undefined ? '' : formatBrief(price, priceDecimals)),
   },
   { title: 'Why', wrap: true, text: ({ reason }) => reasonText(reason) },

@@ -1,5 +1,5 @@
 import { html, render } from 'lit';
-import { readNumber } from '../account/entered-number.ts';
+import { typedNumber } from '../account/entered-number.ts';
 import { formatClock } from '../format/time.ts';
 import { icon } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
@@ -23,6 +23,7 @@ const SIDES = {
 export function mount(panel: Panel): void {
   const tape = new Tape();
   const minimum = panel.setting('minimum', '');
+  const typed = typedNumber(minimum);
   const toolbar = make('div', 'toolbar tape-tools');
   let market: InstrumentMarket | undefined;
   let shown: readonly Print[] = [];
@@ -56,8 +57,8 @@ export function mount(panel: Panel): void {
         inputmode="decimal"
         aria-label="Minimum size"
         placeholder="Min. size"
-        value=${minimum.value}
-        @input=${(event: Event) => minimum.set((event.target as HTMLInputElement).value)}
+        value=${typed.value}
+        @input=${(event: Event) => typed.set((event.target as HTMLInputElement).value)}
       />
       <span class="gap quiet number">${tape.waiting > 0 ? `${tape.waiting} new` : ''}</span>
       <button type="button" class="button ghost" aria-pressed=${tape.isPaused} @click=${toggle}>
@@ -67,8 +68,7 @@ export function mount(panel: Panel): void {
   panel.root.append(toolbar, grid.element);
   panel.hotkey({ key: 'Space', label: 'Pause or resume', run: toggle });
   minimum.watch((text) => {
-    const number = readNumber(text);
-    tape.minimum = number === undefined ? 0 : Number(number.units) / 10 ** number.decimals;
+    tape.minimum = Number(text);
     grid.invalidate();
   }, panel.closed);
   followMarket(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterEach, describe, it } from 'node:test';
-import { readNumber } from '../../src/account/entered-number.ts';
+import { readNumber, typedNumber } from '../../src/account/entered-number.ts';
 import { text } from '../../src/format/decimal.ts';
 import { useLanguage } from '../../src/format/language.ts';
 import {
@@ -12,6 +12,7 @@ import {
   formatScaled,
 } from '../../src/format/number.ts';
 import { fieldTime, formatDate, formatMinute, formatZone, plainDate, readTime } from '../../src/format/time.ts';
+import { Value } from '../../src/kit/value.ts';
 import { decimalText, sizeText } from '../../src/market/scaled.ts';
 import { reasonText } from '../../src/signals/reason.ts';
 
@@ -24,6 +25,15 @@ function read(typed: string): string | undefined {
 
 describe("the user's language", () => {
   afterEach(() => useLanguage('en-US'));
+
+  it('does not change a number that a browser in another language has saved', () => {
+    const saved = new Value('');
+    typedNumber(saved).set('1,500');
+
+    useLanguage('de-DE');
+
+    assert.deepEqual([typedNumber(saved).value, saved.value], ['1500', '1500']);
+  });
 
   it('separates numbers as Intl does', () => {
     for (const language of LANGUAGES) {
