@@ -8,6 +8,7 @@ import { registrationWanted, secondFactorWanted } from './account/sign-in-dialog
 import { trading } from './account/trading.ts';
 import { watchAlerts } from './alerts/service.ts';
 import { byId } from './kit/dom.ts';
+import { toast } from './kit/toast.ts';
 import { during, Value } from './kit/value.ts';
 import { PANELS } from './panels.ts';
 import { parseAddress } from './shell/address.ts';
@@ -33,6 +34,10 @@ const query = new URLSearchParams(location.search);
 const hasSymbol = parseAddress(location.hash).symbol !== undefined;
 
 document.body.classList.toggle('own-window', isOwnWindow);
+// Dialogs are loaded when they are needed. An upgrade of the server renames their files.
+addEventListener('vite:preloadError', () =>
+  toast('A part of the page could not be loaded. Reload the page.', 'error', 'load'),
+);
 addEventListener('online', () => feed.link.retryNow());
 document.addEventListener('visibilitychange', () => document.hidden || feed.link.retryNow());
 publish(() => ({

@@ -47,6 +47,18 @@ describe('the header', () => {
   });
 });
 
+describe('a part of the page that cannot be loaded', () => {
+  it('is reported, and not a button that does nothing', async () => {
+    const { page } = await open({ path: '?panels=watchlist', spoils: true });
+    await page.evaluate(() => addEventListener('unhandledrejection', (event) => event.preventDefault()));
+    await page.route('**/own-list-*.js', (route) => route.abort());
+
+    await page.getByTestId('lists').press('Enter');
+
+    await expect(page.getByTestId('toast')).toContainText('could not be loaded. Reload the page.');
+  });
+});
+
 describe('a phone', () => {
   it('has the list, the chart, Buy and Sell, and the position in sight', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
