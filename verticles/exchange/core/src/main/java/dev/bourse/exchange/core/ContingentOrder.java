@@ -17,6 +17,16 @@ final class ContingentOrder extends DueQueue.Entry {
     @Nullable
     PositionExits exits;
 
+    /** The neighbours among these exits. */
+    @Nullable
+    ContingentOrder newerExit;
+
+    @Nullable
+    ContingentOrder olderExit;
+
+    /** The open lots of an exit. */
+    long lots;
+
     /** Whether the order is an exit that has made room for another order. */
     boolean suspended;
 

@@ -4,6 +4,7 @@ import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.order.MutableOptions;
 import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -55,10 +56,12 @@ final class ContingentOrders {
         return byConnection.get(connectionKey(account, connectionId));
     }
 
-    void accepted(CoreInstrument instrument, int number, MutableOptions options, boolean suspended) {
+    void accepted(CoreInstrument instrument, int number, OrderIntent intent) {
         ContingentOrder order = add(instrument, number);
+        MutableOptions options = intent.options;
         order.options.set(options);
-        order.suspended = suspended;
+        order.suspended = intent.suspended;
+        order.lots = intent.quantity;
         index(instrument, order);
         if (options.isOco()) {
             instrument.triggers().awaitStop(order);
@@ -70,6 +73,7 @@ final class ContingentOrders {
 
     void executed(int number, long lots) {
         ContingentOrder order = get(number);
+        setLots(order, order.lots - lots);
         if (order.options.isBracket()) {
             if (order.unprotected == 0) {
                 unprotected.add(order);
@@ -78,12 +82,19 @@ final class ContingentOrders {
         }
     }
 
-    void replaced(CoreInstrument instrument, int number, long stopPrice) {
+    void replaced(CoreInstrument instrument, int number, long lots, long stopPrice) {
         ContingentOrder order = get(number);
+        setLots(order, lots);
         if (order.options.isOco()) {
             order.options.set(OrderField.OCO_LIMIT_PRICE, order.options.ocoLimitAt(stopPrice));
             order.options.set(OrderField.OCO_STOP_PRICE, stopPrice);
             instrument.triggers().awaitStop(order);
+        }
+    }
+
+    private static void setLots(ContingentOrder order, long lots) {
+        if (order.exits != null) {
+            order.exits.setLots(order, lots);
         }
     }
 
@@ -103,6 +114,7 @@ final class ContingentOrders {
     void adjusted(CoreInstrument instrument, int number, AdjustedOrder adjusted) {
         ContingentOrder order = get(number);
         order.options.set(adjusted.options);
+        setLots(order, adjusted.image.remaining());
         exits.converted(order);
         if (order.options.isOco()) {
             instrument.triggers().awaitStop(order);
@@ -176,8 +188,8 @@ final class ContingentOrders {
             byNumber.values().stream()
                     .sorted(Comparator.comparingLong(order -> order.id))
                     .forEach(order -> index(instruments.get(records.instrumentId(records.find(order.id))), order));
-            exits.loaded();
         }
+        exits.transfer(snapshot);
     }
 
     /** Counts the newest order if it is a trailing stop, and adds it to its position and its connection. */

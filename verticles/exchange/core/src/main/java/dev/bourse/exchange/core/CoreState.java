@@ -109,6 +109,7 @@ final class CoreState {
             breaker.check();
             shorts.settle();
         } while (exits.hasChanges());
+        exits.renewBudget();
     }
 
     /** Returns the time of the next change that needs no command, or {@link Long#MAX_VALUE}. */

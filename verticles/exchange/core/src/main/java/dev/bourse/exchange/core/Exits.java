@@ -1,5 +1,6 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.matching.Budget;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderTerms;
 import dev.bourse.exchange.matching.OrderType;
@@ -9,7 +10,12 @@ import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.risk.Exposures;
+import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +30,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The <em>room</em> of a side is the part of the position that no order but a suspended one would close. A buy keeps
  * its money while it is suspended, so that it can always resume.
+ *
+ * <p>One order can change the positions of many accounts, so their exits only follow while the budget lasts. The others
+ * are <em>deferred</em> to later slices. That is safe for a suspended exit, which shrinks before it resumes. Exits that
+ * are not suspended and exceed their position are <em>uncovered</em>. They come first, and block the budget of their
+ * book until then, so that they cannot trade.
  */
 final class Exits {
     /** Only this many of the oldest exits of a position give way, and no account can place more itself. */
     static final int MAX_ORDERS = 100;
 
+    /** The key of uncovered exits among the deferred ones. */
+    static final long UNCOVERED = Long.MIN_VALUE;
+
     private static final int NO_ORDER = -1;
+
+    /** To go through this many orders costs one of the budget. */
+    private static final int STEPS_PER_COST = 4;
 
     private final CoreState state;
     private final Long2ObjectHashMap<PositionExits> byAsset = new Long2ObjectHashMap<>();
@@ -42,6 +59,9 @@ final class Exits {
 
     private boolean hasChanges;
 
+    /** What the command or slice has spent in its last book. The exits in other books share that budget. */
+    private long spent;
+
     Exits(CoreState state) {
         this.state = state;
     }
@@ -53,18 +73,14 @@ final class Exits {
         if (exits == null) {
             exits = create(instrument, number);
         }
-        exits.orders.add(order);
-        exits.suspended += order.suspended ? 1 : 0;
-        order.exits = exits;
+        exits.add(order);
     }
 
     /** Removes an order that has ended, if it is an exit. */
     void remove(ContingentOrder order) {
         PositionExits exits = order.exits;
         if (exits != null) {
-            setSuspended(exits, order, false);
-            exits.orders.remove(order);
-            order.exits = null;
+            exits.remove(order);
             changed(exits);
         }
     }
@@ -100,8 +116,39 @@ final class Exits {
             if (!instrument.triggers().changedExits.isEmpty()) {
                 state.settlement.begin(instrument);
                 instrument.book.automatic().renewBudget();
+                instrument.book.budget().spend(state.version.since(3) ? spent : 0);
                 state.contingencies.follow(instrument);
             }
+        }
+    }
+
+    /** Call it when a book and its contingent orders have finished their work. */
+    void followed(CoreInstrument instrument) {
+        spent = instrument.book.budget().spent();
+    }
+
+    /** Call it at the end of each command and slice. */
+    void renewBudget() {
+        spent = 0;
+    }
+
+    /** Lets no exit of the current book be uncovered if an auction ends, because that cannot wait for slices. */
+    void beforePhase(CoreInstrument instrument, Phase to) {
+        boolean uncrosses =
+                instrument.book.phase() != Phase.CONTINUOUS && (to == Phase.CONTINUOUS || to == Phase.CLOSED);
+        if (positions == 0 || !instrument.hasTriggers() || !uncrosses) {
+            return;
+        }
+        PriceTriggers triggers = instrument.triggers();
+        for (int i = triggers.changedExits.size(); i > 0; i--) {
+            PositionExits exits = triggers.changedExits.remove();
+            triggers.changedExits.add(exits);
+            if (isUncovered(exits)) {
+                defer(exits);
+            }
+        }
+        while (triggers.deferredExits.firstKey() == UNCOVERED) {
+            coverFirst(instrument);
         }
     }
 
@@ -125,7 +172,7 @@ final class Exits {
             return RejectReason.EXCEEDS_POSITION;
         }
         PositionExits exits = find(account, instrument, order.buy);
-        if (exits != null && exits.orders.size() >= MAX_ORDERS) {
+        if (exits != null && exits.count >= MAX_ORDERS) {
             return RejectReason.MAX_EXITS;
         }
         long room = room(account, instrument, order.buy);
@@ -167,17 +214,23 @@ final class Exits {
     long makeRoom(int account, CoreInstrument instrument, boolean buy, long lots, int order) {
         PositionExits exits = find(account, instrument, buy);
         long room = room(account, instrument, buy);
-        for (int i = 0; exits != null && i < yieldingCount(exits) && room < lots; i++) {
-            ContingentOrder exit = exits.orders.get(i);
+        return exits == null ? room : room + suspend(exits, lots - room, order);
+    }
+
+    /** Suspends exits, oldest first, until they have some lots together or none is left. Returns their lots. */
+    private long suspend(PositionExits exits, long lots, int order) {
+        long freed = 0;
+        ContingentOrder exit = exits.oldest;
+        for (int i = 0; exit != null && i < maxYielding() && freed < lots; i++, exit = exit.newerExit) {
             if (yields(exits, exit, order)) {
-                room += read(exits, exit).remaining;
-                instrument.book.budget().spend(1);
-                setSuspended(exits, exit, true);
+                freed += read(exits, exit).remaining;
+                exits.instrument.book.budget().spend(1);
+                exits.setSuspended(exit, true);
                 announce(exit, 0);
-                instrument.book.automatic().suspend(exit.id);
+                exits.instrument.book.automatic().suspend(exit.id);
             }
         }
-        return room;
+        return freed;
     }
 
     /**
@@ -209,7 +262,11 @@ final class Exits {
         PositionExits changed = triggers.changedExits.poll();
         if (changed != null) {
             changed.changed = false;
-            follow(changed, changed.buy ? ofBuys : ofSells);
+            if (book.budget().isSpent() && hasWork(changed)) {
+                defer(changed);
+            } else {
+                follow(changed, changed.buy ? ofBuys : ofSells);
+            }
             return true;
         }
         for (int side = 0; side <= 1 && mayWake; side++) {
@@ -219,33 +276,120 @@ final class Exits {
                 return true;
             }
         }
-        return false;
+        return followDeferred(instrument, ofBuys, ofSells);
     }
 
-    private void follow(PositionExits exits, long reachedStop) {
-        shrink(exits);
-        long room = exits.suspended == 0 ? 0 : room(exits.account, exits.instrument, exits.buy);
-        int count = exits.orders.size();
-        // Limits come first, since a stop loses nothing while it is suspended.
-        for (int i = 0; i < 2 * count && room > 0 && isQuiet(exits, count); i++) {
-            ContingentOrder exit = exits.orders.get(i % count);
-            if (exit.suspended
-                    && read(exits, exit).remaining <= room
-                    && (terms.type == OrderType.LIMIT) == (i < count)
-                    && stopKey(exit) > reachedStop) {
-                room -= terms.remaining;
-                resume(exits, exit);
+    private boolean followDeferred(CoreInstrument instrument, long ofBuys, long ofSells) {
+        DueQueue<PositionExits.Watch> deferred = instrument.triggers().deferredExits;
+        if (deferred.size() == 0 || !instrument.book.budget().hasLeft()) {
+            return false;
+        }
+        PositionExits first = deferred.first().exits;
+        if (deferred.firstKey() == UNCOVERED) {
+            coverFirst(instrument);
+        } else {
+            follow(first, first.buy ? ofBuys : ofSells);
+        }
+        return true;
+    }
+
+    private boolean hasWork(PositionExits exits) {
+        return exits.suspended > 0 || isUncovered(exits);
+    }
+
+    private boolean isUncovered(PositionExits exits) {
+        return excess(exits) > 0;
+    }
+
+    /** Returns by how many lots the exits that are not suspended exceed their position together. */
+    private long excess(PositionExits exits) {
+        return exits.activeLots - position(exits.account, exits.instrument, exits.buy);
+    }
+
+    /** Exits that are deferred already keep their turn. No price wakes them, since their nearest may have changed. */
+    private void defer(PositionExits exits) {
+        PriceTriggers triggers = exits.instrument.triggers();
+        triggers.suspendedStops.get(exits.side()).remove(exits.stop);
+        triggers.suspendedLimits.get(exits.side()).remove(exits.limit);
+        boolean hasTurn = exits.deferred.isQueued() && exits.deferred.key != UNCOVERED;
+        long turn = hasTurn ? exits.deferred.key : state.numbering.commandNumber;
+        triggers.deferredExits.put(exits.deferred, isUncovered(exits) ? UNCOVERED : turn);
+        block(exits.instrument);
+        state.backlog.add(exits.instrument);
+    }
+
+    private static void block(CoreInstrument instrument) {
+        instrument.book.budget().setBlocked(instrument.triggers().deferredExits.firstKey() == UNCOVERED);
+    }
+
+    /** Does only what lets the book trade again, so that suspended exits cannot prolong the block. */
+    private void coverFirst(CoreInstrument instrument) {
+        PositionExits exits = instrument.triggers().deferredExits.first().exits;
+        visit(exits);
+        cover(exits);
+        defer(exits);
+    }
+
+    /** Suspends uncovered exits, or else shrinks some of those that cannot be suspended. */
+    private void cover(PositionExits exits) {
+        suspend(exits, excess(exits), NO_ORDER);
+        ContingentOrder exit = exits.oldest;
+        for (int i = 0; exit != null && i <= MAX_ORDERS && isUncovered(exits); i++) {
+            ContingentOrder next = exit.newerExit;
+            if (!exit.suspended) {
+                shrinkTo(exits, exit, Math.max(0, exit.lots - excess(exits)));
             }
+            exit = next;
+        }
+    }
+
+    /** Pays for going through the exits that can be suspended. */
+    private void visit(PositionExits exits) {
+        pay(exits.instrument, Math.min(exits.count, MAX_ORDERS));
+    }
+
+    private void pay(CoreInstrument instrument, int steps) {
+        state.store.step(steps);
+        instrument.book.budget().spend(steps / STEPS_PER_COST);
+    }
+
+    /** Each change of an exit marks its position as changed again, so that what is left follows in the next round. */
+    private void follow(PositionExits exits, long reachedStop) {
+        if (exits.deferred.isQueued()) {
+            exits.instrument.triggers().deferredExits.remove(exits.deferred);
+            block(exits.instrument);
+        }
+        if (hasWork(exits)) {
+            visit(exits);
+            shrink(exits);
+            cover(exits);
+            // Limits come first, since a stop loses nothing while it is suspended.
+            resumeAll(exits, /* limits= */ true, reachedStop);
+            resumeAll(exits, /* limits= */ false, reachedStop);
         }
         watch(exits);
-        if (exits.orders.isEmpty() && !exits.changed) {
+        if (exits.count == 0 && !exits.changed) {
             delete(exits);
         }
     }
 
+    private void resumeAll(PositionExits exits, boolean limits, long reachedStop) {
+        long room = exits.suspended == 0 ? 0 : room(exits.account, exits.instrument, exits.buy);
+        ContingentOrder exit = exits.oldest;
+        for (int i = 0; exit != null && i < MAX_ORDERS && room > 0 && isQuiet(exits); i++, exit = exit.newerExit) {
+            if (exit.suspended
+                    && exit.lots <= room
+                    && (read(exits, exit).type == OrderType.LIMIT) == limits
+                    && stopKey(exit) > reachedStop) {
+                room -= exit.lots;
+                resume(exits, exit);
+            }
+        }
+    }
+
     /** After a trade, the room is no longer known, and brackets must get their shares first. */
-    private static boolean isQuiet(PositionExits exits, int count) {
-        return exits.orders.size() == count && !exits.instrument.triggers().hasTrades();
+    private static boolean isQuiet(PositionExits exits) {
+        return !exits.instrument.triggers().hasTrades();
     }
 
     /**
@@ -254,28 +398,15 @@ final class Exits {
      */
     private void shrink(PositionExits exits) {
         long position = position(exits.account, exits.instrument, exits.buy);
-        if (open(exits.exposure, exits.buy) <= position) {
-            return;
-        }
-        long excess = -position;
-        for (int i = 0; i < exits.orders.size(); i++) {
-            ContingentOrder exit = exits.orders.get(i);
-            excess += exit.options.parentId() == 0 ? 0 : read(exits, exit).remaining;
-        }
-        for (int pass = 0; pass < 2; pass++) {
-            int i = 0;
-            while (i < exits.orders.size()) {
-                ContingentOrder exit = exits.orders.get(i);
-                long lots = read(exits, exit).remaining;
-                long left = lots;
-                if (exit.suspended == (pass == 0) && exit.options.parentId() == 0) {
-                    left = Math.min(lots, position);
-                } else if (exit.suspended == (pass == 0)) {
-                    left = lots - Math.clamp(excess, 0, lots);
-                    excess -= lots - left;
+        for (int pass = 0; pass < 2 && exits.activeLots + exits.suspendedLots > position; pass++) {
+            ContingentOrder exit = exits.oldest;
+            for (int i = 0; exit != null && i < MAX_ORDERS; i++) {
+                ContingentOrder next = exit.newerExit;
+                long excess = (exit.options.parentId() == 0 ? exit.lots : exits.bracketLots) - position;
+                if (exit.suspended == (pass == 0) && excess > 0) {
+                    shrinkTo(exits, exit, Math.max(0, exit.lots - excess));
                 }
-                shrinkTo(exits, exit, left);
-                i += left == 0 ? 0 : 1;
+                exit = next;
             }
         }
     }
@@ -304,7 +435,7 @@ final class Exits {
         if (exit == null) {
             return;
         }
-        setSuspended(exits, exit, false);
+        exits.setSuspended(exit, false);
         if (exit.options.isOco()) {
             state.contingencies.switchLegs(exits.instrument, exit);
         } else {
@@ -318,6 +449,7 @@ final class Exits {
     private @Nullable ContingentOrder wake(PositionExits exits, long reached, boolean byStop) {
         exits.instrument.book.budget().spend(1);
         changed(exits);
+        visit(exits);
         shrink(exits);
         ContingentOrder first = nearest(exits, byStop);
         if (first == null || key(exits, first, byStop) > reached) {
@@ -325,25 +457,44 @@ final class Exits {
         }
         long lots = terms.remaining;
         long room = makeRoom(exits.account, exits.instrument, exits.buy, lots, NO_ORDER);
-        long left = Math.clamp(cancelOthers(exits, lots, room), 0, lots);
+        room += cancelOthers(exits, lots - room);
+        if (room < lots && lotsOfOthers(exits) > 0) {
+            return null;
+        }
+        long left = Math.clamp(room, 0, lots);
         shrinkTo(exits, first, left);
         return left == 0 ? null : first;
     }
 
-    /** Cancels the orders that are no exits, newest first, until there is room for some lots. Returns the room. */
-    private long cancelOthers(PositionExits exits, long lots, long roomBefore) {
+    /**
+     * Cancels the orders that are no exits, newest first, until they have some lots together, and returns their lots.
+     * Only the first {@link #MAX_ORDERS} may overdraw the budget.
+     */
+    private long cancelOthers(PositionExits exits, long lots) {
         OrderRecords orders = state.orders;
-        long room = roomBefore;
-        for (int order = state.accounts.newestOrder(exits.account); order >= 0 && room < lots; ) {
+        Budget budget = exits.instrument.book.budget();
+        long wanted = Math.min(lots, lotsOfOthers(exits));
+        long freed = 0;
+        int steps = 0;
+        int cancelled = 0;
+        int order = state.accounts.newestOrder(exits.account);
+        for (; order >= 0 && freed < wanted && (cancelled < MAX_ORDERS || budget.hasLeft()); steps++) {
             int older = orders.older(order);
             if (orders.exposure(order) == exits.exposure && orders.isBuy(order) == exits.buy && !isExit(order)) {
-                room += state.store.openInAll(order);
-                exits.instrument.book.budget().spend(1);
+                freed += state.store.openInAll(order);
+                cancelled++;
+                budget.spend(1);
                 state.settlement.cancel(orders.orderId(order), orders.accountId(order), CancelReason.EXIT_REACHED);
             }
             order = older;
         }
-        return room;
+        pay(exits.instrument, steps);
+        return freed;
+    }
+
+    /** Returns the open lots of the account's orders on the same side that are no exits. */
+    private long lotsOfOthers(PositionExits exits) {
+        return open(exits.exposure, exits.buy) - exits.activeLots - exits.suspendedLots;
     }
 
     /** Returns whether an open order is an exit. */
@@ -353,7 +504,7 @@ final class Exits {
 
     private void resume(PositionExits exits, ContingentOrder exit) {
         exits.instrument.book.budget().spend(1);
-        setSuspended(exits, exit, false);
+        exits.setSuspended(exit, false);
         read(exits, exit);
         announce(exit, 0);
         exits.instrument.book.automatic().resume(exit.id);
@@ -377,8 +528,8 @@ final class Exits {
     private @Nullable ContingentOrder nearest(PositionExits exits, boolean byStop) {
         ContingentOrder first = null;
         long lowest = Long.MAX_VALUE;
-        for (int i = 0; i < yieldingCount(exits) && exits.suspended > 0; i++) {
-            ContingentOrder exit = exits.orders.get(i);
+        ContingentOrder exit = exits.suspended == 0 ? null : exits.oldest;
+        for (int i = 0; exit != null && i < MAX_ORDERS; i++, exit = exit.newerExit) {
             long key = exit.suspended ? key(exits, exit, byStop) : Long.MAX_VALUE;
             if (key < lowest) {
                 first = exit;
@@ -415,10 +566,7 @@ final class Exits {
         int exposure = state.exposures.find(state.accounts.accountId(account), instrument.holding);
         long room = position(account, instrument, true) - (exposure == Exposures.NONE ? 0 : open(exposure, true));
         PositionExits exits = find(account, instrument, true);
-        for (int i = 0; exits != null && i < exits.orders.size(); i++) {
-            room += exits.orders.get(i).suspended ? read(exits, exits.orders.get(i)).remaining : 0;
-        }
-        return room;
+        return exits == null ? room : room + exits.suspendedLots;
     }
 
     private long open(int exposure, boolean buy) {
@@ -427,14 +575,15 @@ final class Exits {
 
     private long yielding(@Nullable PositionExits exits, int order) {
         long lots = 0;
-        for (int i = 0; exits != null && i < yieldingCount(exits); i++) {
-            lots += yields(exits, exits.orders.get(i), order) ? read(exits, exits.orders.get(i)).remaining : 0;
+        ContingentOrder exit = exits == null ? null : exits.oldest;
+        for (int i = 0; exits != null && exit != null && i < maxYielding(); i++, exit = exit.newerExit) {
+            lots += yields(exits, exit, order) ? exit.lots : 0;
         }
         return lots;
     }
 
-    private int yieldingCount(PositionExits exits) {
-        return state.version.since(3) ? Math.min(exits.orders.size(), MAX_ORDERS) : 0;
+    private int maxYielding() {
+        return state.version.since(3) ? MAX_ORDERS : 0;
     }
 
     private boolean yields(PositionExits exits, ContingentOrder exit, int order) {
@@ -451,11 +600,6 @@ final class Exits {
     private void announce(ContingentOrder exit, long fewerLots) {
         long quantity = terms.filled + terms.remaining - fewerLots;
         state.settlement.incoming().replace(terms.remaining, quantity, stopPrice(exit), /* byCore= */ true);
-    }
-
-    private static void setSuspended(PositionExits exits, ContingentOrder exit, boolean suspended) {
-        exits.suspended += (suspended ? 1 : 0) - (exit.suspended ? 1 : 0);
-        exit.suspended = suspended;
     }
 
     private void changed(PositionExits exits) {
@@ -484,8 +628,9 @@ final class Exits {
         exits.account = state.orders.account(order);
         exits.exposure = state.orders.exposure(order);
         exits.buy = state.orders.isBuy(order);
-        exits.stop.id = state.orders.accountId(order);
+        exits.stop.id = 2L * state.orders.accountId(order) + exits.side();
         exits.limit.id = exits.stop.id;
+        exits.deferred.id = exits.stop.id;
         PositionExits before = before(exits);
         if (before == null) {
             exits.next = byAsset.put(key(exits.account, instrument.baseAssetId), exits);
@@ -530,11 +675,38 @@ final class Exits {
         hasChanges = false;
     }
 
-    /** Call it after a snapshot has added all exits. */
-    void loaded() {
+    /** Saves or loads which exits are deferred. The exits and their books must be loaded before. */
+    void transfer(Snapshot snapshot) {
+        Map<Long, Long> turns = new TreeMap<>();
+        forEach(exits -> {
+            if (exits.deferred.isQueued()) {
+                turns.put(Objects.requireNonNull(exits.oldest).id, exits.deferred.key);
+            }
+        });
+        if (snapshot.since(3)) {
+            snapshot.values("deferred exits", turns, long.class, long.class);
+        }
+        if (snapshot.isLoading()) {
+            forEach(exits -> loaded(exits, turns.get(Objects.requireNonNull(exits.oldest).id)));
+        }
+    }
+
+    private void loaded(PositionExits exits, @Nullable Long turn) {
+        for (ContingentOrder exit = exits.oldest; exit != null; exit = exit.newerExit) {
+            exits.setLots(exit, read(exits, exit).remaining);
+        }
+        if (turn == null) {
+            watch(exits);
+        } else {
+            exits.instrument.triggers().deferredExits.put(exits.deferred, turn);
+            block(exits.instrument);
+        }
+    }
+
+    private void forEach(Consumer<PositionExits> action) {
         for (PositionExits first : byAsset.values()) {
             for (PositionExits exits = first; exits != null; exits = exits.next) {
-                watch(exits);
+                action.accept(exits);
             }
         }
     }

@@ -8,6 +8,7 @@ import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.AllocationState;
 import dev.bourse.exchange.protocol.TransferType;
 import java.util.List;
+import java.util.Objects;
 import org.agrona.collections.Long2LongHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *       deposits minus its withdrawals.
  *   <li>An order has a limit on the grid, and holds what it needs. A balance holds what its orders, withdrawals,
  *       give-ups and collateral hold together.
- *   <li>No exit order is larger than its position.
+ *   <li>No exit order is larger than its position, unless it waits for a slice. Those that can trade never are, also together.
  *   <li>A short position is what its balance lacks. An account has the collateral that it needs, or no money available.
  *   <li>The balance of a firm is the sum of its accounts.
  *   <li>Each open order is in its book, and the books are {@link OrderBook#violation in order}.
@@ -113,15 +114,31 @@ final class Invariants {
             return "order " + orders.orderId(order) + " has the price " + orders.price(order)
                     + ", which is off the grid";
         }
-        if (state.exits.isExit(order)
-                && state.store.openInAll(order) > state.exits.position(orders.account(order), instrument, buy)) {
-            return "the exit order " + orders.orderId(order) + " is larger than its position";
+        String ofExit = state.exits.isExit(order) ? ofExit(order, instrument) : null;
+        if (ofExit != null) {
+            return "the exit order " + orders.orderId(order) + ofExit;
         }
         // The amount of a buy without a limit was fixed when it was accepted.
         long needed = buy && orders.price(order) == 0
                 ? Math.max(0, held)
                 : state.money.needed(instrument, order, orders.price(order), state.store.openInAll(order));
         return held == needed ? null : "order " + orders.orderId(order) + " holds " + held + " but needs " + needed;
+    }
+
+    private @Nullable String ofExit(int order, CoreInstrument instrument) {
+        ContingentOrder exit = state.contingent.get(order);
+        PositionExits exits = Objects.requireNonNull(exit.exits);
+        long position = state.exits.position(exits.account, instrument, exits.buy);
+        if (exit.lots != state.store.openInAll(order)) {
+            return " counts " + exit.lots + " lots, but has " + state.store.openInAll(order);
+        }
+        if (exits.deferred.isQueued() ? !instrument.hasBacklog : Math.max(exit.lots, exits.bracketLots) > position) {
+            return " is larger than its position, and no slice is due for it";
+        }
+        return exits.activeLots > position
+                        && instrument.triggers().deferredExits.firstKey() != Exits.UNCOVERED
+                ? " and its like could trade more than their position"
+                : null;
     }
 
     private void addWithdrawals() {

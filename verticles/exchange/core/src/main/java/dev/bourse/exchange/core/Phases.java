@@ -125,6 +125,7 @@ final class Phases {
     /** Changes the phase, or goes on with a volatility auction if another auction would end at a far price. */
     private void moveOrExtend(CoreInstrument instrument, Phase to) {
         state.settlement.begin(instrument);
+        state.exits.beforePhase(instrument, to);
         if (!state.version.since(3)
                 || instrument.book.phase() == Phase.VOLATILITY_AUCTION
                 || !instrument.book.needsExtension(to)) {
@@ -260,6 +261,7 @@ final class Phases {
 
     private void endVolatilityAuction(CoreInstrument instrument, Phase next, long now) {
         state.settlement.begin(instrument);
+        state.exits.beforePhase(instrument, next);
         boolean mayExtend = state.version.since(3) && !instrument.extended && !instrument.awaitsRandomEnd;
         if (mayExtend && instrument.book.needsExtension(next)) {
             extend(instrument);
@@ -272,6 +274,7 @@ final class Phases {
 
     private void move(CoreInstrument instrument, Phase to) {
         state.settlement.begin(instrument);
+        state.exits.beforePhase(instrument, to);
         state.settlement.incoming().changePhase();
         instrument.book.changePhase(to);
         follow(instrument);

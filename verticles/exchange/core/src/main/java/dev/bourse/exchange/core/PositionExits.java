@@ -1,19 +1,25 @@
 package dev.bourse.exchange.core;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The exit orders of one account on one side of an instrument. Reusable object. */
 @SuppressWarnings("NullAway.Init") // Exits sets the instrument whenever it uses the object again.
 final class PositionExits {
-    /** Oldest first. */
-    final List<ContingentOrder> orders = new ArrayList<>();
+    /** The ends of the list of the orders. */
+    @Nullable
+    ContingentOrder oldest;
+
+    private @Nullable ContingentOrder newest;
+
+    int count;
 
     /** Wait for the nearest stop price and the nearest limit of the suspended orders. */
     final Watch stop = new Watch(this);
 
     final Watch limit = new Watch(this);
+
+    /** Waits for a later slice, if the budget had no room for these exits. */
+    final Watch deferred = new Watch(this);
 
     CoreInstrument instrument;
     int account;
@@ -23,6 +29,12 @@ final class PositionExits {
     /** How many of the orders are suspended. */
     int suspended;
 
+    /** The open lots of the suspended orders, of the others, and of all that brackets have placed. */
+    long suspendedLots;
+
+    long activeLots;
+    long bracketLots;
+
     /** Whether the orders have yet to follow a change. Always false between two commands. */
     boolean changed;
 
@@ -30,13 +42,63 @@ final class PositionExits {
     @Nullable
     PositionExits next;
 
-    /** An entry of a queue of {@link PriceTriggers}. Its id is that of the account. */
+    /** An entry of a queue of {@link PriceTriggers}. Its id has the account and the side. */
     static final class Watch extends DueQueue.Entry {
         final PositionExits exits;
 
         Watch(PositionExits exits) {
             this.exits = exits;
         }
+    }
+
+    void add(ContingentOrder order) {
+        order.exits = this;
+        order.olderExit = newest;
+        if (newest == null) {
+            oldest = order;
+        } else {
+            newest.newerExit = order;
+        }
+        newest = order;
+        count(order, 1);
+    }
+
+    void remove(ContingentOrder order) {
+        count(order, -1);
+        if (order.olderExit == null) {
+            oldest = order.newerExit;
+        } else {
+            order.olderExit.newerExit = order.newerExit;
+        }
+        if (order.newerExit == null) {
+            newest = order.olderExit;
+        } else {
+            order.newerExit.olderExit = order.olderExit;
+        }
+        order.newerExit = null;
+        order.olderExit = null;
+        order.exits = null;
+        order.suspended = false;
+    }
+
+    void setSuspended(ContingentOrder order, boolean isSuspended) {
+        count(order, -1);
+        order.suspended = isSuspended;
+        count(order, 1);
+    }
+
+    void setLots(ContingentOrder order, long lots) {
+        count(order, -1);
+        order.lots = lots;
+        count(order, 1);
+    }
+
+    private void count(ContingentOrder order, int sign) {
+        count += sign;
+        suspended += order.suspended ? sign : 0;
+        suspendedLots += order.suspended ? sign * order.lots : 0;
+        activeLots += order.suspended ? 0 : sign * order.lots;
+        bracketLots += order.options.parentId() == 0 ? 0 : sign * order.lots;
     }
 
     /** The index of the side in the queues of {@link PriceTriggers}. */

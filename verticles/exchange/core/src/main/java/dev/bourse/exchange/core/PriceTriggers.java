@@ -29,6 +29,9 @@ final class PriceTriggers {
     /** The exits that have yet to follow a change. Always empty between two commands. */
     final ArrayDeque<PositionExits> changedExits = new ArrayDeque<>();
 
+    /** The exits that a budget had no room for: first those that exceed their position, then by the command. */
+    final DueQueue<PositionExits.Watch> deferredExits = new DueQueue<>();
+
     /** Number of trailing stops by account. */
     final Int2IntCounterMap trailingStops = new Int2IntCounterMap(0);
 

@@ -94,7 +94,7 @@ final class Settlement implements MatchListener {
         }
         outputs.accepted(intent, incoming.clientOrderId(), order.orderId(), incoming.held());
         if (intent.hasOptions) {
-            state.contingent.accepted(instrument(), number, intent.options, intent.suspended);
+            state.contingent.accepted(instrument(), number, intent);
             optionOutputs.optionsSet(order.orderId(), intent.options);
         }
         changedPosition(number);
@@ -161,7 +161,7 @@ final class Settlement implements MatchListener {
         long remaining = order.remaining();
         state.termChanges.replaced(instrument(), number);
         if (orders.hasOptions(number)) {
-            state.contingent.replaced(instrument(), number, incoming.stopPriceAfter());
+            state.contingent.replaced(instrument(), number, remaining, incoming.stopPriceAfter());
         }
         money.change(instrument(), number, order.price(), incoming.remainingBefore(), remaining);
         state.keyRisk.replaced(number, remaining, incoming.isAutomatic());

@@ -14,6 +14,7 @@ public final class Budget {
     long maxTrades = Long.MAX_VALUE;
     int maxRoundOrders = Integer.MAX_VALUE;
     private long left = Long.MAX_VALUE;
+    boolean blocked;
 
     Budget() {}
 
@@ -30,11 +31,26 @@ public final class Budget {
 
     /** Returns whether the last call has used its whole budget, so that work may be left. */
     public boolean isSpent() {
-        return left <= 0;
+        return left <= 0 || blocked;
+    }
+
+    /** Returns whether the last call could pay for more work, even if the budget is blocked. */
+    public boolean hasLeft() {
+        return left > 0;
+    }
+
+    /** Returns how much the last call has paid. */
+    public long spent() {
+        return maxTrades - left;
+    }
+
+    /** While it is blocked, each budget counts as spent, so that no incoming order trades and no stop triggers. */
+    public void setBlocked(boolean isBlocked) {
+        blocked = isBlocked;
     }
 
     /** Pays for work of the present call. */
-    public void spend(int cost) {
+    public void spend(long cost) {
         left -= cost;
     }
 

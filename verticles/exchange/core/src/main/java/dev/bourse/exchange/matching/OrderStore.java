@@ -144,6 +144,11 @@ public final class OrderStore {
         steps++;
     }
 
+    /** Counts several steps. */
+    public void step(int count) {
+        steps += count;
+    }
+
     /** Returns the address of an open order, or 0. */
     int find(long orderId) {
         if (numberMask == 0) {

@@ -42,7 +42,9 @@ final class SweepEstimator {
         if (estimate.quantity < quantity) {
             return spent ? RejectReason.MAX_TRADES : tooLittle;
         }
-        return met + parts > state.budget.maxTrades ? RejectReason.MAX_TRADES : RejectReason.NONE;
+        return met + parts > state.budget.maxTrades || state.budget.blocked
+                ? RejectReason.MAX_TRADES
+                : RejectReason.NONE;
     }
 
     /** Returns NONE if a {@link TimeInForce#FOK_BUDGET} order is certain to be filled at once for its money. */

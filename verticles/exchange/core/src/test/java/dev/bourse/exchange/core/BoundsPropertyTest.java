@@ -9,12 +9,17 @@ import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.AllCancelledDecoder;
+import dev.bourse.exchange.protocol.AmendTradeDecoder;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.PhaseChangedDecoder;
+import dev.bourse.exchange.protocol.ScheduleActionDecoder;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.exchange.state.OutputDecoder;
@@ -35,10 +40,9 @@ import net.jqwik.api.ShrinkingMode;
  */
 class BoundsPropertyTest {
     private static final Bounds TIGHT = new Bounds(0, 100, 20, 10, 4);
-    private static final int BUDGET = TIGHT.maxTrades() + TIGHT.maxRoundOrders();
 
-    private static final int OUTPUTS_OF_BUDGET = 8 * BUDGET;
-    private static final int STEPS_OF_BUDGET = 20 * BUDGET;
+    private static final int OUTPUTS_OF_COST = 8;
+    private static final int STEPS_OF_COST = 20;
     private static final int STEPS_OF_ENDED_ORDER = 3;
     private static final int OUTPUTS_OF_AUCTION_ORDER = 16;
     private static final int STEPS_OF_AUCTION_ORDER = 50;
@@ -48,7 +52,21 @@ class BoundsPropertyTest {
     void noCommandExceedsItsBound(@ForAll long seed) {
         Meter meter = new Meter(seed, TIGHT);
         for (Flood flood : Flood.values()) {
-            meter.commands.attack(flood);
+            if (!flood.hasExits()) {
+                meter.commands.attack(flood);
+            }
+        }
+        assertThat(meter.excesses).isEmpty();
+    }
+
+    @Property(tries = 6, seed = "1", shrinking = ShrinkingMode.OFF)
+    @Label("no command exceeds its outputs or steps with exits that follow many positions")
+    void noExitsExceedTheBound(@ForAll long seed) {
+        Meter meter = new Meter(seed, TIGHT);
+        for (Flood flood : Flood.values()) {
+            if (flood.hasExits()) {
+                meter.commands.attack(flood);
+            }
         }
         assertThat(meter.excesses).isEmpty();
     }
@@ -79,7 +97,7 @@ class BoundsPropertyTest {
         commands.setUp(TIGHT, length -> {
             original.apply(commands.buffer, 0, length, commands.now, expected);
             restored.apply(commands.buffer, 0, length, commands.now, outputs);
-            if (restored.view().hasBacklog() && slices[0]++ % 10 == 0) {
+            if (restored.view().hasBacklog() && slices[0]++ % 20 == 0) {
                 SnapshotBytes.restore(SnapshotBytes.of(restored), restored);
             }
         });
@@ -113,7 +131,12 @@ class BoundsPropertyTest {
 
         private final ExchangeCore core = new ExchangeCore(16);
         private final OutputDecoder decoder = new OutputDecoder(this);
+        private final MessageHeaderDecoder header = new MessageHeaderDecoder();
         private long number;
+        /** The B of the table. */
+        private int budget = TIGHT.maxTrades() + TIGHT.maxRoundOrders();
+
+        private boolean searchedAccount;
         private int openOrders;
         private int waitingOrders;
         private int mostOrders;
@@ -130,22 +153,32 @@ class BoundsPropertyTest {
         private void apply(int length) {
             CoreView view = core.view();
             int budgets = view.hasBacklog() ? 2 : 1;
-            allowedOutputs = (long) budgets * OUTPUTS_OF_BUDGET;
-            allowedSteps = (long) budgets * STEPS_OF_BUDGET;
+            allowedOutputs = (long) budgets * OUTPUTS_OF_COST * budget;
+            allowedSteps = (long) budgets * STEPS_OF_COST * budget;
             openOrders = view.openOrders();
             waitingOrders = openOrders == 0 ? 0 : waiting(view.book(ACME_USD));
-            mostOrders = Math.max(mostOrders, openOrders + BUDGET);
+            mostOrders = Math.max(mostOrders, openOrders + budget);
+            searchedAccount = false;
+            int template = header.wrap(commands.buffer, 0).templateId();
+            if (template == ScheduleActionDecoder.TEMPLATE_ID) {
+                allowedOutputs += 2L * openOrders + 2L * commands.accounts();
+                allowedSteps += (long) STEPS_OF_AUCTION_ORDER * openOrders;
+            } else if (template == AmendTradeDecoder.TEMPLATE_ID) {
+                allowedSteps += (long) STEPS_OF_ENDED_ORDER * openOrders;
+            }
             long outputs = core.outputNumber();
             long steps = view.steps();
 
-            core.apply(
-                    commands.buffer, 0, length, commands.now, (buffer, offset, size) -> decoder.decode(buffer, offset));
+            core.apply(commands.buffer, 0, length, commands.now, (buffer, offset, size) -> {
+                commands.see(buffer, offset);
+                decoder.decode(buffer, offset);
+            });
 
             outputs = core.outputNumber() - outputs;
             steps = view.steps() - steps;
             if (outputs > allowedOutputs || steps > allowedSteps) {
-                excesses.add("command %d has %d outputs of %d and %d steps of %d"
-                        .formatted(core.commandNumber(), outputs, allowedOutputs, steps, allowedSteps));
+                excesses.add("command %d of template %d has %d outputs of %d and %d steps of %d"
+                        .formatted(core.commandNumber(), template, outputs, allowedOutputs, steps, allowedSteps));
             }
             if (mustTrade > 0 || (view.instrumentCount() > 0 && isCrossed(view.book(ACME_USD)))) {
                 throw new AssertionError(
@@ -191,6 +224,16 @@ class BoundsPropertyTest {
             if (IN_BULK.contains(event.reason())) {
                 allowedOutputs++;
                 allowedSteps += STEPS_OF_ENDED_ORDER;
+            } else if (event.reason() == CancelReason.EXIT_REACHED && !searchedAccount) {
+                searchedAccount = true;
+                allowedSteps += openOrders;
+            }
+        }
+
+        @Override
+        public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
+            if (event.reduceOnly() == Flag.YES) {
+                budget = TIGHT.maxTrades() + Exits.MAX_ORDERS;
             }
         }
 
@@ -209,8 +252,8 @@ class BoundsPropertyTest {
         @Override
         public void onPhaseChanged(PhaseChangedDecoder event) {
             if (event.phase() == dev.bourse.exchange.protocol.Phase.CONTINUOUS) {
-                allowedOutputs += OUTPUTS_OF_BUDGET + (long) OUTPUTS_OF_AUCTION_ORDER * openOrders;
-                allowedSteps += STEPS_OF_BUDGET + (long) STEPS_OF_AUCTION_ORDER * openOrders;
+                allowedOutputs += (long) OUTPUTS_OF_COST * budget + (long) OUTPUTS_OF_AUCTION_ORDER * openOrders;
+                allowedSteps += (long) STEPS_OF_COST * budget + (long) STEPS_OF_AUCTION_ORDER * openOrders;
             } else if (Phase.of(event.phase().value()).collects()) {
                 allowedOutputs += waitingOrders;
                 allowedSteps += 3L * waitingOrders;

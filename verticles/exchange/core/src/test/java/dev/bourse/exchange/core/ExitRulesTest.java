@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** The examples of "Exits follow the position" in {@code docs/concepts/orders.md}, in cents. Sam has no shares. */
 class ExitRulesTest {
     private static final int SAM = 3;
+    private static final int OTHER_INSTRUMENT = 8;
 
     private TestExchange exchange = new TestExchange();
 
@@ -229,6 +230,98 @@ class ExitRulesTest {
         assertThat(position()).isEqualTo(451);
     }
 
+    @Test
+    void oneOrderThatClosesManyPositionsLeavesTheirExitsToSlices() {
+        for (int account = 10; account < 110; account++) {
+            open(account);
+            exchange.deposit(account, ACME, 1);
+            exchange.sell(account, 1, 1000);
+            for (int i = 0; i < Exits.MAX_ORDERS; i++) {
+                exchange.placeWith(account, SELL, 1, 1050, order -> order.reduceOnly(Flag.YES));
+            }
+        }
+
+        assertThat(exchange.buy(BOB, 100, 1000).size()).isLessThan(8_800);
+        restart();
+        assertThat(exchange.buy(BOB, 100, 1060)).noneMatch(output -> output.startsWith("Executed"));
+
+        finishSlices();
+        assertThat(exchange.core.view().openOrders()).isEqualTo(1);
+    }
+
+    @Test
+    void exitsThatExceedTheirPositionTogetherDoNotStayInTheBook() {
+        sellShort(SAM, 10);
+        target(BUY, 5, 950);
+        target(BUY, 5, 940);
+
+        exchange.deposit(SAM, ACME, 4);
+        exchange.sell(BOB, 30, 940);
+
+        assertThat(position()).isZero();
+    }
+
+    @Test
+    void nothingTradesWhileExitsInTheBookExceedTheirPositions() {
+        for (boolean inAuction : new boolean[] {false, true}) {
+            begin(3);
+            exchange.send(w -> w.addInstrument(0, OTHER_INSTRUMENT, ACME, USD, 10, 20, 1, 1, "ACME2/USD"));
+            exchange.send(w -> w.changePhase(0, OTHER_INSTRUMENT, Phase.CONTINUOUS));
+            exchange.send(w -> w.setBounds(0, ACME_USD, new Bounds(0, 100, 20, 10, 4)));
+            for (int account = 10; account < 20; account++) {
+                open(account);
+                sellShort(account, 20);
+                for (int i = 0; i < 20; i++) {
+                    exchange.placeWith(account, BUY, 1, 990, order -> order.reduceOnly(Flag.YES));
+                }
+                exchange.place(account, BUY, 20, 1000, order -> order.instrumentId(OTHER_INSTRUMENT));
+            }
+            if (inAuction) {
+                exchange.phase(Phase.OPENING_AUCTION);
+            }
+
+            exchange.place(BOB, SELL, 200, 1000, order -> order.instrumentId(OTHER_INSTRUMENT));
+            restart();
+            assertThat(exchange.place(BOB, SELL, 1, 990, order -> order.timeInForce(TimeInForce.FOK))
+                            .getLast())
+                    .contains(inAuction ? "PHASE_REFUSES_ORDER_TYPE" : "MAX_TRADES");
+            exchange.sell(BOB, 200, 990);
+            exchange.phase(Phase.CONTINUOUS);
+            finishSlices();
+
+            assertThat(exchange.openOrders(BOB)).containsExactly("SELL 200 at 990");
+            assertThat(exchange.core.view().openOrders()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aStopLossTakesItsSharesBackFromManyOrdersInSlices() {
+        exchange.send(w -> w.setBounds(0, ACME_USD, new Bounds(0, 100, 20, 10, 4)));
+        exchange.deposit(SAM, ACME, 500);
+        stop(SELL, 500, 950);
+        for (int i = 0; i < 500; i++) {
+            exchange.sell(SAM, 1, 1050);
+        }
+        exchange.buy(BOB, 500, 940);
+
+        assertThat(trade(950).size()).isLessThan(2 * Exits.MAX_ORDERS);
+        finishSlices();
+
+        assertThat(position()).isZero();
+    }
+
+    private void finishSlices() {
+        for (int slice = 0; slice < 200 && exchange.core.view().hasBacklog(); slice++) {
+            exchange.tick();
+        }
+        assertThat(exchange.core.view().hasBacklog()).isFalse();
+    }
+
+    private void sellShort(int account, long lots) {
+        exchange.buy(ALICE, lots, 1000);
+        exchange.placeWith(account, SELL, lots, 1000, order -> order.sellShort(Flag.YES));
+    }
+
     private void act(Random random) {
         long price = 1000L + random.nextInt(-20, 21);
         long lots = 1L + random.nextInt(8);
@@ -253,11 +346,15 @@ class ExitRulesTest {
 
     private void begin(int version) {
         exchange = TestExchange.openWithPriceLimits(version);
-        exchange.send(w -> w.openAccount(0, SAM));
-        exchange.send(w -> w.changeKyc(0, SAM, Kyc.VERIFIED));
-        exchange.deposit(SAM, USD, 1_000_000);
-        exchange.send(w -> w.setShortLimit(0, SAM, USD, 200_000));
+        open(SAM);
         trade(1000);
+    }
+
+    private void open(int account) {
+        exchange.send(w -> w.openAccount(0, account));
+        exchange.send(w -> w.changeKyc(0, account, Kyc.VERIFIED));
+        exchange.deposit(account, USD, 1_000_000);
+        exchange.send(w -> w.setShortLimit(0, account, USD, 200_000));
     }
 
     private void buyWithBracket(long lots, long takeProfit, long stopLoss) {

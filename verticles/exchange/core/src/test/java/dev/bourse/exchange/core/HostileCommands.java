@@ -17,9 +17,15 @@ import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.risk.Bounds;
+import dev.bourse.exchange.state.CorporateAction.Terms;
+import dev.bourse.exchange.state.ExchangeTrade;
+import dev.bourse.exchange.state.MatchedTrades;
+import dev.bourse.exchange.state.Timeline;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rich accounts that try to make single commands expensive. They flood a book with one kind of order, and then send
@@ -29,6 +35,7 @@ final class HostileCommands {
     static final int ACCOUNTS = 40;
     private static final int FIRM = Accounts.FIRST_OF_FIRMS;
     private static final int BLOCK = FIRM + 1;
+    private static final int EMPTY_BLOCK = BLOCK + 2;
     private static final int OTHER_INSTRUMENT = 8;
     private static final int FLOOD = 800;
     private static final long PRICE = 10_000;
@@ -45,16 +52,29 @@ final class HostileCommands {
         ONE_CANCELS_OTHER,
         BRACKETS,
         EXPIRING,
-        OF_CONNECTIONS
+        OF_CONNECTIONS,
+        /** Many accounts have one order in the book, for which all their exits are suspended. */
+        SUSPENDED_EXITS,
+        /** Short sellers have many small exits in this book, and cover their positions in another one. */
+        EXITS_ELSEWHERE,
+        /** One account has a stop loss, whose shares are in many small orders. */
+        ORDERS_BEFORE_AN_EXIT;
+
+        boolean hasExits() {
+            return compareTo(SUSPENDED_EXITS) >= 0;
+        }
     }
 
     final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
     long now = 1_000_000;
 
     private final CommandWriter writer = new CommandWriter(buffer);
+    private final MatchedTrades matches = new MatchedTrades(Timeline.NONE);
     private final SplittableRandom random;
     private IntConsumer exchange = length -> {};
     private long orders;
+    private int lastAccount = ACCOUNTS;
+    private @Nullable ExchangeTrade lastTrade;
 
     HostileCommands(long seed) {
         random = new SplittableRandom(seed);
@@ -80,11 +100,23 @@ final class HostileCommands {
             send(writer.openFirmAccount(1, FIRM, "account " + account, account == BLOCK));
             fund(account);
         }
+        send(writer.openFirmAccount(1, FIRM, "without shares", true));
+        send(writer.deposit(1, EMPTY_BLOCK, USD, 1L << 40, 1));
     }
 
     private void fund(int account) {
         send(writer.deposit(1, account, USD, 1L << 50, 1));
         send(writer.deposit(1, account, ACME, 1L << 36, 2));
+    }
+
+    /** Returns how many accounts there are. */
+    int accounts() {
+        return lastAccount + 3;
+    }
+
+    /** Reads an output, so that its trade can be cancelled. */
+    void see(DirectBuffer output, int offset) {
+        matches.add(output, offset).ifPresent(trade -> lastTrade = trade);
     }
 
     /** Floods the book and runs into it. The orders of earlier attacks may still be there. */
@@ -95,6 +127,10 @@ final class HostileCommands {
         }
         send(writer.setMatchingPolicy(1, ACME_USD, MatchingPolicy.get((short) random.nextInt(3))));
         trade(PRICE);
+        if (flood.hasExits()) {
+            attackWithExits(flood);
+            return;
+        }
         Side side = flood == Flood.BRACKETS || random.nextBoolean() ? Side.BUY : Side.SELL;
         long expiry = now + 1_000_000;
         for (int i = 0; i < FLOOD; i++) {
@@ -114,6 +150,116 @@ final class HostileCommands {
         }
     }
 
+    private void attackWithExits(Flood flood) {
+        send(writer.cancelAllOfInstrument(1, ACME_USD));
+        trade(PRICE);
+        allocateFromUnderExits();
+        boolean owes = flood == Flood.EXITS_ELSEWHERE || random.nextBoolean();
+        Side side = owes ? Side.BUY : Side.SELL;
+        Side other = owes ? Side.SELL : Side.BUY;
+        long way = owes ? 1 : -1;
+        int instrument = flood == Flood.EXITS_ELSEWHERE ? OTHER_INSTRUMENT : ACME_USD;
+        if (flood == Flood.ORDERS_BEFORE_AN_EXIT) {
+            int account = openPosition(owes, 4 * FLOOD);
+            exit(account, side, 4 * FLOOD, way * 10);
+            for (int i = 0; i < 4 * FLOOD; i++) {
+                order(account, side, PRICE - way * 50, 1);
+                send(CommandWriter.PLACE);
+            }
+            trade(PRICE + way * 10);
+        } else {
+            for (int i = 0; i < ACCOUNTS; i++) {
+                floodWithExits(openPosition(owes, Exits.MAX_ORDERS), side, instrument);
+            }
+            runIntoExits(other, instrument);
+        }
+        for (int i = 0; i < 30; i++) {
+            if (random.nextInt(3) == 0) {
+                changePosition();
+            }
+            probe(random.nextInt(5) == 0 ? side : other);
+        }
+    }
+
+    private void allocateFromUnderExits() {
+        order(1, Side.SELL, PRICE, 2);
+        send(CommandWriter.PLACE);
+        order(EMPTY_BLOCK, Side.BUY, PRICE, 2);
+        send(CommandWriter.PLACE);
+        order(EMPTY_BLOCK, Side.SELL, PRICE, 1);
+        send(CommandWriter.PLACE);
+        for (int i = 0; i < Exits.MAX_ORDERS; i++) {
+            exit(EMPTY_BLOCK, Side.SELL, 2, 10);
+        }
+        send(writer.allocate(1, EMPTY_BLOCK, "r" + ++orders, ACME_USD, Side.BUY, 1, BLOCK + 1));
+        send(writer.cancelAllOfAccount(1, EMPTY_BLOCK, ACME_USD));
+    }
+
+    /** Returns a new account that owns or owes some shares. */
+    private int openPosition(boolean owes, long lots) {
+        int account = ++lastAccount;
+        send(writer.openAccount(1, account));
+        send(writer.changeKyc(1, account, Kyc.VERIFIED));
+        send(writer.deposit(1, account, USD, 1L << 40, 1));
+        if (owes) {
+            send(writer.setShortLimit(1, account, USD, 1L << 40));
+            order(ACCOUNTS, Side.BUY, PRICE + 1, lots);
+            send(CommandWriter.PLACE);
+            order(account, Side.SELL, PRICE + 1, lots);
+            writer.options().sellShort(Flag.YES);
+            send(CommandWriter.PLACE_WITH_OPTIONS);
+        } else {
+            send(writer.deposit(1, account, ACME, lots, 2));
+        }
+        return account;
+    }
+
+    private void floodWithExits(int account, Side side, int instrument) {
+        long way = side == Side.BUY ? 1 : -1;
+        long lots = instrument == ACME_USD && random.nextBoolean() ? Exits.MAX_ORDERS : 1;
+        for (int i = 0; i < Exits.MAX_ORDERS; i++) {
+            exit(account, side, lots, (i % 4 == 0 ? way : -way) * (10 + random.nextInt(20)));
+        }
+        order(account, side, PRICE, Exits.MAX_ORDERS).instrumentId(instrument);
+        send(CommandWriter.PLACE);
+    }
+
+    /** Places a target or a stop loss, whichever belongs at that distance from the market. */
+    private void exit(int account, Side side, long lots, long distance) {
+        PlaceOrderEncoder order = order(account, side, PRICE + distance, lots);
+        if (distance > 0 == (side == Side.BUY)) {
+            stop(order, side).stopPrice(PRICE + distance);
+        }
+        writer.options().reduceOnly(Flag.YES);
+        send(CommandWriter.PLACE_WITH_OPTIONS);
+    }
+
+    /** Closes or frees all positions in one command. */
+    private void runIntoExits(Side side, int instrument) {
+        int how = random.nextInt(4);
+        if (how == 0) {
+            send(writer.changePhase(1, instrument, Phase.OPENING_AUCTION));
+        }
+        if (how == 1) {
+            send(writer.changePhase(1, ACME_USD, Phase.OPENING_AUCTION));
+        }
+        order(1, side, PRICE, (long) ACCOUNTS * Exits.MAX_ORDERS).instrumentId(instrument);
+        send(CommandWriter.PLACE);
+        send(writer.changePhase(1, instrument, Phase.CONTINUOUS));
+        send(writer.changePhase(1, ACME_USD, Phase.CONTINUOUS));
+    }
+
+    /** Changes positions without an order. */
+    private void changePosition() {
+        int account = lastAccount - random.nextInt(Math.min(ACCOUNTS, lastAccount - ACCOUNTS));
+        switch (random.nextInt(8)) {
+            case 0 -> send(writer.scheduleAction(1, ACME_USD, 0, Terms.split(100, 101)));
+            case 1, 2 -> send(writer.deposit(1, account, ACME, 1 + random.nextInt(Exits.MAX_ORDERS), "r" + ++orders));
+            case 3, 4 -> send(writer.withdraw(1, account, ACME, 1 + random.nextInt(Exits.MAX_ORDERS), "r" + ++orders));
+            default -> send(lastTrade == null ? writer.tick(1) : writer.amendTrade(1, lastTrade, 0, 0, 0, "wrong"));
+        }
+    }
+
     private void flood(Flood flood, Side side, int i, long expiry) {
         int account = flood == Flood.DUST_OF_ONE_ACCOUNT || flood == Flood.OF_CONNECTIONS ? 1 : 1 + i % ACCOUNTS;
         int way = side == Side.BUY ? 1 : -1;
@@ -122,7 +268,7 @@ final class HostileCommands {
         }
         PlaceOrderEncoder order = order(account, side, PRICE, 1 + random.nextInt(3));
         switch (flood) {
-            case DUST, DUST_OF_ONE_ACCOUNT -> {}
+            case DUST, DUST_OF_ONE_ACCOUNT, SUSPENDED_EXITS, EXITS_ELSEWHERE, ORDERS_BEFORE_AN_EXIT -> {}
             case LADDER -> order.price(PRICE - (long) way * i);
             case ICEBERGS -> order.quantity(i % 100 == 0 ? 6_000_000 : 100).displayQuantity(1);
             case STOPS -> stop(order, side).stopPrice(PRICE + way * (1L + i % 10));
