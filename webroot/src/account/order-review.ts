@@ -55,7 +55,7 @@ export function warningsOf(order: NewOrder, market: string | undefined, run?: Dr
     isReached ? `The market price of ${shown(last)} has already reached the stop price.` : '',
     exitWarning(order, run),
     // A distance that is entered as a price would leave the position without protection.
-    loss && entry && compare(loss, entry) < 0 ? far('The stop loss', loss, 'entry price', entry) : '',
+    loss && entry && compare(entry, loss) === worse ? far('The stop loss', loss, 'entry price', entry) : '',
     run === undefined || isZero(run.cancelledQuantity)
       ? ''
       : `Only ${formatDecimal(run.filledQuantity)} of ${formatDecimal(run.quantity)} can trade now. The rest is cancelled.`,
@@ -91,8 +91,8 @@ export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun): r
 
   const resultAt = (field: 'takeProfitPrice' | 'stopLossPrice'): Decimal | undefined => {
     const exit = numberOf(order[field]);
-    const proceeds = exit && times(plus(open, decimal(run.filledQuantity)), exit);
-    return proceeds && minus(minus(proceeds, feeOf(proceeds)), total);
+    const closing = exit && times(plus(open, decimal(run.filledQuantity)), exit);
+    return closing && minus(order.side === 'buy' ? minus(closing, total) : minus(total, closing), feeOf(closing));
   };
   const [gain, loss] = [resultAt('takeProfitPrice'), resultAt('stopLossPrice')];
   if (gain !== undefined) {
@@ -115,8 +115,10 @@ export function algorithmFacts(order: EnteredOrder, instrument: Instrument, last
 
 function exitWarning(order: NewOrder, run: DryRun | undefined): string {
   const [entry, loss, gain] = [run?.averagePrice, order['stopLossPrice'], order['takeProfitPrice']].map(numberOf);
-  const isOutside = entry && ((loss && compare(entry, loss) <= 0) || (gain && compare(entry, gain) >= 0));
-  return isOutside ? 'The expected price is outside the bracket, so the shares may be sold again at once.' : '';
+  const up = order.side === 'buy' ? 1 : -1;
+  const isOutside = entry && ((loss && compare(entry, loss) !== up) || (gain && compare(gain, entry) !== up));
+  const closed = up > 0 ? 'sold again' : 'bought back';
+  return isOutside ? `The expected price is outside the bracket, so the shares may be ${closed} at once.` : '';
 }
 
 function numberOf(value: unknown): Decimal | undefined {

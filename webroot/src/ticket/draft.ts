@@ -198,7 +198,11 @@ export function has(field: Field | Flag, draft: Draft): boolean {
     case 'expireTime':
       return timeInForce(draft) === 'gtd';
     case 'bracket':
-      return isBuy && orderType !== 'oco';
+      // The proceeds of a short sale pay for its exit, so it has a limit or trades at once.
+      return (
+        orderType !== 'oco' &&
+        (isBuy || (draft.sellShort && orderType !== 'stop' && !(orderType === 'market' && awaitsAuction)))
+      );
     case 'takeProfitPrice':
     case 'stopLossPrice':
       return (draft.bracket && has('bracket', draft)) || has('risk', draft);
@@ -300,15 +304,19 @@ export function check(draft: Draft, instrument: Instrument, now: number): Faults
   };
   relate('displayQuantity', [-1, 0], 'quantity', 'Must not be more than the quantity');
   relate('minimumQuantity', [-1, 0], 'quantity', 'Must not be more than the quantity');
-  relate('takeProfitPrice', [1], 'price', 'Must be above the limit');
-  relate('stopLossPrice', [-1], 'price', 'Must be below the limit');
-  relate('stopLossPrice', [-1], 'takeProfitPrice', 'Must be below the take profit');
-  relate('stopLossLimitPrice', [-1, 0], 'stopLossPrice', 'Must not be above the stop loss');
+  const up = draft.side === 'buy' ? 1 : -1;
+  relate('takeProfitPrice', [up], 'price', `Must be ${wayText(up)} the limit`);
+  relate('stopLossPrice', [-up], 'price', `Must be ${wayText(-up)} the limit`);
+  relate('stopLossPrice', [-up], 'takeProfitPrice', `Must be ${wayText(-up)} the take profit`);
+  relate('stopLossLimitPrice', [-up, 0], 'stopLossPrice', `Must not be ${wayText(up)} the stop loss`);
   if (draft.kind === 'oco') {
-    const isBuy = draft.side === 'buy';
-    relate('stopPrice', [isBuy ? 1 : -1], 'price', `Must be ${isBuy ? 'above' : 'below'} the take profit`);
+    relate('stopPrice', [up], 'price', `Must be ${wayText(up)} the take profit`);
   }
   return faults;
+}
+
+export function wayText(way: number): string {
+  return way > 0 ? 'above' : 'below';
 }
 
 /** The order of a draft without faults. Numbers are texts, so that they are not rounded. */
@@ -355,11 +363,11 @@ export function sized(
     size,
     values: { ...draft.values, [size]: fieldText(text(value)) },
   });
-  if (draft.side === 'sell' || reduces(draft)) {
-    return inLots(lot);
-  }
   if (has('risk', draft)) {
     return ofSize('risk', part);
+  }
+  if (draft.side === 'sell' || reduces(draft)) {
+    return inLots(lot);
   }
   const takesAmount = sizesOf(draft).includes('amount');
   const limit = numberOf('stopLimitPrice', draft) ?? numberOf('price', draft);

@@ -1,10 +1,11 @@
 /* Turns exits in ticks, percent or money into prices, and a risk into a quantity. */
 import { feeRate, highestFee, type TradedInstrument } from '../account/fees.ts';
 import type { EnteredOrder } from '../account/order-text.ts';
+import { highestPrice } from '../chart/orders-at.ts';
 import { abs, compare, decimal, minus, plus, quotient, text, times, ZERO, type Decimal } from '../format/decimal.ts';
 import { fieldText, formatDecimal } from '../format/number.ts';
 import { tickAt } from '../format/tick-sizes.ts';
-import { check, EXITS, has, numberOf, orderOf, type Draft, type Faults } from './draft.ts';
+import { check, EXITS, has, isEntered, numberOf, orderOf, wayText, type Draft, type Faults } from './draft.ts';
 
 const ONE = decimal('1');
 const HUNDRED = decimal('100');
@@ -12,14 +13,14 @@ const HUNDRED = decimal('100');
 export interface Plan {
   readonly faults: Faults;
   /** What was computed from other input, as decimal texts. */
-  readonly derived: Partial<Record<(typeof EXITS)[number] | 'quantity', string>>;
+  readonly derived: Partial<Record<(typeof EXITS)[number] | 'stopLossLimitPrice' | 'quantity', string>>;
   /** It is absent if there are faults. */
   readonly order?: EnteredOrder;
 }
 
 /**
  * Checks a draft and makes its order. Distances count from the limit, from the stop price of a stop order, or else from
- * `market`, which is the price at which a buy would trade now. Money and risk include the fees of both trades.
+ * `market`, which is the price at which the order would trade now. Money and risk include the fees of both trades.
  */
 export function plan(draft: Draft, instrument: TradedInstrument, market: string | undefined, now: number): Plan {
   const faults = check(draft, instrument, now);
@@ -30,15 +31,16 @@ export function plan(draft: Draft, instrument: TradedInstrument, market: string 
   const lot = decimal(instrument.lotSize);
   const amount = valid('amount');
   const quantity = valid('quantity') ?? (amount && entry && times(quotient(amount, times(entry, lot)), lot));
+  const isBuy = draft.side === 'buy';
   const unknown = 'Needs a limit, since the market has no price';
 
   for (const field of draft.exitUnit === 'price' ? [] : EXITS) {
     const distance = valid(field);
-    const way = field === 'takeProfitPrice' ? 1 : -1;
-    const price = distance && entry && exitAt(draft.exitUnit, distance, way, { instrument, entry, quantity });
+    const way = (field === 'takeProfitPrice') === isBuy ? 1 : -1;
+    const price = distance && entry && exitAt(draft.exitUnit, distance, way, { instrument, isBuy, entry, quantity });
     if (price === undefined) {
       if (distance !== undefined && Object.keys(faults).length === 0) {
-        faults[field] = entry === undefined ? unknown : 'Needs an amount that buys at least one lot';
+        faults[field] = entry === undefined ? unknown : `Needs an amount that ${draft.side}s at least one lot`;
       }
     } else if (price.units <= 0n) {
       faults[field] = `Too far below ${shown(entry)}: the price would not be above 0`;
@@ -52,16 +54,21 @@ export function plan(draft: Draft, instrument: TradedInstrument, market: string 
   const risk = valid('risk');
   const stop =
     draft.exitUnit === 'price' ? valid('stopLossPrice') : derived.stopLossPrice && decimal(derived.stopLossPrice);
+  if (stop && !isBuy && !isEntered('stopLossLimitPrice', draft)) {
+    // A stop that buys needs a limit.
+    derived.stopLossLimitPrice = highestPrice(text(stop), instrument);
+  }
   if (risk && stop && entry) {
     const exit = valid('stopLossLimitPrice') ?? stop;
-    if (compare(exit, entry) >= 0) {
-      faults.stopLossPrice = `Must be below the entry price ${shown(entry)}`;
+    const [bought, sold] = isBuy ? [entry, exit] : [exit, entry];
+    if (compare(sold, bought) >= 0) {
+      faults.stopLossPrice = `Must be ${wayText(isBuy ? -1 : 1)} the entry price ${shown(entry)}`;
     } else {
-      const lots = lotsAtRisk(risk, times(entry, lot), times(exit, lot), instrument);
+      const lots = lotsAtRisk(risk, times(bought, lot), times(sold, lot), instrument);
       if (lots > 0n) {
         derived.quantity = text(times({ units: lots, decimals: 0 }, lot));
       } else {
-        faults.risk = `Too small: one lot loses ${shown(times(minus(entry, exit), lot))} and its fees`;
+        faults.risk = `Too small: one lot loses ${shown(times(minus(bought, sold), lot))} and its fees`;
       }
     }
   } else if (risk && Object.keys(faults).length === 0) {
@@ -83,40 +90,44 @@ export function plan(draft: Draft, instrument: TradedInstrument, market: string 
   return { faults: rest, derived, ...(Object.keys(rest).length === 0 && { order: orderOf(plain, instrument.symbol) }) };
 }
 
-interface Purchase {
+interface Opening {
   readonly instrument: TradedInstrument;
+  readonly isBuy: boolean;
   readonly entry: Decimal;
   readonly quantity: Decimal | undefined;
 }
 
-/** A price between two ticks is rounded up, so that the profit is not smaller and the loss not larger than asked for. */
-function exitAt(unit: Draft['exitUnit'], distance: Decimal, way: 1 | -1, purchase: Purchase): Decimal | undefined {
-  const { instrument, entry, quantity } = purchase;
+/** A price between two ticks is rounded so that the profit is not smaller and the loss not larger than asked for. */
+function exitAt(unit: Draft['exitUnit'], distance: Decimal, way: 1 | -1, opening: Opening): Decimal | undefined {
+  const { instrument, isBuy, entry, quantity } = opening;
+  const up = isBuy ? 1 : -1;
   const move = way > 0 ? plus : minus;
   if (unit === 'ticks') {
-    return tickAbove(ticksFrom(entry, quotient(distance, ONE).units, way, instrument), ONE, instrument);
+    return toTick(ticksFrom(entry, quotient(distance, ONE).units, way, instrument), ONE, up, instrument);
   }
   if (unit === 'percent') {
-    return tickAbove(times(entry, move(HUNDRED, distance)), HUNDRED, instrument);
+    return toTick(times(entry, move(HUNDRED, distance)), HUNDRED, up, instrument);
   }
   if (quantity === undefined || quantity.units === 0n) {
     return undefined;
   }
   const value = times(entry, quantity);
-  const proceeds = move(plus(value, highestFee(instrument, value, Infinity)), distance);
-  const byRate = tickAbove(proceeds, times(quantity, minus(ONE, feeRate(instrument))), instrument);
-  const byMinimum = tickAbove(plus(proceeds, decimal(instrument.minimumFee ?? '0')), quantity, instrument);
-  return compare(byRate, byMinimum) > 0 ? byRate : byMinimum;
+  // Fees raise the price at which a long position is sold, and lower that at which a short one is bought back.
+  const [withFee, lessFee] = isBuy ? [plus, minus] : [minus, plus];
+  const net = move(withFee(value, highestFee(instrument, value, Infinity)), distance);
+  const byRate = toTick(net, times(quantity, lessFee(ONE, feeRate(instrument))), up, instrument);
+  const byMinimum = toTick(withFee(net, decimal(instrument.minimumFee ?? '0')), quantity, up, instrument);
+  return compare(byRate, byMinimum) === up ? byRate : byMinimum;
 }
 
-/** The lowest allowed price that is not below `value / by`. */
-function tickAbove(value: Decimal, by: Decimal, instrument: TradedInstrument): Decimal {
-  const above = (tick: Decimal): Decimal => {
+/** Rounds `value / by` to an allowed price: up, or with `way` -1 down. */
+function toTick(value: Decimal, by: Decimal, way: 1 | -1, instrument: TradedInstrument): Decimal {
+  const rounded = (tick: Decimal): Decimal => {
     const price = times(quotient(value, times(by, tick)), tick);
-    return compare(times(price, by), value) < 0 ? plus(price, tick) : price;
+    return way > 0 && compare(times(price, by), value) < 0 ? plus(price, tick) : price;
   };
-  const finest = above(decimal(tickAt(instrument, undefined) as string));
-  return above(decimal(tickAt(instrument, finest, -1) as string));
+  const finest = rounded(decimal(tickAt(instrument, undefined) as string));
+  return rounded(decimal(tickAt(instrument, finest, -way) as string));
 }
 
 /** Counts ticks across the rows of a tick table. */

@@ -128,6 +128,7 @@ function bracket(form: TicketForm): TemplateResult {
     derived.quantity && `${formatDecimal(derived.quantity)} shares`,
     derived.takeProfitPrice && `target ${formatDecimal(derived.takeProfitPrice)}`,
     derived.stopLossPrice && `stop ${formatDecimal(derived.stopLossPrice)}`,
+    derived.stopLossLimitPrice && `loss limit ${formatDecimal(derived.stopLossLimitPrice)}`,
   ].filter(Boolean);
   return html`<div class="ticket-row">
       ${input(form, 'takeProfitPrice', 'Take profit')}${input(form, 'stopLossPrice', 'Stop loss')}
@@ -138,7 +139,7 @@ function bracket(form: TicketForm): TemplateResult {
 
 function percentages({ draft, instrument, available, change }: TicketForm): TemplateResult {
   const isRisk = has('risk', draft);
-  const isMoney = draft.side === 'buy' && !reduces(draft);
+  const isMoney = isRisk || (draft.side === 'buy' && !reduces(draft));
   const button = (percent: number): TemplateResult =>
     html`<button
       type="button"

@@ -161,7 +161,7 @@ class Ticket {
   }
 
   private plan(draft: Draft, instrument: TradedInstrument): Plan {
-    return plan(draft, instrument, this.touch('buy'), marketTime());
+    return plan(draft, instrument, this.touch(draft.side), marketTime());
   }
 
   /** Shows the draft of the present user. Returns false if that user had it before. */

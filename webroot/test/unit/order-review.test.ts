@@ -73,6 +73,14 @@ describe('the review of an order', () => {
     });
   });
 
+  it('shows the risk of a short sale with the right signs', () => {
+    const bracket = { ...SELL, sellShort: true, price: '100', takeProfitPrice: '90', stopLossPrice: '105' };
+    const facts = Object.fromEntries(factsOf(bracket, AERO, RESTS));
+    assert.deepEqual([facts['Result at take profit'], facts['Result at stop loss']], ['98.10 USD', '−52.05 USD']);
+    assert.match(warnings({ ...SELL, stopLossPrice: '94' }, TRADES), /may be bought back at once/);
+    assert.doesNotMatch(warnings({ ...SELL, stopLossPrice: '101', takeProfitPrice: '94' }, TRADES), /bracket/);
+  });
+
   it('counts the schedule of the account, with its fractions and its minimum', () => {
     const feeOf = (schedule: object): unknown =>
       Object.fromEntries(

@@ -209,6 +209,30 @@ describe('the exits of a bracket', () => {
     assert.match(risked('0.05').faults.risk ?? '', /^Too small/);
   });
 
+  it('lie the other way round for a short sale, whose stop loss gets a limit', () => {
+    const short = { side: 'sell', sellShort: true };
+    assert.deepEqual(prices('ticks', '10', '4', {}, short), ['24.60', '25.30']);
+    assert.deepEqual(prices('percent', '1', '1', {}, short), ['24.80', '25.35']);
+    // The two fees are 0.50, so 24.05 gains 10.01, and 26.00 loses 9.51 where 26.05 would lose 10.01.
+    assert.deepEqual(prices('money', '10', '10', {}, short), ['24.05', '26.00']);
+    assert.deepEqual(exits('price', '26', '24', {}, short).faults, {
+      takeProfitPrice: 'Must be below the limit 25.10',
+      stopLossPrice: 'Must be above the limit 25.10',
+    });
+    const risked = (values = {}) => exits('price', '', '26.10', { risk: '100', ...values }, { ...short, size: 'risk' });
+    assert.equal(risked().order?.quantity, '95.1');
+    assert.ok(Number(risked().order?.stopLossLimitPrice) > 26.1);
+    const limited = risked({ stopLossLimitPrice: '27.10' }).order;
+    assert.deepEqual([limited?.quantity, limited?.stopLossLimitPrice], ['48.7', '27.10']);
+  });
+
+  it('are offered for a short sale that has a limit or trades at once, and for no other sell', () => {
+    const offered = (of: Partial<Draft>) => has('bracket', draft({}, { side: 'sell', sellShort: true, ...of }));
+    assert.ok(offered({}) && offered({ kind: 'market' }) && offered({ kind: 'stop-limit' }));
+    assert.ok(!offered({ sellShort: false }) && !offered({ kind: 'stop' }));
+    assert.ok(!offered({ kind: 'market', times: { market: 'cls' } }));
+  });
+
   it('are required for a size from the risk, and cannot be money then', () => {
     const risky = withSize(draft({ risk: '9', stopLossPrice: '20' }, { exitUnit: 'money' }), 'risk');
     assert.deepEqual([risky.exitUnit, plan(risky, AERO, '30', NOW).faults], ['price', { stopLossPrice: 'Required' }]);

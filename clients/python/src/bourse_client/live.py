@@ -137,7 +137,8 @@ class _LiveMarket:
         offered = sum(_decimal("quantity", each.quantity) for each in self._desk.orders.values()
                       if each.symbol == order["symbol"] and each.side == "sell" and each.id not in self._cancelled)
         position = self._desk.positions.get(order["symbol"], 0)
-        covered = position > 0 and offered <= position
+        has_bracket = "takeProfitPrice" in order or "stopLossPrice" in order
+        covered = position > 0 and offered <= position and not has_bracket
         return {name: value for name, value in order.items() if name != "sellShort" or not covered}
 
     def money(self) -> tuple[float, float]:

@@ -322,7 +322,10 @@ class Desk:
         if side == "sell":
             offered = sum(_decimal("quantity", each.quantity) for each in self.orders.values()
                           if each.symbol == symbol and each.side == "sell")
-            if "amount" in order or quantity + offered > self.positions.get(symbol, 0):
+            if "stopLossPrice" in order and "stopLossLimitPrice" not in order:
+                raise ValueError("stopLossLimitPrice: the stop loss of a short sale needs the highest price to pay")
+            has_bracket = "takeProfitPrice" in order or "stopLossPrice" in order
+            if has_bracket or "amount" in order or quantity + offered > self.positions.get(symbol, 0):
                 order.setdefault("sellShort", True)
         price, stop = (None if field not in order else float(order[field]) for field in ("price", "stopPrice"))
         if stop is None and order["orderType"] == "stop":

@@ -111,9 +111,9 @@
         <field name="amount" id="9" type="int64" description="Quote units to trade for, in place of a quantity"/>
         <field name="stopLimitPrice" id="10" type="int64" description="Ticks: limit of an OCO order after its stop price"/>
         <field name="trailingDistance" id="11" type="int64" description="Ticks by which a stop follows the best price"/>
-        <field name="takeProfitPrice" id="12" type="int64" description="Ticks: price at which the bought shares are offered"/>
-        <field name="stopLossPrice" id="13" type="int64" description="Ticks: stop price at which the bought shares are sold"/>
-        <field name="stopLossLimitPrice" id="14" type="int64" description="Ticks: limit of the sale after stopLossPrice"/>
+        <field name="takeProfitPrice" id="12" type="int64" description="Bracket: limit of the exit order in ticks"/>
+        <field name="stopLossPrice" id="13" type="int64" description="Bracket: stop price of the exit order in ticks"/>
+        <field name="stopLossLimitPrice" id="14" type="int64" description="Bracket: limit of the exit order after its stop price in ticks"/>
         <field name="trailingBps" id="15" type="int32" description="Trailing distance in basis points"/>
         <field name="account" id="16" type="int32" description="Account of a customer, 0 for your own"/>
         <field name="symbol" id="17" type="Symbol" description="The instrument"/>

@@ -4656,9 +4656,9 @@ components:
         amount: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: money to buy or sell for, in place of a quantity'}
         stopLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: limit of an oco order after its stop price'}
         trailingDistance: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: distance at which a stop follows the best price'}
-        takeProfitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: price at which the bought shares are offered'}
-        stopLossPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: stop price at which the bought shares are sold'}
-        stopLossLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: limit of the sale after the stop-loss price'}
+        takeProfitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: limit of the exit order of a buy or a short sale'}
+        stopLossPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: stop price of that exit order'}
+        stopLossLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: limit of the exit order after the stop-loss price. The stop loss of a short sale needs it'}
         trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
         postOnly: {type: boolean, description: 'Whether the order is rejected if it would trade at once. Default: false'}
         sellShort: {type: boolean, description: 'Whether a sell may sell shares that the account does not have. Default: false'}
@@ -4690,7 +4690,7 @@ components:
         trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: New distance of a trailing stop in basis points}
         takeProfitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new take-profit price of a bracket'}
         stopLossPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new stop-loss price of a bracket'}
-        stopLossLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new limit of the sale after the stop-loss price'}
+        stopLossLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new limit of the exit order after the stop-loss price'}
         triggerAtOnce: {type: boolean, description: 'Whether a stop price that the last price has reached triggers the order. Default: false, which rejects it'}
       examples: [{price: '10.10', quantity: '12'}]
     OrderAnswer:
@@ -4770,7 +4770,7 @@ components:
         trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: New distance of a trailing stop in basis points}
         takeProfitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new take-profit price of a bracket'}
         stopLossPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new stop-loss price of a bracket'}
-        stopLossLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new limit of the sale after the stop-loss price'}
+        stopLossLimitPrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: new limit of the exit order after the stop-loss price'}
         triggerAtOnce: {type: boolean, description: 'Whether a stop price that the last price has reached triggers the order. Default: false, which rejects it'}
         account: {type: integer, format: int64, minimum: 1, maximum: 4194303, description: An account of your firm. It takes precedence over the parameter}
     BatchCancellation:
@@ -4842,11 +4842,11 @@ components:
         amount: {$ref: '#/components/schemas/DecimalText', description: 'Money to buy or sell for, in place of a quantity'}
         stopLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of an oco order after its stop price'}
         trailingDistance: {$ref: '#/components/schemas/DecimalText', description: 'Distance at which a stop follows the best price'}
-        takeProfitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Price at which the bought shares are offered'}
-        stopLossPrice: {$ref: '#/components/schemas/DecimalText', description: 'Stop price at which the bought shares are sold'}
-        stopLossLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the sale after the stop-loss price'}
+        takeProfitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the exit order of a bracket'}
+        stopLossPrice: {$ref: '#/components/schemas/DecimalText', description: 'Stop price of the exit order of a bracket'}
+        stopLossLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the exit order after the stop-loss price'}
         trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
-        parentId: {type: string, description: Id of the bracket order whose shares this order sells}
+        parentId: {type: string, description: Id of the bracket order whose position this order closes}
         triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
         suspended: {type: boolean, description: 'True while an exit that sells is out of the book, because another order has its shares. Otherwise missing'}
         cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}
@@ -4944,10 +4944,10 @@ components:
         stopLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of an oco order after its stop price'}
         trailingDistance: {$ref: '#/components/schemas/DecimalText', description: 'Distance at which a stop follows the best price'}
         trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
-        takeProfitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Price at which the bought shares are offered'}
-        stopLossPrice: {$ref: '#/components/schemas/DecimalText', description: 'Stop price at which the bought shares are sold'}
-        stopLossLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the sale after the stop-loss price'}
-        parentId: {type: string, description: Id of the bracket order whose shares this order sells}
+        takeProfitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the exit order of a bracket'}
+        stopLossPrice: {$ref: '#/components/schemas/DecimalText', description: 'Stop price of the exit order of a bracket'}
+        stopLossLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the exit order after the stop-loss price'}
+        parentId: {type: string, description: Id of the bracket order whose position this order closes}
         triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
         suspended: {type: boolean, description: 'True if an exit that sells is suspended after this event. A corporate action leaves that as it was'}
         cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}

@@ -184,7 +184,7 @@
             <validValue name="INVALID_OCO" description="A one-cancels-other order must be able to rest and cannot be an iceberg. Its stop price must be below its price and the last price for a sell, and above them for a buy">68</validValue>
             <validValue name="INVALID_STOP_LIMIT_PRICE" description="The limit of a stop leg must be inside the collar. A one-cancels-other buy needs it">69</validValue>
             <validValue name="INVALID_TRAIL" description="Only stop orders can trail, either by a distance of 1 or more ticks or by 1 to 5,000 basis points">70</validValue>
-            <validValue name="INVALID_BRACKET" description="Only a buy that is not one-cancels-other can have a bracket. The take-profit price must be above its price, and the stop-loss price below">71</validValue>
+            <validValue name="INVALID_BRACKET" description="Only a buy or a short sale can have a bracket. Its price must lie between the take-profit price and the stop-loss price">71</validValue>
             <validValue name="STOP_WOULD_TRIGGER" description="The last price, which is in allowed, has reached the stop price, and triggerAtOnce is not set">232</validValue>
             <validValue name="INVALID_TRIGGER_AT_ONCE" description="Only a stop order that waits for its stop price can have triggerAtOnce">233</validValue>
             <validValue name="INVALID_SELF_TRADE_SCOPE" description="The scope FIRM needs an account of a firm, and an order with self-trade prevention">234</validValue>

@@ -5,6 +5,8 @@ import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.SelfTradePrevention;
+import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.market.message.Signal;
 import java.math.BigDecimal;
@@ -38,6 +40,8 @@ final class OwnOrder {
     boolean isTarget;
 
     boolean mayGoShort = true;
+    /** Lots that a short sale with a bracket has sold, and that are in no exit yet. */
+    long unprotected;
 
     BigDecimal exactFee = BigDecimal.ZERO;
 
@@ -146,10 +150,32 @@ final class OwnOrder {
                 rest.timeInForce(TimeInForce.IOC).set(OrderField.EXPIRE_TIME, 0);
             } else if (terms.takeProfitPrice() != 0) {
                 // The core allows a bracket only around the limit.
-                rest.price(Math.min(terms.price(), terms.takeProfitPrice() - 1));
+                rest.price(
+                        isBuy()
+                                ? Math.min(terms.price(), terms.takeProfitPrice() - 1)
+                                : Math.max(terms.price(), terms.takeProfitPrice() + 1));
             }
         }
         return rest.quantity(remaining);
+    }
+
+    /** The exit that the exchange would place for lots of this short sale. */
+    NewOrder exitOfSale(long lots) {
+        NewOrder.Builder exit = NewOrder.of(instrumentId())
+                .side(Side.BUY)
+                .quantity(lots)
+                .set(OrderField.SELF_TRADE_PREVENTION, SelfTradePrevention.CANCEL_RESTING.value());
+        if (terms.takeProfitPrice() == 0) {
+            exit.type(OrderType.STOP_LIMIT)
+                    .price(terms.stopLossLimitPrice())
+                    .set(OrderField.STOP_PRICE, terms.stopLossPrice())
+                    .set(OrderField.TRIGGER_AT_ONCE, 1);
+        } else {
+            exit.price(terms.takeProfitPrice())
+                    .set(OrderField.OCO_STOP_PRICE, terms.stopLossPrice())
+                    .set(OrderField.OCO_LIMIT_PRICE, terms.stopLossLimitPrice());
+        }
+        return exit.build();
     }
 
     static NewOrder.Builder copy(NewOrder order) {

@@ -1,5 +1,7 @@
 package dev.bourse.simulation.backtest;
 
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
@@ -24,11 +26,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -55,6 +59,9 @@ final class OwnOrders extends OutputObserver {
     private final Map<Long, OwnOrder> byCoreId = new HashMap<>();
     /** The brackets that have traded in the present command, for the exits that follow. */
     private final Map<Long, OwnOrder> brackets = new HashMap<>();
+
+    /** The short sales with unprotected lots, in the order of their fills. */
+    private final Set<OwnOrder> unprotected = new LinkedHashSet<>();
 
     private final Map<String, Long> refusals = new TreeMap<>();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
@@ -119,6 +126,9 @@ final class OwnOrders extends OutputObserver {
      * because its account does not have the position. Call it between two commands.
      */
     void followPositions() {
+        if (!unprotected.isEmpty()) {
+            List.copyOf(unprotected).forEach(this::protect);
+        }
         for (int id = filled.nextSetBit(0); id >= 0; id = filled.nextSetBit(0)) {
             filled.clear(id);
             long ofBrackets = 0;
@@ -137,13 +147,57 @@ final class OwnOrders extends OutputObserver {
         }
     }
 
+    /** Places or enlarges the exit of a short sale, as soon as the book takes orders. */
+    private void protect(OwnOrder sale) {
+        int id = sale.instrumentId();
+        OrderBook book = exchange.view().book(id);
+        if (book.phase() != Phase.CONTINUOUS && !book.phase().collects()) {
+            return;
+        }
+        Holding holding = account.holding(id);
+        long owed = -holding.lots(holding.position());
+        long lots = Math.min(sale.unprotected, owed);
+        sale.unprotected = 0;
+        unprotected.remove(sale);
+        filled.set(id);
+        if (lots <= 0) {
+            return;
+        }
+        OwnOrder open = of(id).stream()
+                .filter(order -> order.parent == sale.number)
+                .findAny()
+                .orElse(null);
+        if (open != null) {
+            resize(open, Math.min(owed, open.remaining + lots));
+            return;
+        }
+        OwnOrder order = new OwnOrder(nextNumber(), sale.number, sale.exitOfSale(lots), sale.signal);
+        addExit(order);
+        order.accepted = true;
+        tell(order, Event.ACCEPTED, "");
+        triggerOutside(order, book.lastPrice() - routes.apply(id).offset());
+        routes.apply(id).enter(order);
+    }
+
+    private void addExit(OwnOrder order) {
+        account.holding(order.instrumentId()).countOrder();
+        of(order.instrumentId()).add(order);
+        byNumber.put(order.number, order);
+    }
+
     private void shrink(OwnOrder exit, long lots) {
         if (lots <= 0) {
             withdraw(exit);
             end(exit, Event.CANCELLED, word(CancelReason.POSITION_CLOSED));
-        } else if (lots < exit.remaining && exit.isInCore()) {
-            replaceInCore(exit, 0, exit.filled + lots, 0, OrderChange.NONE);
         } else if (lots < exit.remaining) {
+            resize(exit, lots);
+        }
+    }
+
+    private void resize(OwnOrder exit, long lots) {
+        if (exit.isInCore()) {
+            replaceInCore(exit, 0, exit.filled + lots, 0, OrderChange.NONE);
+        } else {
             changed(exit, exit.terms.price(), lots, 0);
         }
     }
@@ -200,10 +254,16 @@ final class OwnOrders extends OutputObserver {
     /** Puts what is left of an order into the core. */
     void send(OwnOrder order) {
         OrderRoute route = routes.apply(order.instrumentId());
-        // The core's account has enough of everything, and so is never short.
+        // The core's account has enough of everything, and so is never short. The core checks the bracket of a short
+        // sale, but finds nothing to protect.
+        boolean hasShortBracket = !order.isBuy() && order.terms.isBracket() && order.mayGoShort;
+        if (hasShortBracket) {
+            int money = exchange.view().quoteAssetId(order.instrumentId());
+            exchange.send(exchange.writer().setShortLimit(0, accountId, money, 1));
+        }
         NewOrder rest = route.forCore(order)
                 .clientOrderId("")
-                .set(OrderField.SELL_SHORT, 0)
+                .set(OrderField.SELL_SHORT, hasShortBracket ? 1 : 0)
                 .set(OrderField.REDUCE_ONLY, 0)
                 .build();
         order.filledBefore = order.filled;
@@ -399,7 +459,7 @@ final class OwnOrders extends OutputObserver {
         entered(order, event.orderId());
     }
 
-    /** Only the core places the exit of a bracket, and its options name the bracket. */
+    /** The core places the exit of a buy with a bracket, and its options name the bracket. */
     @Override
     public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
         NewOrder accepted = exit;
@@ -410,9 +470,7 @@ final class OwnOrders extends OutputObserver {
             OwnOrder order =
                     new OwnOrder(nextNumber(), bracket.number, shifted(accepted.with(event), -offset), bracket.signal);
             order.set(OrderField.PARENT_ID, 0);
-            account.holding(order.instrumentId()).countOrder();
-            of(order.instrumentId()).add(order);
-            byNumber.put(order.number, order);
+            addExit(order);
             entered(order, event.orderId());
         }
     }
@@ -442,7 +500,10 @@ final class OwnOrders extends OutputObserver {
         if (order == null) {
             return;
         }
-        if (order.terms.isBracket()) {
+        if (order.terms.isBracket() && !order.isBuy()) {
+            order.unprotected += event.quantity();
+            unprotected.add(order);
+        } else if (order.terms.isBracket()) {
             if (bracketsOf != event.commandNumber()) {
                 bracketsOf = event.commandNumber();
                 brackets.clear();

@@ -38,6 +38,25 @@ class BrokerTest extends OrderFlow implements BacktestListener {
             this);
 
     @Test
+    void eachFillOfAShortSaleJoinsTheExitOfItsBracket() {
+        other(Side.BUY, 4, 100);
+        broker.place(NewOrder.of(1)
+                .side(Side.SELL)
+                .price(100)
+                .quantity(10)
+                .set(OrderField.TAKE_PROFIT_PRICE, 95)
+                .set(OrderField.STOP_LOSS_PRICE, 105)
+                .set(OrderField.STOP_LOSS_LIMIT_PRICE, 106)
+                .build());
+        broker.runUntil(20);
+        other(Side.BUY, 6, 100);
+        broker.runUntil(30);
+        other(Side.SELL, 20, 95);
+
+        assertThat(events).contains("10: 2 ACCEPTED").endsWith("10 at 95, fee 0.00", "30: 2 FILLED");
+    }
+
+    @Test
     void anOrderMeetsTheBookOfItsArrivalAndItsBracketGetsAnExit() {
         other(Side.SELL, 10, 100);
         broker.place(NewOrder.of(1)

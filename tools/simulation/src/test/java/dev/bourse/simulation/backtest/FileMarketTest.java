@@ -109,6 +109,28 @@ class FileMarketTest implements BacktestListener {
     }
 
     @Test
+    void theBracketOfAShortSaleTakesTheLossOfABarWithBothExitsAndOtherwiseItsProfit() {
+        for (long high : new long[] {120, 105}) {
+            begin(TERMS, 1);
+            place(bracket(atMarket(Side.SELL, 10), 90, 110).set(OrderField.STOP_LOSS_LIMIT_PRICE, 115));
+            bar(100, high, 80, 100);
+        }
+
+        assertThat(events).containsExactly("1: -10 at 100", "2: 10 at 110", "1: -10 at 100", "2: 10 at 90");
+    }
+
+    @Test
+    void theExitOfAShortSaleIsForWhatIsOwedAndStopsAfterAGap() {
+        place(atMarket(Side.BUY, 4));
+        bar(100, 100, 100, 100);
+        place(bracket(limit(Side.SELL, 10, 101), 0, 110).set(OrderField.STOP_LOSS_LIMIT_PRICE, 115));
+        bar(100, 100, 100, 100);
+        bar(112, 112, 112, 112);
+
+        assertThat(events).containsExactly("1: 4 at 100", "2: -10 at 112", "3: 6 at 112");
+    }
+
+    @Test
     void anExitShrinksWithItsPositionAndNeverSellsMore() {
         place(bracket(atMarket(Side.BUY, 10), 110, 90));
         bar(100, 100, 100, 100);

@@ -27,6 +27,7 @@ import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.ReplaceOrderWithKeyDecoder;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.risk.PriceChecks;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.OrderSteps;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -258,6 +259,9 @@ public final class RefusedOrder {
     }
 
     private Rule stopLimit() {
+        if (order.isBracket() && order.ocoLimitPrice() == 0) {
+            return stopLossLimit();
+        }
         if (!order.isOco()) {
             return new Rule(OCO_LIMIT_PRICE, "Only a one-cancels-other order can have a stop limit");
         }
@@ -289,11 +293,20 @@ public final class RefusedOrder {
         if (before != null && !before.isBracket()) {
             return new Rule(named, "An open order cannot get a bracket");
         }
-        if (!isBuy() || order.isOco()) {
-            return new Rule(named, (isBuy() ? "A one-cancels-other order" : "A sell") + " cannot have a bracket");
+        if (order.isOco()) {
+            return new Rule(named, "A one-cancels-other order cannot have a bracket");
+        }
+        if (!isBuy() && !order.sellsShort()) {
+            return new Rule(named, "A sell can have a bracket only if it is a short sale");
+        }
+        if (!isBuy() && order.price() == 0 && (isStop() || order.isForAuction())) {
+            return new Rule(named, "A short sale that waits needs a limit to have a bracket");
         }
         if (order.stopLossLimitPrice() != 0 && order.stopLossPrice() == 0) {
             return new Rule(STOP_LOSS_LIMIT_PRICE, "A limit for the stop loss needs a stop loss");
+        }
+        if (!isBuy() && order.stopLossPrice() != 0 && order.stopLossLimitPrice() == 0) {
+            return new Rule(STOP_LOSS_LIMIT_PRICE, "The stop loss of a short sale needs a limit");
         }
         return bracketPrices();
     }
@@ -304,20 +317,43 @@ public final class RefusedOrder {
         long entry = own != 0 ? own : last;
         String name =
                 own == 0 ? lastPrice() : (order.stopPrice() != 0 ? "the stop price, " : "the limit, ") + price(own);
-        long loss = order.stopLossPrice();
-        long profit = order.takeProfitPrice() == 0 ? Long.MAX_VALUE : order.takeProfitPrice();
-        String stopLoss = "The stop loss " + price(loss) + " must be below ";
-        if (entry == 0 && loss >= profit) {
-            return new Rule(STOP_LOSS_PRICE, stopLoss + "the take profit, " + price(profit));
+        int up = isBuy() ? 1 : -1;
+        long toLoss = order.stopLossPrice() == 0 ? Long.MAX_VALUE : up * (entry - order.stopLossPrice());
+        long toProfit = order.takeProfitPrice() == 0 ? Long.MAX_VALUE : up * (order.takeProfitPrice() - entry);
+        String stopLoss = "The stop loss " + text(STOP_LOSS_PRICE) + " must be " + (isBuy() ? "below " : "above ");
+        if (entry == 0 && toProfit != Long.MAX_VALUE && toLoss <= -toProfit) {
+            return new Rule(STOP_LOSS_PRICE, stopLoss + "the take profit, " + text(TAKE_PROFIT_PRICE));
         }
-        if (order.stopLossLimitPrice() != 0 && (entry == 0 || (loss < entry && entry < profit))) {
-            return new Rule(
-                    STOP_LOSS_LIMIT_PRICE,
-                    "The limit " + text(STOP_LOSS_LIMIT_PRICE) + " is too far below the stop loss, " + price(loss));
+        boolean isAround = entry == 0 || (toLoss > 0 && toProfit > 0);
+        if (isAround && !isBuy()) {
+            return unpaidExit();
         }
-        return loss != 0 && (loss >= entry || entry - loss < profit - entry)
+        if (isAround && order.stopLossLimitPrice() != 0) {
+            return stopLossLimit();
+        }
+        return toLoss < toProfit
                 ? new Rule(STOP_LOSS_PRICE, stopLoss + name)
-                : new Rule(TAKE_PROFIT_PRICE, "The take profit " + text(TAKE_PROFIT_PRICE) + " must be above " + name);
+                : new Rule(
+                        TAKE_PROFIT_PRICE,
+                        "The take profit " + text(TAKE_PROFIT_PRICE) + " must be " + (isBuy() ? "above " : "below ")
+                                + name);
+    }
+
+    private Rule stopLossLimit() {
+        return new Rule(
+                STOP_LOSS_LIMIT_PRICE,
+                "The limit " + text(STOP_LOSS_LIMIT_PRICE) + " is too far " + (isBuy() ? "below" : "above")
+                        + " the stop loss, " + text(STOP_LOSS_PRICE));
+    }
+
+    private Rule unpaidExit() {
+        boolean byLimit = order.stopLossLimitPrice() >= order.takeProfitPrice();
+        OrderField highest = byLimit ? STOP_LOSS_LIMIT_PRICE : TAKE_PROFIT_PRICE;
+        return atMost(
+                highest,
+                byLimit ? "The loss limit" : "The take profit",
+                PriceChecks.MAX_COVER_PERCENT + " % above the lowest price of the sale"
+                        + (order.price() == 0 ? "" : ", " + text(PRICE)));
     }
 
     private Rule reduceOnly() {
@@ -343,6 +379,9 @@ public final class RefusedOrder {
     }
 
     private @Nullable Rule phase() {
+        if (order.sellsShort() && order.isBracket() && order.type() == OrderType.MARKET) {
+            return new Rule(ORDER_TYPE, "During an auction, a short sale needs a limit to have a bracket");
+        }
         if (order.get(MINIMUM_QUANTITY) != 0) {
             return new Rule(MINIMUM_QUANTITY, "During an auction, an order cannot have a minimum quantity");
         }

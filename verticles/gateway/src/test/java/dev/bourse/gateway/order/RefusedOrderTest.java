@@ -35,7 +35,20 @@ class RefusedOrderTest {
             The take profit 98.00 must be above the limit, 99.00
         BRACKET | PRICE=9900 STOP_LOSS_PRICE=9000 STOP_LOSS_LIMIT_PRICE=100 | stopLossLimitPrice | \
             The limit 1.00 is too far below the stop loss, 90.00
-        BRACKET | SIDE=SELL PRICE=9900 TAKE_PROFIT_PRICE=9800 | takeProfitPrice | A sell cannot have a bracket
+        BRACKET | SIDE=SELL PRICE=9900 TAKE_PROFIT_PRICE=9800 | takeProfitPrice | \
+            A sell can have a bracket only if it is a short sale
+        BRACKET | SIDE=SELL SELL_SHORT=1 ORDER_TYPE=STOP STOP_PRICE=9900 TAKE_PROFIT_PRICE=9800 | takeProfitPrice | \
+            A short sale that waits needs a limit to have a bracket
+        BRACKET | SIDE=SELL SELL_SHORT=1 PRICE=9900 STOP_LOSS_PRICE=9950 | stopLossLimitPrice | \
+            The stop loss of a short sale needs a limit
+        BRACKET | SIDE=SELL SELL_SHORT=1 PRICE=9900 TAKE_PROFIT_PRICE=9950 | takeProfitPrice | \
+            The take profit 99.50 must be below the limit, 99.00
+        BRACKET | SIDE=SELL SELL_SHORT=1 PRICE=9900 STOP_LOSS_PRICE=9800 STOP_LOSS_LIMIT_PRICE=9900 | stopLossPrice | \
+            The stop loss 98.00 must be above the limit, 99.00
+        BRACKET | SIDE=SELL SELL_SHORT=1 PRICE=100 STOP_LOSS_PRICE=140 STOP_LOSS_LIMIT_PRICE=141 | stopLossLimitPrice | \
+            The loss limit 1.41 must be at most 40 % above the lowest price of the sale, 1.00
+        STOP_LIMIT_PRICE | SIDE=SELL PRICE=100 STOP_LOSS_PRICE=110 STOP_LOSS_LIMIT_PRICE=130 | stopLossLimitPrice | \
+            The limit 1.30 is too far above the stop loss, 1.10
         OCO | SIDE=SELL PRICE=10500 OCO_STOP_PRICE=10100 | stopPrice | \
             The stop price 101.00 must be below the last price, 100.00
         OCO | PRICE=9900 OCO_STOP_PRICE=9800 | stopPrice | The stop price 98.00 must be above the limit, 99.00

@@ -227,8 +227,8 @@ public enum ErrorCode {
                     + " A replace cannot add a trail"),
     INVALID_BRACKET(
             400,
-            "Only a buy that is not one-cancels-other can have a bracket. The take-profit price must"
-                    + " be above its price, and the stop-loss price below. A replace cannot add a bracket"),
+            "Only a buy or a short sale can have a bracket. Its price must lie between"
+                    + " the take-profit price and the stop-loss price. A replace cannot add a bracket"),
     INVALID_TIMEOUT(400, "A timeout is at most one day"),
     MAX_CANCEL_TIMERS(422, "The account has 64 connections that cancel on disconnect"),
     CONNECTION_EXPIRED(422, "The cancel timer of the connection has expired"),

@@ -9,6 +9,7 @@ import dev.bourse.exchange.matching.OrderType;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.order.MutableOptions;
 import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.risk.PriceChecks;
 import dev.bourse.exchange.state.Adjustment;
 
 /**
@@ -122,6 +123,7 @@ final class AdjustedOrder {
     }
 
     private void adjustSell() {
+        long entry = isStop() ? image.stopPrice : image.price;
         long stop = stopPrice();
         long newStop = below(stop, low, marketPrice(low));
         if (isStop()) {
@@ -136,6 +138,23 @@ final class AdjustedOrder {
             options.set(OrderField.OCO_STOP_PRICE, newStop);
             options.set(OrderField.OCO_LIMIT_PRICE, stopLimit(options.ocoLimitPrice(), stop, newStop));
         }
+        if (options.isBracket()) {
+            adjustBracketOfSale(entry, isStop() ? image.stopPrice : image.price);
+        }
+    }
+
+    /** The stop loss stays above the sale, and takes its limit along. The sale must still pay for its exit. */
+    private void adjustBracketOfSale(long entry, long newEntry) {
+        long stopLoss = options.stopLossPrice();
+        long limit = options.stopLossLimitPrice();
+        long newStopLoss = Math.max(downInSplit(stopLoss), stopLoss > entry ? ceil(newEntry + 1) : 0);
+        options.set(OrderField.TAKE_PROFIT_PRICE, below(options.takeProfitPrice(), entry, newEntry));
+        options.set(OrderField.STOP_LOSS_PRICE, newStopLoss);
+        options.set(OrderField.STOP_LOSS_LIMIT_PRICE, Math.max(downInSplit(limit), limit < stopLoss ? 0 : newStopLoss));
+        valid = valid
+                && PriceChecks.paysForExit(image.price, options)
+                && instrument.value(options.highestExitPrice(), adjustment.quantity(image.remaining()))
+                        != Money.OVERFLOW;
     }
 
     private void adjustQuantities() {
@@ -159,7 +178,7 @@ final class AdjustedOrder {
         return stop > high ? Math.max(after, ceil(marketPrice(high) + 1)) : after;
     }
 
-    /** Converts the stop price of a sell. If it was below another price, it stays below it. */
+    /** Converts the stop price of a sell, or the limit of a buy. If it was below another price, it stays below it. */
     private long below(long stop, long other, long newOther) {
         long after = down(stop);
         return stop != 0 && stop < other ? checked(stop, Math.min(after, floor(newOther - 1))) : after;

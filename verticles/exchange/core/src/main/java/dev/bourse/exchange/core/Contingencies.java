@@ -22,8 +22,9 @@ import dev.bourse.exchange.order.OrderOptions;
  *   <li>A <em>one-cancels-other</em> order is one order with one held amount. It rests as a limit order, and becomes
  *       its stop leg at the stop price. Its legs can therefore never trade more than its quantity together.
  *   <li>A <em>trailing stop</em> is a stop order of the book, which is replaced after each new best price.
- *   <li>A <em>bracket</em> order is a buy. What it has bought goes into an exit order, before any other command can use
- *       the shares. What only covers a short position needs no exit. {@link Exits} lets it follow the position.
+ *   <li>A <em>bracket</em> order is a buy or a short sale. What it has traded goes into an exit order, before any other
+ *       command can use the shares or the proceeds. What only closes a position needs no exit. {@link Exits} lets the exit
+ *       follow the position.
  * </ul>
  */
 final class Contingencies {
@@ -138,33 +139,55 @@ final class Contingencies {
     }
 
     private void protect(CoreInstrument instrument, ContingentOrder bracket) {
-        long lots =
-                state.shortPositions.ownedOf(state.accounts.find(bracket.accountId), instrument, bracket.unprotected);
+        int account = state.accounts.find(bracket.accountId);
+        long lots = bracket.buy
+                ? state.shortPositions.ownedOf(account, instrument, bracket.unprotected)
+                : Math.min(bracket.unprotected, state.exits.position(account, instrument, /* buy= */ true));
         long exitId = bracket.exitId;
         if (lots == 0) {
             state.contingent.protectFirst(exitId);
             return;
         }
         int open = state.orders.find(exitId);
-        if (open >= 0) {
-            instrument.book.find(exitId, terms);
-        }
-        if (open < 0 || terms.filled + terms.remaining + lots > OrderRequest.MAX_QUANTITY) {
-            placeExit(instrument, bracket, lots);
+        if (open < 0 || !canJoin(instrument, bracket, open, lots)) {
+            placeExit(instrument, bracket, account, lots);
             return;
         }
         state.contingent.protectFirst(exitId);
-        OrderOptions options = state.contingent.get(open).options;
-        announceChange(lots, options.isOco() ? options.ocoStopPrice() : terms.stopPrice);
+        ContingentOrder joined = state.contingent.get(open);
+        if (joined.buy) {
+            state.exits.beforeGrowth(joined, lots);
+        }
+        announceChange(lots, joined.options.isOco() ? joined.options.ocoStopPrice() : terms.stopPrice);
         instrument.book.automatic().increase(exitId, lots);
     }
 
-    /** Risk limits do not apply, because the order only sells what was just bought. */
-    private void placeExit(CoreInstrument instrument, ContingentOrder bracket, long lots) {
+    /**
+     * Reads an open exit into {@link #terms}, and returns whether it can take further lots. The collateral of a short
+     * sale only pays for the prices of its bracket, so an exit whose limit was raised takes none.
+     */
+    private boolean canJoin(CoreInstrument instrument, ContingentOrder bracket, int open, long lots) {
+        instrument.book.find(bracket.exitId, terms);
+        if (terms.filled + terms.remaining + lots > OrderRequest.MAX_QUANTITY) {
+            return false;
+        }
+        long highest = Math.max(terms.price, state.contingent.get(open).options.ocoLimitPrice());
+        return bracket.buy
+                || (highest <= bracket.options.highestExitPrice()
+                        && state.money.required(instrument, open, highest, terms.remaining + lots) != Money.OVERFLOW);
+    }
+
+    /**
+     * Risk limits do not apply, because the order only closes what was just opened. An exit that buys holds the proceeds
+     * of the sale, and {@link Shorts} takes the rest from the collateral at the end of the command.
+     */
+    private void placeExit(CoreInstrument instrument, ContingentOrder bracket, int account, long lots) {
         OrderOptions prices = bracket.options;
         boolean rests = prices.takeProfitPrice() != 0;
         exit.accountId = bracket.accountId;
         exit.instrumentId = instrument.id;
+        exit.buy = !bracket.buy;
+        exit.suspended = exit.buy && state.exits.beginsSuspended(account, instrument, lots);
         exit.quantity = lots;
         exit.price = rests ? prices.takeProfitPrice() : prices.stopLossLimitPrice();
         exit.stopPrice = rests ? 0 : prices.stopLossPrice();
@@ -180,14 +203,14 @@ final class Contingencies {
         state.contingent.protectFirst(exitId);
         OrderCommands.fill(request, exitId, exit, instrument);
         request.group = exit.options.spansFirm() ? state.firmIdOf(exit.accountId) : 0;
+        request.suspended = exit.suspended;
+        long held = exit.buy
+                ? state.fees.cost(
+                        account, instrument, instrument.value(exit.highestPrice(), lots), /* hasLimit= */ true)
+                : instrument.baseUnits(lots);
         state.settlement
                 .incoming()
-                .place(
-                        exit,
-                        noClientId,
-                        instrument.baseUnits(exit.quantity),
-                        state.accounts.find(exit.accountId),
-                        state.exposures.find(exit.accountId, instrument.holding));
+                .place(exit, noClientId, held, account, state.exposures.find(exit.accountId, instrument.holding));
         instrument.book.automatic().place(request);
     }
 

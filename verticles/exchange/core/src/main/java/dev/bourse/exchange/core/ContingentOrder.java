@@ -10,7 +10,7 @@ final class ContingentOrder extends DueQueue.Entry {
     boolean buy;
     /** The latest exit order of a bracket, which may have ended, or 0. */
     long exitId;
-    /** Lots that a bracket order has bought and that are in no exit order yet. Always 0 between two commands. */
+    /** Lots that a bracket order has traded and that are in no exit order yet. Always 0 between two commands. */
     long unprotected;
 
     /** The exits of the order's position, if it is one of them. */
@@ -36,4 +36,8 @@ final class ContingentOrder extends DueQueue.Entry {
 
     @Nullable
     ContingentOrder older;
+
+    boolean isShortBracket() {
+        return !buy && options.isBracket();
+    }
 }

@@ -50,6 +50,11 @@ final class ContingentOrders {
         return records.hasOptions(number) && get(number).suspended;
     }
 
+    /** Returns whether an open order is the exit of a bracket. */
+    boolean isOfBracket(int number) {
+        return records.hasOptions(number) && get(number).options.parentId() != 0;
+    }
+
     /** Returns the start of a list with all orders of a connection, newest first. It may also have other orders. */
     @Nullable
     ContingentOrder newestOf(int account, long connectionId) {
@@ -140,6 +145,7 @@ final class ContingentOrders {
         leaveConnection(order);
         exits.remove(order);
         instrument.triggers().orders--;
+        instrument.triggers().shortBrackets -= order.isShortBracket() ? 1 : 0;
         if (order.unprotected == 0) {
             unused.push(order);
         }
@@ -192,8 +198,9 @@ final class ContingentOrders {
         exits.transfer(snapshot);
     }
 
-    /** Counts the newest order if it is a trailing stop, and adds it to its position and its connection. */
+    /** Counts the newest order by its kind, and adds it to its position and its connection. */
     private void index(CoreInstrument instrument, ContingentOrder order) {
+        instrument.triggers().shortBrackets += order.isShortBracket() ? 1 : 0;
         if (order.options.isExit()) {
             exits.add(instrument, order);
         }

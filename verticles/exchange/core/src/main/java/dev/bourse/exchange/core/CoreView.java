@@ -81,6 +81,11 @@ public final class CoreView {
         return state.instruments.get(instrumentId).book;
     }
 
+    /** Returns the asset in which the prices of an instrument are. */
+    public int quoteAssetId(int instrumentId) {
+        return state.instruments.get(instrumentId).quoteAssetId;
+    }
+
     /** Returns the number of assets. */
     public int assetCount() {
         return state.assets.count();

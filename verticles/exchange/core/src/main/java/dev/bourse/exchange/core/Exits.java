@@ -183,6 +183,23 @@ final class Exits {
         return order.suspended ? RejectReason.NULL_VAL : RejectReason.POSITION_IN_ORDERS;
     }
 
+    /** Returns whether the new exit of a short sale begins suspended, because other buys would close its lots. */
+    boolean beginsSuspended(int account, CoreInstrument instrument, long lots) {
+        PositionExits exits = find(account, instrument, true);
+        return (exits == null || exits.count < MAX_ORDERS) && room(account, instrument, true) < lots;
+    }
+
+    /** Suspends the exit of a short sale before it grows, if other buys would close its further lots. */
+    void beforeGrowth(ContingentOrder exit, long moreLots) {
+        PositionExits exits = exit.exits;
+        if (exits != null
+                && exits.count <= MAX_ORDERS
+                && room(exits.account, exits.instrument, true) < moreLots
+                && yields(exits, exit, NO_ORDER)) {
+            suspend(exits, exit);
+        }
+    }
+
     /** Returns why an exit cannot grow to a number of open lots, or NULL_VAL. */
     RejectReason checkGrowth(int order, CoreInstrument instrument, long lots, long moreLots) {
         int account = state.orders.account(order);
@@ -223,14 +240,19 @@ final class Exits {
         ContingentOrder exit = exits.oldest;
         for (int i = 0; exit != null && i < maxYielding() && freed < lots; i++, exit = exit.newerExit) {
             if (yields(exits, exit, order)) {
-                freed += read(exits, exit).remaining;
-                exits.instrument.book.budget().spend(1);
-                exits.setSuspended(exit, true);
-                announce(exit, 0);
-                exits.instrument.book.automatic().suspend(exit.id);
+                freed += exit.lots;
+                suspend(exits, exit);
             }
         }
         return freed;
+    }
+
+    private void suspend(PositionExits exits, ContingentOrder exit) {
+        exits.instrument.book.budget().spend(1);
+        exits.setSuspended(exit, true);
+        read(exits, exit);
+        announce(exit, 0);
+        exits.instrument.book.automatic().suspend(exit.id);
     }
 
     /**

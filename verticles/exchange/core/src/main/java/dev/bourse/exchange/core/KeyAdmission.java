@@ -16,8 +16,8 @@ import dev.bourse.exchange.protocol.RejectReason;
  * can lose to an accomplice. Each check returns the reason for a rejection, or NULL_VAL. Not thread-safe.
  *
  * <p>A buy can lose what it pays. A sell can lose the shares, however low its limit is, so it is worth at least its
- * quantity at the market price and at the reference price. The exit of a bracket only sells what was counted when it
- * was bought.
+ * quantity at the market price and at the reference price. The exit of a bracket only closes what was counted when it
+ * was opened.
  */
 final class KeyAdmission {
     private final CoreState state;
@@ -112,7 +112,7 @@ final class KeyAdmission {
         }
         return options.stopLossPrice() == 0
                 ? RejectReason.NULL_VAL
-                : checkPrice(instrument, /* buy= */ false, options.stopLossLimitPrice(), options.stopLossPrice());
+                : checkPrice(instrument, !buy, options.stopLossLimitPrice(), options.stopLossPrice());
     }
 
     /** The collar lies around the last trade, because anybody can move a quote. For a stop, that is its stop price. */

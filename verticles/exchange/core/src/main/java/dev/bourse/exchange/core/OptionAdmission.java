@@ -54,12 +54,24 @@ final class OptionAdmission {
     }
 
     /**
-     * Returns why the exit order of a bracket is too large, or NULL_VAL. Check it last. The quantity can come from the
-     * book, and an order that cannot trade anyway must not reveal iceberg orders.
+     * Returns why the bracket of a new order could not get its exit order, or NULL_VAL. Check it last. The quantity and
+     * the lowest price can come from the book, and an order that cannot trade anyway must not reveal iceberg orders.
      */
+    RejectReason checkExit(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
+        if (!order.buy && !order.hasPrice() && order.options.isBracket()) {
+            instrument.book.preview().estimate(request, estimate);
+            if (estimate.quantity != 0 && !PriceChecks.paysForExit(estimate.worstPrice, order.options)) {
+                return RejectReason.INVALID_BRACKET;
+            }
+        }
+        return checkExit(order.options, order.quantity, instrument);
+    }
+
+    /** Returns why the exit order of a bracket is too large, or NULL_VAL. */
     static RejectReason checkExit(OrderOptions options, long lots, CoreInstrument instrument) {
-        long limit = Math.max(options.takeProfitPrice(), options.stopLossLimitPrice());
-        return instrument.value(limit, lots) == Money.OVERFLOW ? RejectReason.VALUE_OVERFLOW : RejectReason.NULL_VAL;
+        return instrument.value(options.highestExitPrice(), lots) == Money.OVERFLOW
+                ? RejectReason.VALUE_OVERFLOW
+                : RejectReason.NULL_VAL;
     }
 
     /** A buy costs at most the amount with its fee. A sell is worth at most the amount at its price, without fee. */

@@ -148,7 +148,9 @@ final class OrderAdmission {
         if (phase != Phase.CONTINUOUS && !phase.collects()) {
             return instrument.delisted ? RejectReason.INSTRUMENT_DELISTED : RejectReason.PHASE_REFUSES_ORDERS;
         }
-        boolean market = order.isMarket() && state.version.since(3);
+        // The proceeds of a short sale pay for the exit of its bracket, and an auction does not promise any.
+        boolean market =
+                order.isMarket() && state.version.since(3) && !(order.sellsShort() && order.options.isBracket());
         boolean stays = order.timeInForce.rests() || (market && order.timeInForce == TimeInForce.IOC);
         boolean canWait = order.isStop() || order.timeInForce.isForAuction() || (stays && order.minimumQuantity == 0);
         return canWait ? RejectReason.NULL_VAL : RejectReason.PHASE_REFUSES_ORDER_TYPE;
@@ -172,7 +174,7 @@ final class OrderAdmission {
             return RejectReason.NULL_VAL;
         }
         RejectReason reason = Shares.check(held, open, state.capacities.orders(), divisor(holder));
-        if (reason == RejectReason.NULL_VAL && order.buy) {
+        if (reason == RejectReason.NULL_VAL && (order.buy || exits != 0)) {
             reason = checkRoom(instrument, Side.BUY, holder);
         }
         return reason == RejectReason.NULL_VAL && (!order.buy || exits != 0)
@@ -182,7 +184,7 @@ final class OrderAdmission {
 
     /** The holder's orders on both sides count, but not more than the side has. */
     private RejectReason checkRoom(CoreInstrument instrument, Side side, int holder) {
-        int reserved = side == Side.SELL && instrument.hasTriggers() ? instrument.triggers().orders : 0;
+        int reserved = instrument.hasTriggers() ? instrument.triggers().reservedForExits(side) : 0;
         int used = instrument.book.orderCount(side) + instrument.book.waitingCount(side) + reserved;
         int ofHolder = state.exposures.find(state.accounts.accountId(holder), instrument.holding);
         int held = Math.min(used, state.exposures.openOrders(ofHolder));
@@ -225,7 +227,7 @@ final class OrderAdmission {
             reason = state.firmRisk.checkNew(firm, instrument, order.buy, order.quantity, atRisk);
         }
         return reason == RejectReason.NULL_VAL && order.hasOptions
-                ? OptionAdmission.checkExit(order.options, order.quantity, instrument)
+                ? options.checkExit(order, instrument, request)
                 : reason;
     }
 

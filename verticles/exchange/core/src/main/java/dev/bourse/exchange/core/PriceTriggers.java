@@ -1,6 +1,7 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.Side;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.agrona.collections.Int2IntCounterMap;
@@ -37,6 +38,8 @@ final class PriceTriggers {
 
     /** Number of the instrument's open orders with options. */
     int orders;
+    /** Number of the short sales with a bracket among them. */
+    int shortBrackets;
     /** Range of the trades that the orders have not followed yet. Always empty between two commands. */
     long low = Long.MAX_VALUE;
 
@@ -46,6 +49,11 @@ final class PriceTriggers {
     long executedLow = Long.MAX_VALUE;
 
     long executedHigh = Long.MIN_VALUE;
+
+    /** Returns how many places a side of the book keeps free for the exit orders of brackets. */
+    int reservedForExits(Side side) {
+        return side == Side.SELL ? orders : shortBrackets;
+    }
 
     void executed(long price) {
         executedLow = Math.min(executedLow, price);

@@ -159,6 +159,8 @@ final class ShortPositions {
             state.accounts.setWatched(account, true);
             long value = saleValue(instrument, intent.price, intent.stopPrice, intent.quantity);
             setPart(position, order, intent.quantity, value);
+        } else if (position != null && intent.buy && intent.isOfBracket()) {
+            coverAsExit(position, order, intent.quantity);
         } else if (position != null && intent.buy) {
             cover(position, instrument, order, intent.quantity);
         }
@@ -169,7 +171,9 @@ final class ShortPositions {
     void replaced(CoreInstrument instrument, int order, long lots, IncomingOrder change) {
         int account = state.orders.account(order);
         ShortPosition position = find(account, instrument.baseAssetId);
-        if (position != null && change.isAutomatic()) {
+        if (position != null && change.isAutomatic() && lots > change.remainingBefore() && state.orders.isBuy(order)) {
+            coverAsExit(position, order, lots);
+        } else if (position != null && change.isAutomatic()) {
             long left = Math.min(lots, lots(order));
             setPart(position, order, left, left == 0 ? 0 : Money.share(amount(order), left, lots(order)));
         } else if (position != null && state.orders.isBuy(order)) {
@@ -215,6 +219,12 @@ final class ShortPositions {
 
     private void cover(ShortPosition position, CoreInstrument instrument, int order, long lots) {
         long covered = coveredBy(position, instrument, order, lots);
+        setPart(position, order, covered, credit(position, covered, lots, state.orders.held(order)));
+    }
+
+    /** The exit of a bracket covers its lots even if other buys do, because it cannot be refused for lack of money. */
+    private void coverAsExit(ShortPosition position, int order, long lots) {
+        long covered = Math.min(lots, position.lots());
         setPart(position, order, covered, credit(position, covered, lots, state.orders.held(order)));
     }
 

@@ -208,11 +208,13 @@ final class Shorts {
         }
     }
 
-    /** So an account that may only reduce has no other orders. */
+    /** So an account that may only reduce has no other orders. The exits of brackets never cover more than is owed. */
     private void cancelUntilCovered(ShortAccount owner) {
         for (int order = accounts.newestOrder(owner.account); order >= 0 && isUncovered(owner); ) {
             int older = state.orders.older(order);
-            if (state.orders.isBuy(order) ? !onlyCovers(order) : isShortSale(order)) {
+            if (state.orders.isBuy(order)
+                    ? !onlyCovers(order) && !state.contingent.isOfBracket(order)
+                    : isShortSale(order)) {
                 cancel(order, CancelReason.REDUCE_ONLY);
             }
             order = older;

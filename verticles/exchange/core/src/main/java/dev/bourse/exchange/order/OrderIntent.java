@@ -136,7 +136,7 @@ public final class OrderIntent {
         return hasOptions && options.sellsShort();
     }
 
-    /** Returns whether the core placed the order to sell what a bracket order has bought. */
+    /** Returns whether the core placed the order to close what a bracket order has opened. */
     public boolean isOfBracket() {
         return hasOptions && options.parentId() != 0;
     }

@@ -87,6 +87,11 @@ public interface OrderOptions {
         return (takeProfitPrice() | stopLossPrice() | stopLossLimitPrice()) != 0;
     }
 
+    /** Returns the highest limit that the exit order of a bracket can get, or 0. */
+    default long highestExitPrice() {
+        return Math.max(takeProfitPrice(), stopLossLimitPrice());
+    }
+
     /**
      * Returns the stop price that trails a traded price. Basis points are rounded down, but to at least one tick. The
      * stop price is then rounded to the grid, away from the traded price.

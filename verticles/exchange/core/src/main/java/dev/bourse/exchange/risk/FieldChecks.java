@@ -54,9 +54,13 @@ public final class FieldChecks {
         if (options.triggersAtOnce() && !order.isStop()) {
             return RejectReason.INVALID_TRIGGER_AT_ONCE;
         }
-        return options.isBracket() && (!order.buy || options.isOco())
-                ? RejectReason.INVALID_BRACKET
-                : RejectReason.NULL_VAL;
+        return options.isBracket() && !canHaveBracket(order) ? RejectReason.INVALID_BRACKET : RejectReason.NULL_VAL;
+    }
+
+    /** The proceeds of a short sale pay for its exit, so they must be known: it has a limit, or trades at once. */
+    private static boolean canHaveBracket(OrderIntent order) {
+        boolean hasLowestPrice = order.hasPrice() || !(order.isStop() || order.timeInForce.isForAuction());
+        return !order.options.isOco() && (order.buy || (order.options.sellsShort() && hasLowestPrice));
     }
 
     /** An exit must be able to leave the book and to return at any time. */

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.risk;
 
+import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderTerms;
 import dev.bourse.exchange.matching.OrderType;
@@ -17,6 +18,12 @@ import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
  * has no limit. For a stop order, the stop price counts as the market price.
  */
 public final class PriceChecks {
+    /**
+     * How far above its sale the exit of a short sale may buy. The collateral is half more than the proceeds, which
+     * leaves a tenth of them for the fees.
+     */
+    public static final int MAX_COVER_PERCENT = 40;
+
     private static final long UNCHANGED = ReplaceOrderDecoder.priceNullValue();
 
     private PriceChecks() {}
@@ -84,9 +91,18 @@ public final class PriceChecks {
         }
         long entry =
                 stopPrice != 0 ? stopPrice : price != 0 ? price : book.guard().market();
-        return !options.isBracket() || isBracketValid(book, entry, options)
-                ? RejectReason.NULL_VAL
-                : RejectReason.INVALID_BRACKET;
+        if (!options.isBracket()) {
+            return RejectReason.NULL_VAL;
+        }
+        if (!buy) {
+            return checkBracketOfSale(book, entry, price, options);
+        }
+        return isBracketOfBuyValid(book, entry, options) ? RejectReason.NULL_VAL : RejectReason.INVALID_BRACKET;
+    }
+
+    /** Returns whether the collateral of a short sale at a price pays for the exit order of its bracket. */
+    public static boolean paysForExit(long salePrice, OrderOptions options) {
+        return options.highestExitPrice() - salePrice <= Money.fee(salePrice, MAX_COVER_PERCENT * 100);
     }
 
     private static RejectReason checkOco(
@@ -102,7 +118,7 @@ public final class PriceChecks {
     }
 
     /** @param entry expected price of the buy, or {@link OrderBook#NO_PRICE} */
-    private static boolean isBracketValid(OrderBook book, long entry, OrderOptions options) {
+    private static boolean isBracketOfBuyValid(OrderBook book, long entry, OrderOptions options) {
         long profit = options.takeProfitPrice() == 0 ? Long.MAX_VALUE : options.takeProfitPrice();
         long loss = options.stopLossPrice();
         long limit = options.stopLossLimitPrice();
@@ -110,5 +126,26 @@ public final class PriceChecks {
         return ordered
                 && loss >= 0
                 && (limit == 0 || (limit > 0 && loss > 0 && !isOutsideCollar(book, false, limit, loss)));
+    }
+
+    /**
+     * The stop loss of a short sale buys, and so needs a limit like any stop that buys.
+     *
+     * @param entry expected price of the sale, or {@link OrderBook#NO_PRICE}
+     * @param price limit of the sale, or 0
+     */
+    private static RejectReason checkBracketOfSale(OrderBook book, long entry, long price, OrderOptions options) {
+        long profit = options.takeProfitPrice();
+        long loss = options.stopLossPrice() == 0 ? Long.MAX_VALUE : options.stopLossPrice();
+        long limit = options.stopLossLimitPrice();
+        boolean ordered = entry == OrderBook.NO_PRICE ? profit < loss : profit < entry && entry < loss;
+        boolean valid = ordered
+                && profit >= 0
+                && (options.stopLossPrice() == 0 ? limit == 0 : limit > 0 && loss > 0)
+                && (price == 0 || paysForExit(price, options));
+        if (!valid) {
+            return RejectReason.INVALID_BRACKET;
+        }
+        return isOutsideCollar(book, true, limit, loss) ? RejectReason.INVALID_STOP_LIMIT_PRICE : RejectReason.NULL_VAL;
     }
 }

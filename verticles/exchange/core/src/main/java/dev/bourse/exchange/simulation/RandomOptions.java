@@ -49,7 +49,7 @@ public final class RandomOptions {
                 boolean limited = worse > 0 || random.nextBoolean();
                 options.ocoStopPrice(stopPrice).ocoLimitPrice(limited ? stopPrice + worse * distance(random) : 0);
             }
-            case 2 -> bracket(options, price, random);
+            case 2 -> bracket(options, price, worse, random);
             case 3 -> trail(options, random);
             default -> options.amount(order.quantity() * Math.max(100, price)).quantity(0);
         }
@@ -80,11 +80,14 @@ public final class RandomOptions {
         return CommandWriter.PLACE_WITH_OPTIONS;
     }
 
-    private static void bracket(PlaceOrderWithOptionsEncoder options, long price, RandomGenerator random) {
-        options.takeProfitPrice(random.nextInt(4) == 0 ? 0 : price + distance(random));
+    /** A sell with a bracket is a short sale. {@code gain} is 1 for a buy and -1 for a sell. */
+    private static void bracket(PlaceOrderWithOptionsEncoder options, long price, int gain, RandomGenerator random) {
+        options.sellShort(gain < 0 ? Flag.YES : Flag.NO);
+        options.takeProfitPrice(random.nextInt(4) == 0 ? 0 : price + gain * distance(random));
         if (random.nextInt(4) != 0) {
-            long stopPrice = price - distance(random);
-            options.stopLossPrice(stopPrice).stopLossLimitPrice(random.nextBoolean() ? 0 : stopPrice - 1);
+            long stopPrice = price - gain * distance(random);
+            options.stopLossPrice(stopPrice)
+                    .stopLossLimitPrice(random.nextBoolean() && gain > 0 ? 0 : stopPrice - gain);
         }
     }
 

@@ -81,7 +81,7 @@ class CoreAllocationTest {
     }
 
     @Test
-    @DisplayName("short sales and the buys that cover them allocate nothing")
+    @DisplayName("short sales, their exits and the buys that cover them allocate nothing")
     void noAllocationForShortSales() {
         TestExchange exchange = TestExchange.open();
         exchange.withdrawn(1, TestExchange.ACME, 1_000);
@@ -98,12 +98,15 @@ class CoreAllocationTest {
 
     private static void sellShortAndCover(TestExchange exchange, int rounds) {
         for (int i = 0; i < rounds; i++) {
-            order(exchange, 1, Side.SELL, 100).sellShort(Flag.YES);
+            boolean byHand = i % 2 == 0;
+            order(exchange, 1, Side.SELL, 100).sellShort(Flag.YES).takeProfitPrice(byHand ? 0 : 90);
             apply(exchange);
             order(exchange, 2, Side.BUY, 100);
             apply(exchange);
-            order(exchange, 1, Side.BUY, 90);
-            apply(exchange);
+            if (byHand) {
+                order(exchange, 1, Side.BUY, 90);
+                apply(exchange);
+            }
             order(exchange, 2, Side.SELL, 90);
             apply(exchange);
         }

@@ -183,18 +183,18 @@ class ExitPropertiesTest {
             case 6 -> order.timeInForce(TimeInForce.GTD).expireTime(exchange.now + random.nextInt(5_000_000));
             case 7 -> order.timeInForce(TimeInForce.get((short) random.nextInt(9)));
             case 8 -> order.displayQuantity(1);
-            case 9, 10, 11, 12, 13 -> bracket(options, worse > 0 ? price : 0);
+            case 9, 10, 11, 12, 13 -> bracket(options, worse > 0 || account == SHORT_SELLER ? price : 0, worse);
             default -> {}
         }
         return CommandWriter.PLACE_WITH_OPTIONS;
     }
 
-    private void bracket(PlaceOrderWithOptionsEncoder options, long price) {
+    private void bracket(PlaceOrderWithOptionsEncoder options, long price, int gain) {
         if (price != 0) {
-            long stop = random.nextInt(4) == 0 ? 0 : price - distance();
-            options.takeProfitPrice(random.nextInt(4) == 0 ? 0 : price + distance())
+            long stop = random.nextInt(4) == 0 ? 0 : price - gain * distance();
+            options.takeProfitPrice(random.nextInt(4) == 0 ? 0 : price + gain * distance())
                     .stopLossPrice(stop)
-                    .stopLossLimitPrice(stop % 2);
+                    .stopLossLimitPrice(gain > 0 || stop == 0 ? stop % 2 : stop + stop % 3);
         }
     }
 
@@ -222,11 +222,14 @@ class ExitPropertiesTest {
                     check(order, units, position);
                 }
             }
-            assertThat(ofBrackets).as("the exits of brackets").isLessThanOrEqualTo(Math.max(0, position));
+            assertThat(ofBrackets).as("the exits of brackets").isLessThanOrEqualTo(Math.abs(position));
         }
     }
 
     private void check(ExchangeOrder exit, long units, long position) {
+        if (exit.side() == Side.BUY && exit.instrument() == ACME_USD) {
+            assertThat(units).as("%s", exit).isLessThanOrEqualTo(-position);
+        }
         if (exit.side() == Side.SELL) {
             assertThat(units).as("%s", exit).isLessThanOrEqualTo(position);
             assertThat(exit.held()).as("%s", exit).isIn(0L, units);

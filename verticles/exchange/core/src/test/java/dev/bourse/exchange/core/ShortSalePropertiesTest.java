@@ -122,7 +122,7 @@ class ShortSalePropertiesTest {
             case 1 -> order.orderType(OrderType.STOP_LIMIT).stopPrice(price());
             case 2 -> options.orderType(OrderType.STOP_LIMIT).trailingDistance(5);
             case 3 -> options.ocoStopPrice(price + (buy ? 9 : -9)).ocoLimitPrice(price + (buy ? 15 : -15));
-            case 4 ->
+            case 4, 5, 6 ->
                 options.takeProfitPrice(price + (buy ? 9 : -9))
                         .stopLossPrice(price + (buy ? -9 : 9))
                         .stopLossLimitPrice(price + (buy ? -15 : 15));

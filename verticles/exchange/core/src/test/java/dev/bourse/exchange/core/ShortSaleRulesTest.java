@@ -292,6 +292,194 @@ class ShortSaleRulesTest {
         assertThat(exchange.buy(FIRM + 2, 1, 900).getFirst()).startsWith("OrderAccepted");
     }
 
+    @Test
+    void theCollateralPaysForTheExitOfABracket() {
+        sellWithBracket(100, 900, 1100, 1150);
+        assertThat(balances()).isEqualTo("USD 0+50000, ACME -100+100");
+
+        exchange.buy(ALICE, 40, 1000);
+        assertThat(exchange.openOrders(SAM)).containsExactly("SELL 60 at 1000", "BUY 40 at 900 stop 1100");
+        restart();
+        exchange.buy(ALICE, 60, 1000);
+        assertThat(exchange.openOrders(SAM)).containsExactly("BUY 100 at 900 stop 1100");
+        assertThat(collateral()).isEqualTo(new ExchangeCollateral(200_000, 100_000, 0, 35_000, 35_000, false));
+
+        exchange.sell(BOB, 30, 900);
+        exchange.sell(BOB, 70, 1120);
+        trade(1100);
+
+        assertThat(exchange.openOrders(SAM)).isEmpty();
+        assertThat(balances()).isEqualTo("USD 44600+0, ACME 0+0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "900, 1100, 1400, OrderAccepted",
+        "900, 0, 0, OrderAccepted",
+        "0, 1100, 1100, OrderAccepted",
+        "900, 1100, 1401, INVALID_BRACKET",
+        "900, 1100, 0, INVALID_BRACKET",
+        "900, 0, 1100, INVALID_BRACKET",
+        "1000, 1100, 1100, INVALID_BRACKET",
+        "900, 1000, 1100, INVALID_BRACKET",
+        "-1, 1100, 1100, INVALID_BRACKET",
+        "900, -1, 1100, INVALID_BRACKET"
+    })
+    void theBracketOfAShortSaleLiesAroundItAndBuysAtMostTwoFifthsHigher(
+            long takeProfit, long stopLoss, long limit, String outcome) {
+        assertThat(sellWithBracket(100, takeProfit, stopLoss, limit).getFirst()).contains(outcome);
+    }
+
+    @Test
+    void aShortSaleWithABracketNeedsALowestPrice() {
+        Consumer<PlaceOrderWithOptionsEncoder> market = order -> order.orderType(OrderType.MARKET)
+                .timeInForce(TimeInForce.IOC)
+                .stopLossPrice(1100)
+                .stopLossLimitPrice(1150);
+        exchange.buy(ALICE, 10, 1000);
+        exchange.buy(ALICE, 10, 821);
+
+        assertThat(reason(sellShort(20, 0, market))).isEqualTo("INVALID_BRACKET");
+        assertThat(reason(sellShort(10, 0, market.andThen(order -> order.sellShort(Flag.NO)))))
+                .isEqualTo("INVALID_BRACKET");
+        assertThat(reason(sellShort(
+                        10,
+                        0,
+                        market.andThen(order -> order.orderType(OrderType.STOP).stopPrice(990)))))
+                .isEqualTo("INVALID_BRACKET");
+        sellShort(10, 0, market);
+        assertThat(exchange.openOrders(SAM)).containsExactly("BUY 10 at 1150 stop 1100");
+
+        sellWithBracket(10, 0, 1100, 1150);
+        assertThat(reason(exchange.replace(SAM, exchange.lastOrderId, change -> change.price(821))))
+                .isEqualTo("INVALID_BRACKET");
+        exchange.phase(Phase.CLOSING_AUCTION);
+        assertThat(reason(sellShort(10, 0, market))).isEqualTo("PHASE_REFUSES_ORDER_TYPE");
+        assertThat(reason(sellShort(10, 0, market.andThen(order -> order.timeInForce(TimeInForce.CLS)))))
+                .isEqualTo("INVALID_BRACKET");
+    }
+
+    @Test
+    void version2RefusesEverySellWithABracket() {
+        exchange = TestExchange.openWithPriceLimits(2);
+        Consumer<PlaceOrderWithOptionsEncoder> bracket = order -> order.takeProfitPrice(900);
+
+        assertThat(reason(exchange.placeWith(BOB, Side.SELL, 1, 1000, bracket))).isEqualTo("INVALID_BRACKET");
+        assertThat(reason(sellShort(1, 1000, bracket.andThen(order -> order.accountId(BOB)))))
+                .isEqualTo("UNKNOWN_VERSION");
+    }
+
+    @Test
+    void onlyTheSharesThatAreOwedGetAnExit() {
+        exchange.deposit(SAM, ACME, 40);
+        sellWithBracket(100, 900, 0, 0);
+
+        exchange.buy(ALICE, 30, 1000);
+        assertThat(exchange.openOrders(SAM)).containsExactly("SELL 70 at 1000");
+        exchange.buy(ALICE, 70, 1000);
+        assertThat(exchange.openOrders(SAM)).containsExactly("BUY 60 at 900");
+    }
+
+    @Test
+    void anExitWhoseLimitWasRaisedTakesNoFurtherFills() {
+        sellWithBracket(100, 0, 1100, 1150);
+        exchange.buy(ALICE, 10, 1000);
+        exchange.replace(SAM, exchange.lastOrderId, change -> change.price(1500));
+
+        exchange.buy(ALICE, 90, 1000);
+
+        assertThat(exchange.openOrders(SAM)).containsExactly("BUY 10 at 1500 stop 1100", "BUY 90 at 1150 stop 1100");
+        assertThat(balances()).isEqualTo("USD 0+150000, ACME -100+0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100", "50"})
+    void anExitWaitsWhileAnotherBuyWouldCloseThePosition(long firstFill) {
+        exchange.deposit(SAM, USD, 100_000);
+        sellWithBracket(100, 900, 1100, 1150);
+        exchange.buy(ALICE, 100 - firstFill, 1000);
+        exchange.buy(SAM, 2 * firstFill, 400);
+        exchange.buy(ALICE, firstFill, 1000);
+        assertThat(exchange.core.view().available(SAM, ACME)).isEqualTo(-100);
+
+        exchange.place(BOB, Side.SELL, 1, 900, order -> order.timeInForce(TimeInForce.IOC));
+        assertThat(exchange.core.view().available(SAM, ACME)).isEqualTo(-100);
+        exchange.sell(BOB, 100, 1120);
+        trade(1100);
+
+        assertThat(exchange.outputs).anyMatch(output -> output.contains("EXIT_REACHED"));
+        assertThat(balances()).isEqualTo("USD 138000+0, ACME 0+0");
+    }
+
+    @Test
+    void anAccountThatLacksCollateralKeepsTheExitOfItsBracket() {
+        exchange.deposit(SAM, USD, 1_000);
+        exchange.buy(SAM, 1, 500);
+        sellWithBracket(100, 0, 1350, 1400);
+        exchange.buy(ALICE, 100, 1000);
+
+        closeAt(1300);
+
+        assertThat(collateral().uncovered()).isTrue();
+        assertThat(exchange.openOrders(SAM)).containsExactly("BUY 100 at 1400 stop 1350");
+        exchange.sell(BOB, 100, 1400);
+        trade(1350);
+        assertThat(balances()).isEqualTo("USD 11000+0, ACME 0+0");
+    }
+
+    @Test
+    void theExitFollowsACancelledTrade() {
+        sellWithBracket(100, 900, 1100, 1150);
+        exchange.buy(ALICE, 60, 1000);
+        exchange.buy(ALICE, 40, 1000);
+
+        exchange.send(w -> w.amendTrade(0, exchange.trades.getLast(), 0, 0, 0, "wrong"));
+
+        assertThat(exchange.openOrders(SAM)).containsExactly("BUY 60 at 900 stop 1100");
+    }
+
+    @Test
+    void aSplitAndADividendRestateTheBracketOfAShortSale() {
+        sellWithBracket(10, 901, 1001, 1001);
+
+        act(Terms.split(2, 1));
+        act(Terms.dividend(100_000));
+        exchange.buy(ALICE, 20, 500);
+
+        assertThat(exchange.openOrders(SAM)).containsExactly("BUY 20 at 440 stop 501");
+    }
+
+    @Test
+    void aDividendCancelsAShortSaleThatWouldNoLongerPayForItsExit() {
+        sellShort(
+                10,
+                900,
+                order -> order.orderType(OrderType.STOP_LIMIT)
+                        .stopPrice(950)
+                        .stopLossPrice(1200)
+                        .stopLossLimitPrice(1260));
+
+        act(Terms.dividend(100_000));
+
+        assertThat(exchange.openOrders(SAM)).isEmpty();
+    }
+
+    private void act(Terms terms) {
+        exchange.phase(Phase.CLOSED);
+        exchange.send(w -> w.scheduleAction(0, ACME_USD, 0, terms));
+        exchange.send(w -> w.endDay(0));
+        exchange.phase(Phase.CONTINUOUS);
+    }
+
+    private List<String> sellWithBracket(long quantity, long takeProfit, long stopLoss, long limit) {
+        return sellShort(
+                quantity,
+                1000,
+                order -> order.takeProfitPrice(takeProfit)
+                        .stopLossPrice(stopLoss)
+                        .stopLossLimitPrice(limit));
+    }
+
     private List<String> limit(int account, long cents) {
         return exchange.send(w -> w.setShortLimit(0, account, USD, cents));
     }
