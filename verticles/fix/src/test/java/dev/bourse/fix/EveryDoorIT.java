@@ -72,8 +72,9 @@ class EveryDoorIT {
                     "side=sell orderType=limit timeInForce=gfa price=50.00 quantity=1",
                     "54=2|40=2|44=50|38=1|386=1|336=1|625=8"),
             new Example(
-                    "side=sell orderType=limit timeInForce=gtc price=105.00 quantity=1 sellShort=true",
-                    "54=5|40=2|59=1|44=105|38=1"),
+                    "side=sell orderType=limit timeInForce=gtc price=105.00 quantity=1 sellShort=true"
+                            + " takeProfitPrice=101.00 stopLossPrice=107.00 stopLossLimitPrice=108.00",
+                    "54=5|40=2|59=1|44=105|38=1|8022=101|8023=107|8024=108"),
             new Example(
                     "side=buy orderType=limit timeInForce=day price=98.00 amount=1000.00", "54=1|40=2|44=98|152=1000"),
             new Example(

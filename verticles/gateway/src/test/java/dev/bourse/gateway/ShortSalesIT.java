@@ -62,7 +62,23 @@ class ShortSalesIT {
             expect(201, gateway.call("POST", "/v1/order", sam, order("buy", "2400", "100")));
             assertThat(get(gateway, sam, "/v1/account").getBoolean("reduceOnly"))
                     .isFalse();
+
+            assertBracket(gateway, sam, ann);
         }
+    }
+
+    private static void assertBracket(TestGateway gateway, String sam, String ann) {
+        JsonObject sale = order("sell", "2400", "10").put("sellShort", true).put("stopLossPrice", "2500");
+        assertThat(gateway.call("POST", "/v1/order", sam, sale).json().getString("detail"))
+                .isEqualTo("The stop loss of a short sale needs a limit");
+        String id = expect(201, gateway.call("POST", "/v1/order", sam, sale.put("stopLossLimitPrice", "2550")))
+                .json()
+                .getString("id");
+        expect(201, gateway.call("POST", "/v1/order", ann, order("buy", "2400", "10")));
+
+        JsonObject exit = get(gateway, sam, "/v1/orders").getJsonArray("orders").getJsonObject(0);
+        assertThat(fields(exit, "side", "orderType", "quantity", "stopPrice", "price", "parentId"))
+                .isEqualTo("buy stop-limit 10.0 2500.00 2550.00 " + id);
     }
 
     private static void assertUncovered(TestGateway gateway, String sam, long before) {

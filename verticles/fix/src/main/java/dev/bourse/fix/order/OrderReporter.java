@@ -199,6 +199,9 @@ public final class OrderReporter {
     boolean accepted(OrderAcceptedDecoder event, NewOrder placed) {
         PendingRequest request = dropCopy || placed.parentId() != 0 ? null : answer(event.correlationId());
         boolean follows = dropCopy ? client.mayRead(event.accountId()) : placed.parentId() != 0 || request != null;
+        if (request != null) {
+            orders.stopAwaitingExits();
+        }
         if (follows) {
             SessionOrder order = SessionOrder.of(event, placed, tickDivisor(event.instrumentId()));
             order.echoed = request == null ? orders.echoedOf(order.parentId) : request.echoed();

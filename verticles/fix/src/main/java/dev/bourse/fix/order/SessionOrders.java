@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,8 @@ final class SessionOrders {
     private final Long2ObjectHashMap<SessionOrder> byId = new Long2ObjectHashMap<>();
     private final Map<String, SessionOrder> byClientId = new HashMap<>();
     private final ArrayDeque<SessionOrder> ended = new ArrayDeque<>();
+    /** The ids of the brackets that have ended and still wait for their exit. */
+    private final TreeSet<Long> awaitingExit = new TreeSet<>();
     /** The order ids by the latest ClOrdIDs from the middle of a chain of replaces. */
     private final LinkedHashMap<String, Long> byFormerId = new LinkedHashMap<>();
 
@@ -94,7 +97,9 @@ final class SessionOrders {
 
     void end(SessionOrder order, char status) {
         order.status = status;
-        if (!order.awaitsExit) {
+        if (order.awaitsExit) {
+            awaitingExit.add(order.id);
+        } else {
             ended.add(order);
         }
         if (ended.size() > MAX_ENDED) {
@@ -107,9 +112,17 @@ final class SessionOrders {
         SessionOrder bracket = find(bracketId);
         if (bracket != null && bracket.awaitsExit) {
             bracket.awaitsExit = false;
+            awaitingExit.remove(bracketId);
             if (!bracket.isOpen()) {
                 end(bracket, bracket.status);
             }
+        }
+    }
+
+    /** Call it when a later command has begun. A bracket that has only closed a position never gets an exit. */
+    void stopAwaitingExits() {
+        while (!awaitingExit.isEmpty()) {
+            protect(awaitingExit.removeFirst());
         }
     }
 
@@ -129,6 +142,7 @@ final class SessionOrders {
         byId.clear();
         byClientId.clear();
         ended.clear();
+        awaitingExit.clear();
         byFormerId.clear();
         return all;
     }

@@ -42,6 +42,22 @@ class OrderExtensionsTest {
     }
 
     @Test
+    void theExitOfAShortSaleBuysAndABracketThatOnlyCoversWaitsForNone() {
+        session.prepareShortSale();
+        session.receive("35=D|11=short|54=5|44=100|38=10|8022=95|8023=103|8024=104");
+        session.expect("11=short|150=0|54=5", "11=short|150=F|39=2", "150=0|54=1|38=10|44=95.00|99=103.00");
+
+        session.receive(BRACKET);
+        session.settle();
+        session.sell(10);
+        assertThat(session.settle()).last().asString().contains("position-closed");
+        session.receive("35=D|11=later|44=100|38=1|59=3");
+        session.settle();
+
+        assertThat(session.reporter.orders.isIdle()).isTrue();
+    }
+
+    @Test
     void corporateActionsRestateAnOrderUntilAReverseSplitCancelsIt() {
         session.receive(BUY);
         session.settle();

@@ -35,6 +35,7 @@ class ShortSalePropertiesTest {
     private final List<ExchangeOrder> open = new ArrayList<>();
     private SplittableRandom random = new SplittableRandom(0);
     private long centre = 100;
+    private boolean hadExitOfShortSale;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
@@ -63,6 +64,7 @@ class ShortSalePropertiesTest {
         assertThat(restored.core.stateHash()).isEqualTo(exchange.core.stateHash());
         assertThat(exchange.outputs.stream().filter(output -> output.startsWith("ShortMarked")))
                 .isNotEmpty();
+        assertThat(hadExitOfShortSale).isTrue();
     }
 
     private int next(int reference) {
@@ -160,6 +162,7 @@ class ShortSalePropertiesTest {
             @Override
             public void order(ExchangeOrder order) {
                 open.add(order);
+                hadExitOfShortSale |= order.side() == Side.BUY && order.terms().parentId() != 0;
                 assertThat(order.terms().sellsShort() && reducing.contains(order.account()))
                         .isFalse();
             }
