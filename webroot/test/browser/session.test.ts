@@ -43,7 +43,7 @@ describe('the session of the page', () => {
 
     await expect(page.getByTestId('equity')).toBeVisible();
     await page.getByTestId('trade-user').press('Enter');
-    const account = await page.getByRole('menu').locator('.caption').first().textContent();
+    const account = (await page.getByRole('menu').locator('.caption').first().textContent())?.split(', ')[1];
     await page.getByRole('menuitem', { name: 'Sign out' }).press('Enter');
     await expect(page.getByRole('button', { name: 'Keep account…' })).toBeFocused();
     await expectSound(page, 'dialog');
@@ -61,7 +61,7 @@ describe('the session of the page', () => {
     await signIn(other, { name, password });
     await expect(other.getByTestId('equity')).toHaveText('100,000.00 USD');
     await other.getByTestId('trade-user').click();
-    await expect(other.getByRole('menu').locator('.caption').first()).toHaveText(account ?? '');
+    await expect(other.getByRole('menu').locator('.caption').first()).toHaveText(`${name}, ${account}`);
     await other.getByRole('menuitem', { name: 'Sign out' }).click();
     await expect(other.getByTestId('sign-in')).toBeVisible();
   });
