@@ -139,18 +139,20 @@ export class ReconnectingChannel {
     });
   }
 
-  private watch(): void {
+  /** After the program has stood still, its timer runs before the messages that wait. So one check never decides. */
+  private watch(wasIdle = false): void {
     this.cancelTimer();
     this.cancelTimer = this.clock.after(CHECK_INTERVAL, () => {
       const silence = this.clock.now() - this.lastMessageAt;
-      if (silence >= TIMEOUT) {
+      if (wasIdle && silence >= TIMEOUT) {
         this.reconnect();
         return;
       }
-      if (silence >= CHECK_INTERVAL) {
+      const isIdle = silence >= CHECK_INTERVAL;
+      if (isIdle) {
         this.listener.idle?.();
       }
-      this.watch();
+      this.watch(isIdle);
     });
   }
 

@@ -48,6 +48,7 @@ export class EventStream {
   private chosen: { readonly account?: number } = {};
   /** The timeline on which `sequence` counts. A restore of the exchange begins another one. */
   private timeline: number | undefined;
+  private isSignedIn = false;
   private isLive = false;
   /** Whether the server expects signs of life, because orders depend on this connection. */
   private mustPing = false;
@@ -67,6 +68,8 @@ export class EventStream {
         }
       },
       released: () => this.released(),
+      // Heartbeats begin with the subscription. A slow load comes before it, and some roles have none.
+      idle: () => this.isSignedIn && !this.isLive && this.channel.send({ type: 'ping' }),
     });
   }
 
@@ -114,7 +117,7 @@ export class EventStream {
   }
 
   private released(): void {
-    this.isLive = this.mustPing = false;
+    this.isSignedIn = this.isLive = this.mustPing = false;
     this.waiting.forEach((settle) =>
       settle(new Problem(504, 'unknown-outcome', 'The connection ended without an answer.')),
     );
@@ -167,6 +170,7 @@ export class EventStream {
 
   private answered(id: string, { role, after, timeline }: Message): void {
     if (id === 'login') {
+      this.isSignedIn = true;
       if (this.listener.entered?.(role as string) ?? true) {
         void this.subscribe();
       }

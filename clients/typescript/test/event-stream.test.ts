@@ -154,6 +154,32 @@ describe('the stream of events', () => {
     assert.deepEqual(scene.taken().slice(0, 3), ['close', 'not live', 'open']);
   });
 
+  it('keeps the connection if the program itself has stood still, and messages wait', async () => {
+    const scene = new Scene();
+    scene.stream.start();
+    await scene.connect();
+    scene.taken();
+    scene.clock.stall(20_000);
+    scene.say({ type: 'heartbeat', sequence: 10 });
+    scene.clock.advance(4_000);
+    assert.deepEqual(scene.taken(), []);
+  });
+
+  it('keeps a connection without a subscription alive by pings', async () => {
+    const scene = new Scene();
+    scene.role = 'operator';
+    scene.stream.start();
+    scene.channel.opened();
+    await turns();
+    scene.say({ type: 'answer', id: 'login', status: 200, body: { user: 'alice', role: 'operator' } });
+    scene.taken();
+    for (let round = 0; round < 4; round++) {
+      scene.clock.advance(2_500);
+      assert.deepEqual(scene.taken(), ['ping undefined']);
+      scene.say({ type: 'pong' });
+    }
+  });
+
   it('tries again if the account cannot be loaded', async () => {
     const scene = new Scene();
     scene.loaded = new Error('no account yet');

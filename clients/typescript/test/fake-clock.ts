@@ -17,6 +17,12 @@ export class FakeClock implements Clock {
     };
   }
 
+  /** Lets time pass in which the program stands still. The due timers run at its end. */
+  stall(millis: number): void {
+    this.time += millis;
+    this.advance(0);
+  }
+
   advance(millis: number): void {
     const end = this.time + millis;
     for (;;) {
@@ -25,7 +31,7 @@ export class FakeClock implements Clock {
         break;
       }
       this.timers = this.timers.filter((other) => other !== due);
-      this.time = due.at;
+      this.time = Math.max(this.time, due.at);
       due.action();
     }
     this.time = end;

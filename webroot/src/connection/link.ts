@@ -185,13 +185,13 @@ export class Link {
     this.update({ kind: 'dropped', cause });
   }
 
-  private check(): void {
-    if (isSilent(this.health, this.clock.now())) {
-      this.drop('silence');
-    } else {
-      this.update({ kind: 'time' });
+  /** After the page has stood still, its timer runs before the frames that wait. So a late check leaves it to the next. */
+  private check(waits = false): void {
+    const now = this.clock.now();
+    if (!waits) {
+      isSilent(this.health, now) ? this.drop('silence') : this.update({ kind: 'time' });
     }
-    this.clock.after(CHECK_INTERVAL, () => this.check());
+    this.clock.after(CHECK_INTERVAL, () => this.check(!waits && this.clock.now() - now > 2 * CHECK_INTERVAL));
   }
 
   private update(event: HealthEvent): void {

@@ -167,6 +167,19 @@ describe('the link', () => {
     assert.deepEqual(scene.taken(), ['close', 'lost: silence']);
   });
 
+  it('keeps the connection if the page itself has stood still, and frames wait', () => {
+    const scene = new Scene();
+    scene.connect();
+    scene.clock.stall(10_000);
+    scene.socket.message(frame(2));
+    scene.clock.advance(1_000);
+    assert.deepEqual(scene.taken(), ['frame 2']);
+
+    scene.clock.stall(60_000);
+    scene.clock.stall(60_000);
+    assert.deepEqual(scene.taken(), ['close', 'lost: silence'], 'all timers of a hidden tab are late');
+  });
+
   it('has a timeout for a connection that does not open', () => {
     const scene = new Scene();
     scene.link.start();
