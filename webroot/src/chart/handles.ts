@@ -356,7 +356,8 @@ export class Handles {
   private pressed(handle: Handle, event: KeyboardEvent): void {
     const arrow = event.altKey ? undefined : ARROWS[event.key];
     const steps = event.shiftKey ? 10 : 1;
-    const from = this.moved.get(handle.key) ?? handle.anchor;
+    // The anchor of the handle is that of the last frame, which can be from before an `Escape`.
+    const from = this.moved.get(handle.key) ?? (handle.figure.anchors[handle.index] as Anchor);
     const action = arrow
       ? () => this.preview(handle, this.chart.shift(from, arrow[0] * steps, arrow[1] * steps))
       : { Enter: () => this.commit(handle), Escape: () => this.revert(handle), Delete: () => this.remove(handle) }[

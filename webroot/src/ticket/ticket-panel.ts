@@ -151,12 +151,16 @@ class Ticket {
   /** The limit follows the market until the user begins to enter the order. */
   private suggest(): void {
     const { typed, suggested, situation } = this;
-    const hasBegun =
-      isEntered(sizeOf(this.draft), this.draft) || this.panel.root.querySelector('[name=price]:focus') !== null;
+    const focused = this.panel.root.querySelector<HTMLInputElement>('[name=price]:focus');
+    const hasBegun = isEntered(sizeOf(this.draft), this.draft) || focused !== null;
     const isStale = suggested?.key !== situation || suggested.price === undefined || !hasBegun;
     if (isStale && (markets.get(this.symbol)?.state ?? 'loading') !== 'loading') {
       const resting = typed.kind === 'iceberg' ? this.best(typed.side) : undefined;
       this.suggested = { key: situation, price: resting ?? this.touch(typed.side) };
+      if (focused !== null && typed.values.price === undefined) {
+        // What the user is about to type must replace the suggestion, and not be added to it.
+        queueMicrotask(() => focused.select());
+      }
     }
   }
 
