@@ -2,7 +2,18 @@ import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import type { Locator } from 'playwright-core';
 import { act, button, enter, expectUsable, part, send } from './forms.ts';
-import { expect, newStock, newTrader, newUser, open, operator, signIn, unique, type Opened } from './harness/index.ts';
+import {
+  expect,
+  newStock,
+  newTrader,
+  newUser,
+  open,
+  operator,
+  refusal,
+  signIn,
+  unique,
+  type Opened,
+} from './harness/index.ts';
 
 describe('an operator', () => {
   it('lists a stock, opens it, limits its orders, halts it and delists it', async () => {
@@ -133,10 +144,10 @@ describe('an operator', () => {
   it('proposes a booking that is refused to one operator, and a second one approves it', async () => {
     const [trader, second] = [await newTrader(), await newUser()];
     await (await operator()).api.call('PUT', `/v1/users/${second.name}/role`, { role: 'operator' });
-    const { page, panel } = await openPanel('approvals');
-    // Only a real market refuses it.
-    const json = { code: 'second-operator-needed', detail: 'The amount needs a second operator. POST /v1/proposals' };
-    await page.route('**/v1/deposits', (route) => route.fulfill({ status: 403, json }));
+    const { page, panel, network } = await openPanel('approvals');
+    // Only a real market refuses it. SecondOperatorIT expects the same end of the text.
+    const detail = 'The amount needs a second operator. POST /v1/proposals asks for one';
+    network.mock(/deposits$/, () => refusal('second-operator-needed', { detail }));
     await button(panel, 'Book deposit').press('Enter');
     await send(page, { account: String(trader.account), amount: '250000', reference: second.name });
     await expect(page.getByText('The amount needs a second operator.', { exact: true })).toBeVisible();

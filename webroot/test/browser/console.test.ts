@@ -1,5 +1,6 @@
 import { describe, it } from 'node:test';
 import type { Locator } from 'playwright-core';
+import type { Schema } from '../../../clients/typescript/src/bourse.ts';
 import { act, button, enter, part, send } from './forms.ts';
 import {
   expect,
@@ -10,13 +11,16 @@ import {
   newUser,
   open,
   operator,
+  refusal,
+  reply,
   signIn,
   unique,
 } from './harness/index.ts';
 import { newBroker, operate, type User } from './harness/system.ts';
 import { panel } from './harness/workspace.ts';
 
-const SESSION = {
+/** FixSessionsIT sees the same fields of a real client. */
+const SESSION: Schema<'FixSession'> = {
   id: '7',
   user: 'north',
   key: 'k1',
@@ -70,16 +74,11 @@ describe('the overview', () => {
 });
 
 describe('the console', () => {
-  it('lists a stock in one dialog, which goes on after a failure and after a second operator', async () => {
+  it('lists a stock in one dialog, which goes on after a refusal and after a reload', async () => {
     const [user, trader, symbol] = [await newStaff('operator'), await newTrader(), unique('L').toUpperCase()];
-    const { page } = await open({ path: '?panels=overview', user, device: { locale: 'de-DE' } });
+    const { page, network } = await open({ path: '?panels=overview', user, device: { locale: 'de-DE' } });
     const dialog = page.getByRole('dialog', { name: 'List a stock' });
-    const refuse = (path: string, status: number, code: string): Promise<unknown> =>
-      page.route(`**/${symbol}/${path}`, (route) => route.fulfill({ status, json: { code, detail: 'Not now.' } }), {
-        times: 1,
-      });
-    await refuse('limits', 422, 'rejected');
-    await refuse('phase', 403, 'second-operator-needed');
+    network.mock(/phase$/, () => refusal('overloaded'), { times: 1 });
 
     await button(page, 'List a stock').press('Enter');
     await send(page, { symbol: 'AERO01' });
@@ -88,7 +87,7 @@ describe('the console', () => {
       symbol,
       tickSize: '0,05',
       referencePrice: '10,50',
-      maxOrderQuantity: '1.000',
+      maxOrderQuantity: '0,5', // The exchange refuses half a lot.
       phase: 'continuous',
     });
     await expect(part(dialog, 'Steps')).toContainText(
@@ -96,8 +95,8 @@ describe('the console', () => {
     );
     await expect(dialog.getByLabel('Tick')).not.toBeEditable();
     await expectSound(page, 'dialog');
-    await send(page);
-    await expect(button(page, 'Propose')).toBeVisible();
+    await send(page, { maxOrderQuantity: '1.000' });
+    await expect(part(dialog, 'Steps')).toContainText(/Set its limits\s*Done\s*Open it\s*Pending/);
     await page.reload();
     await act(panel(page, 'overview'), `Continue ${symbol}`);
 
@@ -110,7 +109,7 @@ describe('the console', () => {
   it('admits a firm with accounts and a member, whose rights need a code and a second operator', async () => {
     const name = unique('Firm ');
     const member = unique('member-');
-    const { page } = await open({ path: '?panels=firms', user: await operator() });
+    const { page, network } = await open({ path: '?panels=firms', user: await operator() });
     const firms = panel(page, 'firms');
 
     await act(firms, 'Add firm', { name, maxAccounts: '2' });
@@ -125,14 +124,12 @@ describe('the console', () => {
     await expect(part(firms, 'Members')).toContainText(`${member} Risk`);
     await expectSound(page, '[data-panel]');
 
-    // Only a real market asks for them.
-    await page.route(`**/members/${member}`, (route) => {
-      const code = route.request().headers()['bourse-code'] ? 'second-operator-needed' : 'code-required';
-      return route.fulfill({
-        status: 403,
-        json: { code, field: code === 'code-required' ? 'Bourse-Code' : '', detail: 'It needs more.' },
-      });
-    });
+    // Only a real market asks for them, as in SecondOperatorIT.
+    network.mock(new RegExp(`members/${member}$`), ({ headers }) =>
+      headers['bourse-code'] === undefined
+        ? refusal('code-required', { field: 'Bourse-Code' })
+        : refusal('second-operator-needed'),
+    );
     await button(part(firms, 'Members'), 'Change').press('Enter');
     await send(page, { role: 'admin' });
     await enter(page.getByRole('dialog').getByRole('textbox', { name: /code/i }), '123456');
@@ -152,24 +149,22 @@ describe('the console', () => {
 
   it('attaches an account that has no user, and offers to detach only such a one', async () => {
     // Only a lost database leaves an account without a user. RestoredStoresIT has one.
-    const [{ name, account }, user] = await Promise.all([newTrader(), operator()]);
-    const { page } = await open({ path: '?panels=users', user });
+    const [{ name, account, api }, user] = await Promise.all([newTrader(), operator()]);
+    const { page, network } = await open({ path: '?panels=users', user });
     const users = panel(page, 'users');
+    const owned = await api.call('GET', '/v1/account');
     const sent: string[] = [];
-    await page.route('**/v1/unattachedAccounts?*', (route) =>
-      route.fulfill({ json: { accounts: [{ account, balances: [] }] } }),
-    );
-    await page.route(`**/v1/users/${name}/account`, (route) => {
-      sent.push(`${route.request().method()} ${route.request().postData() ?? ''}`);
-      return route.fulfill({ json: {} });
+    network.mock(/unattachedAccounts/, () => reply<'GET', '/v1/unattachedAccounts'>({ accounts: [owned] }));
+    network.mock(new RegExp(`users/${name}/account$`), ({ method, body }) => {
+      sent.push(`${method} ${body}`);
+      return method === 'PUT'
+        ? reply<'PUT', '/v1/users/{user}/account'>(owned)
+        : reply<'DELETE', '/v1/users/{user}/account'>({});
     });
-    await page.route(
-      ({ pathname }) => pathname.endsWith(`/v1/users/${name}`),
-      async (route) => {
-        const json = await operate('GET', `/v1/users/${name}`);
-        return route.fulfill({ json: { ...json, attached: sent.length === 1 } });
-      },
-    );
+    network.mock(new RegExp(`users/${name}(\\?|$)`), async () => {
+      const json = await operate('GET', `/v1/users/${name}`);
+      return reply<'GET', '/v1/users/{user}'>(sent.length === 1 ? { ...json, attached: true } : json);
+    });
 
     await enter(users.getByLabel('Find user'), name);
     await users.getByRole('row', { name }).press('Enter');
@@ -184,15 +179,18 @@ describe('the console', () => {
   });
 
   it('logs a FIX session out, changes a capacity, and queries the history', async () => {
-    // FixSessionsIT has a real client. The tests of the page do not know the port of FIX.
+    // The tests of the page do not know the port of FIX.
     let sessions = [SESSION];
     const { page } = await open({
       path: '?panels=fix,capacities,history',
       user: await operator(),
-      prepare: ({ page }) =>
-        page.route('**/v1/fixSessions{?*,/7}', (route) => {
-          sessions = route.request().method() === 'DELETE' ? [] : sessions;
-          return route.fulfill({ json: { sessions } });
+      prepare: ({ network }) =>
+        network.mock(/fixSessions(\?|\/7$)/, ({ method }) => {
+          if (method === 'GET') {
+            return reply<'GET', '/v1/fixSessions'>({ sessions });
+          }
+          sessions = [];
+          return reply<'DELETE', '/v1/fixSessions/{id}'>(SESSION);
         }),
     });
     const [capacities, history] = [panel(page, 'capacities'), panel(page, 'history')];

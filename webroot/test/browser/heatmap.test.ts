@@ -1,5 +1,5 @@
 import { describe, it } from 'node:test';
-import { expect, expectSound, newStock, newTrader, open, violations } from './harness/index.ts';
+import { expect, expectSound, newStock, newTrader, open, reply, violations } from './harness/index.ts';
 
 describe('the heat map and the chart beside it', () => {
   it('follow a market from its first order, through phases and a lost connection', async () => {
@@ -68,18 +68,20 @@ describe('the heat map', () => {
   it('scrolls back by keys, wheel and drag, as far as the recording goes', async () => {
     const stock = await newStock();
     await stock.bid('99.99', 55);
-    const { page } = await open({ path: `?panels=heatmap#${stock.symbol}`, spoils: true });
+    // A quiet market whose oldest book is older than the longest span.
+    const bids = [{ price: '99.99', quantity: '808', orders: 1 }];
+    const books = [{ sequence: 1, time: (Date.now() - 7_200_000) * 1_000, bids, asks: [] }];
+    const past = reply<'GET', '/v1/marketdata/orderBook/L2'>({ symbol: stock.symbol, bids, asks: [], books });
+    const { page } = await open({
+      path: `?panels=heatmap#${stock.symbol}`,
+      prepare: ({ network }) => network.mock(/orderBook\/L2.*endTime/, () => past),
+    });
     const map = page.locator('[data-panel=heatmap]').getByRole('img');
     const back = page.getByRole('button', { name: 'Back to now' });
-    // A quiet market whose oldest book is older than the longest span.
-    const books = [{ time: (Date.now() - 7_200_000) * 1_000, bids: [{ price: '99.99', quantity: '808' }], asks: [] }];
-    await page.route(/orderBook\/L2.*endTime/, (route) => route.fulfill({ json: { books } }));
-    await page.reload();
+    await expect(page.locator('.heatmap-legend'), 'the scale has grown for the sizes of the past').toContainText('K');
 
-    await expect(async () => {
-      await map.press('Home');
-      await expect(page.getByText('The recording begins here')).toBeVisible({ timeout: 500 });
-    }).toPass({ timeout: 20_000 });
+    await map.press('Home');
+    await expect(page.getByText('The recording begins here')).toBeVisible();
     await map.press('ArrowDown');
     await expect(page.getByTestId('readout')).toContainText('808 at 99.99');
     await map.press('End');

@@ -10,14 +10,14 @@ describe('two browsers of a user', () => {
     await user.api.preferences.put('layouts', { value: { wide: { Trade: split(1, tabs(1, 'chart')) } } });
     await user.api.preferences.put('drawings', { value: [{ id: 'old', symbol, anchors: [{ price: '100.00' }] }] });
     const options = { path: `#${symbol}`, user, viewport: { width: 1100, height: 500 } };
-    const [{ page: home }, { page: office }] = [await open(options), await open(options)];
+    const [{ page: home, network }, { page: office }] = [await open(options), await open(options)];
     const lines = (page: Page, name: string) => page.getByRole('slider', { name, exact: true });
     const saved = async (name: string): Promise<string> => JSON.stringify(await user.api.preferences.get(name));
     for (const page of [home, office]) {
       await expect(lines(page, 'Line')).toHaveCount(1);
     }
 
-    await home.route('**/v1/preferences/*', (route) => route.abort());
+    network.disconnect(/preferences\//);
     await lines(office, 'Line').press('Delete');
     await lines(home, 'Line').press('ArrowUp');
     for (const [page, layout] of [
@@ -33,7 +33,7 @@ describe('two browsers of a user', () => {
       await page.keyboard.press('Enter');
     }
     await expect.poll(() => saved('layouts')).toContain('Office');
-    await home.unrouteAll();
+    network.restore();
 
     for (const page of [home, office]) {
       await page.evaluate("dispatchEvent(new Event('focus'))");

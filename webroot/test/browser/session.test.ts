@@ -88,9 +88,11 @@ describe('the session of the page', () => {
   });
 
   it('is not offered by a server without a gateway', async () => {
+    // ProxyIT gets the same from such a server.
+    const json = { trading: false, orderBooks: false, demo: false };
     const { page } = await open({
       path: '?panels=watchlist,ticket',
-      prepare: ({ page }) => page.route('**/config.json', (route) => route.fulfill({ json: { trading: false } })),
+      prepare: ({ network }) => network.mock(/config.json/, () => ({ json })),
     });
     await expect(page.locator('[data-panel=watchlist]')).toHaveAttribute('data-status', 'ready');
     await expect(page.getByRole('button', { name: 'Sign in' })).toHaveCount(0);

@@ -1,5 +1,5 @@
 import { describe, it } from 'node:test';
-import { expect, expectSound, newStock, open, operator } from './harness/index.ts';
+import { expect, expectSound, newStock, open, operator, reply } from './harness/index.ts';
 
 describe('signals', () => {
   it('stay under the pointer and the focus, are explained, and are marked on the chart by engine', async () => {
@@ -49,6 +49,7 @@ describe('signals', () => {
   });
 
   it('hide the returns to normal, and say in the language of the user what followed such signals', async () => {
+    // A market of a few minutes has too few cases.
     const outcomes = [
       { seconds: 60, cases: 40, rises: 22, falls: 16, median: 0.0012 },
       { seconds: 300, cases: 12, rises: 3, falls: 9, median: -0.004 },
@@ -57,7 +58,8 @@ describe('signals', () => {
     const { page } = await open({
       path: '?panels=signals,chart',
       device: { locale: 'de-DE' },
-      prepare: ({ page }) => page.route('**/signals/outcomes?*', (route) => route.fulfill({ json: { outcomes } })),
+      prepare: ({ network }) =>
+        network.mock(/signals\/outcomes/, () => reply<'GET', '/v1/analysis/signals/outcomes'>({ outcomes })),
     });
     const rows = page.locator('[data-panel=signals] tbody tr');
     const neutral = rows.filter({ hasText: /Inside|Normal/ });

@@ -1,6 +1,5 @@
 import { describe, it } from 'node:test';
 import type { Page } from 'playwright-core';
-import type { Frame } from '../../src/frame/wire.ts';
 import type { PanelStatus } from '../../src/workspace/panel.ts';
 import {
   expect,
@@ -8,6 +7,7 @@ import {
   newStock,
   open,
   operator,
+  refusal,
   unique,
   type Network,
   type Opened,
@@ -57,7 +57,7 @@ describe('each panel shows each of its states', () => {
     await expectState('loading');
     await expectState('empty', async () => {
       interruptFeed(network);
-      changeFrames(network, ({ windows = [] }) => ({
+      network.rewriteFrames(({ windows = [] }) => ({
         windows: windows.map((window) => ({ ...window, total: 0, instruments: [] })),
       }));
       await panel(page, 'signals').getByRole('radio', { name: 'This instrument' }).press('Enter');
@@ -81,7 +81,7 @@ describe('each panel shows each of its states', () => {
     });
     await expectState('stale', async () => {
       network.rewrite(/./, (text) => breakBook(text).replace('"live":true', '"live":false'));
-      await Promise.all([stock.bid('97.00', 1), failCalls(page)]);
+      await Promise.all([stock.bid('97.00', 1), failCalls(page, network)]);
     });
   });
 
@@ -101,7 +101,7 @@ describe('each panel shows each of its states', () => {
         await filter.press('Enter');
       }
     });
-    await expectState('stale', () => failCalls(page));
+    await expectState('stale', () => failCalls(page, network));
   });
 });
 
@@ -123,7 +123,7 @@ async function openWithoutData(
       // The page asks if the symbol exists before the panels get it.
       await page.route('**/analysis/states/*', (route) => route.fulfill({ json: {} }), { times: 1 });
       network.freeze(/stream/);
-      changeFrames(network, () => ({ windows: [], charts: [] }));
+      network.rewriteFrames(() => ({ windows: [], charts: [] }));
     },
   });
   const seen = await page.evaluateHandle(recordStates);
@@ -170,19 +170,12 @@ function interruptFeed(network: Network): void {
   network.restore();
 }
 
-function changeFrames(network: Network, change: (frame: Frame) => Partial<Frame>): void {
-  network.rewrite(BRIDGE, (text) => {
-    const message = JSON.parse(text);
-    return JSON.stringify({ ...message, body: { ...message.body, ...change(message.body) } });
-  });
-}
-
 /** An update does not fit the book, and the snapshot that repairs it says that updates were left out. */
 function breakBook(text: string): string {
   return text.replace(/"previous":\d+/, '"previous":1').replace('"tickSize"', '"conflated":3,$&');
 }
 
-async function failCalls(page: Page): Promise<void> {
-  await page.route(CALLS, (route) => route.fulfill({ status: 503, headers: { 'retry-after': '60' } }));
+async function failCalls(page: Page, network: Network): Promise<void> {
+  network.mock(CALLS, () => refusal('overloaded'));
   await page.getByLabel('Refresh').first().press('Enter');
 }

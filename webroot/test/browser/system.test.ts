@@ -1,7 +1,7 @@
 import { describe, it } from 'node:test';
 import type { Kill, SystemMap } from '../../../clients/typescript/src/bourse.ts';
 import { expectUsable } from './forms.ts';
-import { expect, newTrader, open, operator } from './harness/index.ts';
+import { expect, newTrader, open, operator, reply } from './harness/index.ts';
 import { operate } from './harness/system.ts';
 
 describe('the running system', () => {
@@ -32,18 +32,20 @@ describe('the running system', () => {
     const streams = [{ stream: 'ticks', sent: 1_200, received: 1_200, lost: 0 }];
     const outcome = { state: 'nothing-lost', restartMicros: 0, streams, increases: [], failovers: [failover] } as const;
     const kills: Kill[] = [];
-    const { page } = await open({ path: '?panel=cluster', user: await operator() });
-    await page.route('**/v1/system', async (route) => {
-      const json: SystemMap = await (await route.fetch()).json();
-      await route.fulfill({
-        json: { ...json, processes: json.processes.map((each) => ({ ...each, killable: true })) },
-      });
+    const { page, network } = await open({ path: '?panel=cluster', user: await operator() });
+    network.mock(/system$/, async ({ send }) => {
+      const json = await send<SystemMap>();
+      const processes = json.processes.map((each) => ({ ...each, killable: true }));
+      return reply<'GET', '/v1/system'>({ ...json, processes });
     });
-    await page.route('**/v1/system/kills', (route) => {
-      if (route.request().method() === 'POST') {
-        kills.push({ number: 1, time: 1, user: 'operator', outcome, ...route.request().postDataJSON() });
+    network.mock(/system\/kills$/, ({ method, body }) => {
+      if (method === 'GET') {
+        return reply<'GET', '/v1/system/kills'>({ kills });
       }
-      return route.fulfill({ json: { kills } });
+      const { process } = JSON.parse(body) as Pick<Kill, 'process'>;
+      const kill = { number: 1, time: 1, user: 'operator', process, outcome };
+      kills.push(kill);
+      return reply<'POST', '/v1/system/kills'>(kill);
     });
 
     await page
@@ -58,7 +60,6 @@ describe('the running system', () => {
       /Nothing lost.*Ticks\s*1,200\s*1,200\s*0\s.*9 partitions of state went from state-1 to state-2/s,
     );
     await expectUsable(page, '[data-panel=cluster]');
-    await page.unrouteAll({ behavior: 'ignoreErrors' });
   });
 
   it('shows the bursts of a hop, and the traffic around a breach of a new threshold', async (test) => {

@@ -10,6 +10,7 @@ import {
   newStock,
   newTrader,
   open,
+  refusal,
   signIn,
   violations,
 } from './harness/index.ts';
@@ -55,7 +56,7 @@ async function send(page: Page, values: Readonly<Record<string, string>>, text: 
 
 describe('the ticket', () => {
   it('keeps what the trader has entered, explains mistakes, and fits into a small panel', async () => {
-    const { page, ticket, stock } = await openTicket({ viewport: { width: 390, height: 560 } });
+    const { page, network, ticket, stock } = await openTicket({ viewport: { width: 390, height: 560 } });
     await enter(page, { kind: 'market' });
     await enter(page, { kind: 'limit' });
     await expect(control(page, 'timeInForce')).toHaveValue('gtc');
@@ -88,10 +89,15 @@ describe('the ticket', () => {
     await expect(ticket).toHaveAttribute('data-status', 'auction');
 
     const listedLater = await newStock();
+    network.freeze(/marketdata/);
     await page.evaluate((symbol) => (location.hash = symbol), listedLater.symbol);
     await expect(page.getByTestId('review')).toContainText(listedLater.symbol);
     await expect(control(page, 'quantity')).toHaveValue('99');
+    await control(page, 'price').focus();
+    network.restore();
     await expect(control(page, 'price')).toHaveValue('100.00');
+    await page.keyboard.type('97');
+    await expect(control(page, 'price'), 'typing replaces a limit that has just been suggested').toHaveValue('97');
   });
 
   it('shows cost and risk, places contingent orders, and trades by hotkeys', async () => {
@@ -145,11 +151,7 @@ describe('the ticket', () => {
     await expect(dialog).toContainText('Buy 1,000');
 
     // The order arrives. Its answer is a timeout, with a pause that is too long to retry without asking.
-    await page.route(
-      '**/v1/order',
-      (route) => route.fetch().then(() => route.fulfill({ status: 504, headers: { 'retry-after': '60' } })),
-      { times: 1 },
-    );
+    network.mock(/order$/, (call) => call.send().then(() => refusal('unknown-outcome')), { times: 1 });
     await page.keyboard.press('Enter');
     await confirm(page, 'It is not known if the order was placed.');
     expect(await user.api.orders()).toHaveLength(1);
@@ -227,6 +229,7 @@ describe('the ticket', () => {
     await enter(page, { size: 'quantity', quantity: '10', price: '100,50', exitUnit: 'money', takeProfitPrice: '20' });
     await page.keyboard.press('Enter');
     await expect(told.last(), 'nothing asks').toContainText('Bought 10');
+    await expect(page.getByTestId('review'), 'the fill can overtake the answer').toBeEnabled();
     await stock.bid('102.50', 500);
     await expect(told.last()).toContainText(/Take profit: sold 10 .* at 102.50. Profit 20.00 USD/);
     await enter(page, { exitUnit: 'percent', stopLossPrice: '1', price: '120' });
@@ -235,6 +238,7 @@ describe('the ticket', () => {
     await page.getByTestId('review').press('Enter');
     await expect(page.getByRole('dialog'), 'a warning still asks').toContainText('above the market price');
     await page.keyboard.press('Escape');
+    await expect(page.getByTestId('review')).toBeEnabled();
 
     await stock.offer('102.51', 50);
     await enter(page, { quantity: '3', price: '102.51' });

@@ -145,7 +145,7 @@ describe('own watchlists', () => {
         { id: 'b', name: 'Long', symbols: long },
       ],
     });
-    const { page: home } = await open({ path, viewport, user });
+    const { page: home, network } = await open({ path, viewport, user });
     const { page: office } = await open({ path, viewport, user });
     for (const page of [home, office]) {
       await expect.poll(() => page.evaluate("localStorage['bourse.user.watchlists']")).toContain('Shared');
@@ -153,13 +153,13 @@ describe('own watchlists', () => {
     }
     const saved = async (): Promise<string> => JSON.stringify(await user.api.preferences.get('watchlists'));
 
-    await home.route('**/v1/preferences/*', (route) => route.abort());
+    network.disconnect(/preferences\//);
     await add(home, 'AERO03');
     await add(office, 'AERO04');
     await office.getByRole('grid', { name: 'Shared' }).press('Home');
     await office.keyboard.press('Delete');
     await expect.poll(saved).toContain('["AERO02","AERO04"]');
-    await home.unrouteAll();
+    network.restore();
     await home.evaluate("dispatchEvent(new Event('online'))");
     await expect(symbols(home)).toHaveText(['AERO02', 'AERO04', 'AERO03']);
     await office.evaluate("dispatchEvent(new Event('focus'))");

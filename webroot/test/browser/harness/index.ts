@@ -2,6 +2,7 @@
 
 export { expect, LAPTOP, LARGE, NARROW, open, picture, WIDE, type Opened, type PageOptions } from './browser.ts';
 export { clipped, expectSound, violations } from './inspection.ts';
+export { refusal, reply } from './mock.ts';
 export type { Network } from './network.ts';
 export { signIn } from './sign-in.ts';
 export { newStock, type Stock } from './stock.ts';

@@ -2,7 +2,9 @@ import { once } from 'node:events';
 import { createServer, request as forward, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { pipeline, type Duplex } from 'node:stream';
+import { json, text } from 'node:stream/consumers';
 import { WebSocket, WebSocketServer } from 'ws';
+import type { Frame } from '../../../src/frame/wire.ts';
 import { sendLocalFile } from './local-page.ts';
 import { SERVER } from './system.ts';
 
@@ -14,6 +16,25 @@ const NO_CLOSE_CODE = [1005, 1006];
 /** Returns the message that the page gets, or undefined to lose it. */
 type Rewrite = (message: string) => string | undefined;
 
+/** A call of the page. */
+interface Call extends Pick<IncomingMessage, 'method' | 'headers'> {
+  readonly body: string;
+  /** Sends the call to the server, and returns the body of its answer. */
+  send<Body>(): Promise<Body>;
+}
+
+export interface Reply {
+  readonly status?: number;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly json: unknown;
+}
+
+interface Mock {
+  readonly paths: RegExp;
+  readonly answer: (call: Call) => Reply | Promise<Reply>;
+  times: number;
+}
+
 /** The network between one page and the server: a proxy that can fail in the ways that networks do. */
 export class Network {
   /** The messages that the page has sent by WebSocket. */
@@ -24,6 +45,7 @@ export class Network {
   /** Open calls and WebSockets, with their paths. */
   private readonly connections = new Map<Duplex | ServerResponse, string>();
   private readonly held: (() => void)[] = [];
+  private readonly mocks: Mock[] = [];
   private unreachable: RegExp | undefined;
   private frozen: RegExp | undefined;
   private rewriting: { readonly paths: RegExp; readonly change: Rewrite } | undefined;
@@ -56,9 +78,23 @@ export class Network {
     this.rewriting = { paths, change };
   }
 
-  /** Ends all failures, and delivers what was held back. */
+  /** Changes parts of the frames with the market. */
+  rewriteFrames(change: (frame: Frame) => Partial<Frame>): void {
+    this.rewrite(/^\/eventbus\//, (sent) => {
+      const message = JSON.parse(sent);
+      return JSON.stringify({ ...message, body: { ...message.body, ...change(message.body) } });
+    });
+  }
+
+  /** Answers calls in place of the server. `page.route` cannot: an open page can get a call past a route that is new. */
+  mock(paths: RegExp, answer: Mock['answer'], { times = Infinity } = {}): void {
+    this.mocks.push({ paths, answer, times });
+  }
+
+  /** Ends all failures and mocks, and delivers what was held back. */
   restore(): void {
     this.unreachable = this.frozen = this.rewriting = undefined;
+    this.mocks.length = 0;
     this.held.splice(0).forEach((send) => send());
   }
 
@@ -71,6 +107,11 @@ export class Network {
     const { url: path = '/', method, headers } = request;
     if (!this.admit(path, response) || (await sendLocalFile(path, response))) {
       return;
+    }
+    const mock = this.mocks.find(({ paths, times }) => times > 0 && paths.test(path));
+    if (mock !== undefined) {
+      mock.times--;
+      return answerBy(mock, request, response);
     }
     const call = forward(new URL(path, SERVER), { method, headers }, (answer) =>
       this.deliver(path, () => {
@@ -132,4 +173,20 @@ export class Network {
       send();
     }
   }
+}
+
+async function answerBy({ answer }: Mock, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  const { url: path = '/', method, headers } = request;
+  const body = await text(request).catch(() => undefined);
+  if (body === undefined) {
+    return; // The page has given up the call.
+  }
+  const send = async <Body>(): Promise<Body> => {
+    const call = forward(new URL(path, SERVER), { method, headers: { ...headers, 'accept-encoding': 'identity' } });
+    const [answered] = await once(call.end(body), 'response');
+    return json(answered) as Promise<Body>;
+  };
+  const reply = await answer({ method, headers, body, send });
+  response.writeHead(reply.status ?? 200, { 'content-type': 'application/json', ...reply.headers });
+  response.end(JSON.stringify(reply.json));
 }
