@@ -3,12 +3,14 @@ package dev.bourse.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -69,9 +71,10 @@ class LiveMarketIT {
 
     @Test
     void theStartShowsItsStepsAndAnnouncesACrowdThatTrades() {
-        assertThat(Objects.requireNonNull(market).printed())
-                .anyMatch(line -> line.matches("\\[\\d/6] .+"))
-                .anyMatch(line -> line.startsWith("A simulated crowd trades"));
+        List<String> printed = Objects.requireNonNull(market).printed();
+
+        assertThat(printed).anyMatch(line -> line.matches("\\[\\d/6] .+"));
+        Eventually.equal(true, () -> printed.stream().anyMatch(line -> line.startsWith("A simulated crowd trades")));
     }
 
     @Test

@@ -157,7 +157,9 @@ class SecondOperatorIT {
         assertThat(answers).filteredOn(answer -> answer.status() == 201).hasSize(3);
         assertThat(answers).filteredOn(answer -> answer.code().equals(NEEDED)).hasSize(7);
         Answer refused = anna.call("POST", "/v1/deposits", deposit(account, "SUM", "1000.01", 110));
-        assertThat(refused.json().getString("detail")).contains("10000.00 SUM", "9000.00", "1000.01");
+        assertThat(refused.json().getString("detail"))
+                .contains("10000.00 SUM", "9000.00", "1000.01")
+                .endsWith(" needs a second operator. POST /v1/proposals asks for one");
         assertThat(refused.json().getString("allowed")).isEqualTo("1000.00");
         assertThat(balance("SUM")).isEqualTo("9000.00");
 
@@ -246,6 +248,7 @@ class SecondOperatorIT {
                 anna.withCode("PUT", "/v1/users/tom/password", new JsonObject()),
                 anna.withCode("DELETE", "/v1/users/ben/secondFactor", null),
                 anna.withCode("POST", "/v1/firms/" + firm + "/members", user("insider", "admin")),
+                anna.withCode("PUT", "/v1/firms/" + firm + "/members/tom", JsonObject.of("role", "admin")),
                 anna.call("PUT", "/v1/users/ben", JsonObject.of("enabled", false)));
 
         assertThat(answers).extracting(Answer::code).containsOnly(NEEDED);

@@ -7,6 +7,9 @@ import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.Strangers;
+import dev.bourse.platform.launch.StartStep;
+import dev.bourse.web.proxy.Upstream;
+import dev.bourse.web.proxy.Upstreams;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -63,7 +66,17 @@ class ProxyIT {
     private static final List<HttpServer> GROUPS = new ArrayList<>();
 
     private static final BlockingQueue<ServerWebSocket> SOCKETS = new LinkedBlockingQueue<>();
-    private static final WebGroup WEB = new WebGroup(upstream -> Optional.of(Origin.parse("http://127.0.0.1:1")));
+    private static final WebGroup WEB = new WebGroup(new Upstreams() {
+        @Override
+        public Optional<Origin> origin(Upstream upstream) {
+            return Optional.of(Origin.parse("http://127.0.0.1:1"));
+        }
+
+        @Override
+        public Optional<StartStep> starting() {
+            return Optional.of(new StartStep("Listing 100 instruments", 4, 6));
+        }
+    });
     private static final WebGroup ALONE = new WebGroup();
 
     private record Answer(int status, JsonObject body, MultiMap headers) {}
@@ -271,13 +284,14 @@ class ProxyIT {
     }
 
     @Test
-    @DisplayName("The configuration of the page contains the available groups")
+    @DisplayName("The configuration of the page contains the available groups and the step of their start")
     void configuration() throws Exception {
         assertThat(call(WEB, HttpMethod.GET, "/config.json", Map.of(), "").body())
                 .isEqualTo(new JsonObject()
                         .put("trading", true)
                         .put("orderBooks", true)
-                        .put("demo", false));
+                        .put("demo", false)
+                        .put("starting", JsonObject.of("text", "Listing 100 instruments", "number", 4, "steps", 6)));
         assertThat(call(ALONE, HttpMethod.GET, "/config.json", Map.of(), "").body())
                 .isEqualTo(new JsonObject()
                         .put("trading", false)
