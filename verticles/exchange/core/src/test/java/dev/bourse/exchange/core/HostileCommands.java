@@ -58,7 +58,9 @@ final class HostileCommands {
         /** Short sellers have many small exits in this book, and cover their positions in another one. */
         EXITS_ELSEWHERE,
         /** One account has a stop loss, whose shares are in many small orders. */
-        ORDERS_BEFORE_AN_EXIT;
+        ORDERS_BEFORE_AN_EXIT,
+        /** Many accounts sell short with a bracket, so that each trade places an exit and moves collateral. */
+        SHORT_BRACKETS;
 
         boolean hasExits() {
             return compareTo(SUSPENDED_EXITS) >= 0;
@@ -167,6 +169,8 @@ final class HostileCommands {
                 send(CommandWriter.PLACE);
             }
             trade(PRICE + way * 10);
+        } else if (flood == Flood.SHORT_BRACKETS) {
+            floodWithShortBrackets();
         } else {
             for (int i = 0; i < ACCOUNTS; i++) {
                 floodWithExits(openPosition(owes, Exits.MAX_ORDERS), side, instrument);
@@ -208,10 +212,34 @@ final class HostileCommands {
             order(account, Side.SELL, PRICE + 1, lots);
             writer.options().sellShort(Flag.YES);
             send(CommandWriter.PLACE_WITH_OPTIONS);
-        } else {
+        } else if (lots > 0) {
             send(writer.deposit(1, account, ACME, lots, 2));
         }
         return account;
+    }
+
+    /** Every other account also bids, so that its exit begins suspended. */
+    private void floodWithShortBrackets() {
+        for (int i = 0; i < FLOOD / 4; i++) {
+            int account = openPosition(false, 0);
+            send(writer.setShortLimit(1, account, USD, 1L << 40));
+            order(account, Side.SELL, PRICE + i % 3, 2);
+            writer.options()
+                    .sellShort(Flag.YES)
+                    .takeProfitPrice(i % 5 == 0 ? 0 : PRICE - 1)
+                    .stopLossPrice(PRICE + 3)
+                    .stopLossLimitPrice(PRICE + 10);
+            send(CommandWriter.PLACE_WITH_OPTIONS);
+            if (i % 2 == 0) {
+                order(account, Side.BUY, PRICE - 50, 1);
+                send(CommandWriter.PLACE);
+            }
+        }
+        order(1, Side.BUY, PRICE + 2, FLOOD / 2);
+        send(CommandWriter.PLACE);
+        order(2, Side.SELL, PRICE + 3, FLOOD);
+        send(CommandWriter.PLACE);
+        trade(PRICE + 3);
     }
 
     private void floodWithExits(int account, Side side, int instrument) {
@@ -268,7 +296,12 @@ final class HostileCommands {
         }
         PlaceOrderEncoder order = order(account, side, PRICE, 1 + random.nextInt(3));
         switch (flood) {
-            case DUST, DUST_OF_ONE_ACCOUNT, SUSPENDED_EXITS, EXITS_ELSEWHERE, ORDERS_BEFORE_AN_EXIT -> {}
+            case DUST,
+                    DUST_OF_ONE_ACCOUNT,
+                    SUSPENDED_EXITS,
+                    EXITS_ELSEWHERE,
+                    ORDERS_BEFORE_AN_EXIT,
+                    SHORT_BRACKETS -> {}
             case LADDER -> order.price(PRICE - (long) way * i);
             case ICEBERGS -> order.quantity(i % 100 == 0 ? 6_000_000 : 100).displayQuantity(1);
             case STOPS -> stop(order, side).stopPrice(PRICE + way * (1L + i % 10));
