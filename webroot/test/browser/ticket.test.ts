@@ -5,6 +5,7 @@ import {
   expect,
   expectSound,
   LAPTOP,
+  LARGE,
   NARROW,
   newBroker,
   newStock,
@@ -170,7 +171,7 @@ describe('the ticket', () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     await operate('PUT', `/v1/accounts/${user.account}/shortLimit`, { asset: 'USD', maxShortValue: '10000' });
     await Promise.all([stock.bid('100.00', 50), stock.offer('100.10', 1)]);
-    const { page } = await open({ path: `#${stock.symbol}`, user, viewport: LAPTOP });
+    const { page } = await open({ path: `?panels=ticket,chart,ladder#${stock.symbol}`, user, viewport: LARGE });
     const ticket = page.locator(TICKET);
     const told = page.getByRole('region', { name: 'Notifications' }).getByTestId('toast');
     await expect(control(page, 'price')).toHaveValue('100.10');
@@ -179,14 +180,15 @@ describe('the ticket', () => {
     await expect(ticket.getByLabel('Bracket'), 'a plain sell has none').toHaveCount(0);
     await ticket.getByLabel('Sell short').press('Space');
     await enter(page, { size: 'risk', risk: '2.50', exitUnit: 'ticks', takeProfitPrice: '6', stopLossPrice: '5' });
-    await expect(page.getByTestId('derived')).toContainText('50 shares · target 99.94 · stop 100.05 · loss limit');
+    await expect(page.getByTestId('derived')).toContainText(
+      '50 shares · target 99.94 · stop 100.05 · loss limit 102.06',
+    );
     await expect(page.getByTestId('outlook')).toContainText(/at take profit\s*3.00 USD[^]*at stop loss\s*−2.50 USD/);
     await expectSound(page, TICKET);
     await send(page, {}, /Sell short 50 [^]*stop loss at 100.05 with the limit/);
 
     await expect(page.getByRole('slider', { name: 'Take profit 50' })).toBeVisible();
     await expect(page.getByRole('slider', { name: 'Stop loss 50' })).toBeVisible();
-    await page.getByRole('tab', { name: 'Ladder' }).click();
     const rows = page.getByRole('grid', { name: 'Price ladder' }).getByRole('row');
     await expect(rows.filter({ hasText: '100.05' })).toContainText('50');
     await stock.offer('100.10', 50);
