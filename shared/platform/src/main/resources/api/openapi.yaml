@@ -3463,7 +3463,7 @@ paths:
       operationId: checkConditions
       tags: [Analysis]
       summary: Check whether prices were reached or signals were given
-      description: No login needed. It searches the kept trades, candles and signals, and stores nothing. A gateway outside the cluster checks its alerts with it.
+      description: No login needed. It searches the kept trades, candles and signals, and stores nothing. A gateway outside the cluster checks its alerts with it, and so does a page without a user.
       security: []
       requestBody:
         required: true
@@ -7129,8 +7129,8 @@ components:
         type: {type: string, enum: [price, signal]}
         price: {$ref: '#/components/schemas/AlertPrice'}
         direction: {type: string, enum: [rises, falls], description: 'Without it, the way from the last price to that of the alert'}
-        engine: {type: string, minLength: 1, maxLength: 64, description: Only signals of this engine}
-        class: {type: string, minLength: 1, maxLength: 64, description: 'Only signals of this class, such as NEW_HIGH'}
+        engine: {type: string, minLength: 1, maxLength: 64, description: 'Only signals of this engine, which must be running'}
+        class: {type: string, minLength: 1, maxLength: 64, description: 'Only signals of this class of a running engine, such as NEW_HIGH'}
         repeat: {type: boolean, description: 'Whether an alert on signals stays, and fires at most once in a minute'}
       examples: [{symbol: ACME, type: price, price: '105.00'}]
     Alert:
@@ -7145,13 +7145,14 @@ components:
         engine: {type: string}
         class: {type: string}
         repeat: {type: boolean}
+        missing: {type: string, enum: [symbol, engine, class], description: 'What no longer exists, so that the alert cannot fire until it returns'}
       examples: [{id: acme-high, symbol: ACME, type: price, direction: rises, price: '105.00'}]
     Firing:
       type: object
       required: [id, number, alert, time, delivery, seen]
       properties:
         id: {type: string, description: The header webhook-id of its webhook}
-        number: {type: integer, format: int64, description: Counts your firings from 1}
+        number: {type: integer, format: int64, description: 'Counts your firings from 1, and jumps after a restore'}
         alert: {$ref: '#/components/schemas/Alert'}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the trade or the signal'}
         price: {$ref: '#/components/schemas/DecimalText', description: 'Price of the trade or the signal'}
@@ -7230,7 +7231,9 @@ components:
       type: object
       required: [status]
       properties:
-        status: {type: string, enum: [waiting, met, split, unknown, unavailable], description: 'With split, convert the price and ask again. With unavailable, just ask again. unknown concerns the symbol'}
+        status: {type: string, enum: [waiting, met, split, unknown, unavailable], description: 'With split, convert the price and ask again. With unavailable, just ask again. With unknown, see missing'}
+        missing: {type: string, enum: [symbol, engine, class], description: The field whose value the analysis does not know}
+        detail: {type: string, description: For a missing engine or class a sentence with those that exist}
         symbol: {type: string, description: The present symbol}
         time: {$ref: '#/components/schemas/Timestamp', description: 'When the condition was met'}
         price: {$ref: '#/components/schemas/DecimalText', description: 'The price that has met it, or the last one for the type present'}

@@ -25,7 +25,7 @@ record RecentQuery(
      */
     static RecentQuery of(JsonObject query) {
         if (!"recent".equals(query.getValue("op"))) {
-            throw rejection(query, "op", "recent or explain");
+            throw rejection(query, "op", "recent, explain or engines");
         }
         Object limit = query.getValue("limit", DEFAULT_LIMIT);
         if (!(limit instanceof Integer number) || number < 1 || number > MAX_LIMIT) {

@@ -16,6 +16,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,12 +33,14 @@ final class SignalQueries {
     private final LongSupplier watermark;
     private final MessageConsumer<JsonObject> consumer;
     private final SignalExplainer explainer;
+    private final Supplier<JsonObject> engines;
     private final SignalCache cache;
     private final Optional<CacheWriter> cacheWriter;
 
     /**
      * @param capacity number of signals that are kept for queries
      * @param before the signals of previous owners, oldest first
+     * @param engines the classes of each engine that runs now
      */
     SignalQueries(
             Node node,
@@ -46,8 +49,10 @@ final class SignalQueries {
             Future<List<SignalBatch>> before,
             BatchPublisher<SignalBatch> publisher,
             LongSupplier watermark,
-            SignalExplainer explainer) {
+            SignalExplainer explainer,
+            Supplier<JsonObject> engines) {
         this.explainer = explainer;
+        this.engines = engines;
         this.recent = new RecentSignals(capacity);
         this.publisher = publisher;
         this.watermark = watermark;
@@ -91,6 +96,10 @@ final class SignalQueries {
 
     private void answer(Message<JsonObject> message) {
         if (publisher.observers().takes(message)) {
+            return;
+        }
+        if ("engines".equals(message.body().getValue("op"))) {
+            message.reply(engines.get());
             return;
         }
         if ("explain".equals(message.body().getValue("op"))) {

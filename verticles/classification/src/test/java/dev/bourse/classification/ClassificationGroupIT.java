@@ -117,8 +117,8 @@ class ClassificationGroupIT {
                         stage.rejection(recent().put("instrument", -1)),
                         stage.rejection(recent().put("engine", 7))))
                 .containsExactly(
-                        "400 op: 'null' is not allowed, allowed is recent or explain",
-                        "400 op: 'guess' is not allowed, allowed is recent or explain",
+                        "400 op: 'null' is not allowed, allowed is recent, explain or engines",
+                        "400 op: 'guess' is not allowed, allowed is recent, explain or engines",
                         "400 limit: '0' is not allowed, allowed is 1 to 10000",
                         "400 limit: '10001' is not allowed, allowed is 1 to 10000",
                         "400 limit: 'many' is not allowed, allowed is 1 to 10000",

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.access.WebhookSecret;
 import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -26,9 +28,10 @@ class UserAlertsIT {
     private static final JsonObject WAITING =
             JsonObject.of("status", "waiting", "price", "100.00", "nextTime", 1_000, "splitTime", 0);
     private static final JsonObject MET = JsonObject.of("status", "met", "time", 5_000, "price", "105.02");
-    /** What the analysis says about a symbol and a price. */
+    /** What the analysis says about a symbol and a price or an engine. */
     private static final Map<String, JsonObject> RESULTS = new ConcurrentHashMap<>();
 
+    private static final Map<String, Integer> QUESTIONS = new ConcurrentHashMap<>();
     private static final List<Received> RECEIVED = new CopyOnWriteArrayList<>();
     private static final Vertx VERTX = Vertx.vertx();
 
@@ -39,6 +42,10 @@ class UserAlertsIT {
     private static TestGateway first;
     private static TestGateway second;
     private static String operator;
+    /** Each gateway here has an exchange of its own. So tests that change the market use one with its own database. */
+    private static TestGateway alone;
+
+    private static String aloneOperator;
 
     private record Received(MultiMap headers, String body) {}
 
@@ -52,8 +59,12 @@ class UserAlertsIT {
                         .actualPort();
         Map<String, String> settings = new HashMap<>(TestGateway.UNLIMITED);
         settings.putAll(Map.of("routing.web", server, "alerts.webhook-allowed", "127.0.0.1"));
+        alone = TestGateway.start(folder.resolve("alone"), settings);
+        aloneOperator = alone.operator();
+        expect(201, alone.call("POST", "/v1/assets", aloneOperator, JsonObject.of("symbol", "USD", "decimals", 2)));
         first = TestGateway.start(folder.resolve("first"), settings);
         operator = first.operator();
+        expect(201, first.call("POST", "/v1/assets", operator, JsonObject.of("symbol", "USD", "decimals", 2)));
         // It is older than the second gateway, which so has to find it at its start.
         set(first, operator, "early", "EARLY", "105.00");
         settings.putAll(SeveralGatewaysIT.sharedWith(first));
@@ -62,6 +73,7 @@ class UserAlertsIT {
 
     @AfterAll
     static void stop() throws Exception {
+        alone.close();
         first.close();
         second.close();
         VERTX.close().await();
@@ -77,8 +89,9 @@ class UserAlertsIT {
         for (Object each : new JsonObject(body).getJsonArray("conditions")) {
             JsonObject condition = (JsonObject) each;
             String symbol = condition.getString("symbol");
-            results.add(JsonObject.of("symbol", symbol)
-                    .mergeIn(RESULTS.getOrDefault(symbol + " " + condition.getString("price"), WAITING)));
+            String key = symbol + " " + condition.getString("price", condition.getString("engine"));
+            results.add(JsonObject.of("symbol", symbol).mergeIn(RESULTS.getOrDefault(key, WAITING)));
+            QUESTIONS.merge(key, 1, Integer::sum);
         }
         request.response().end(JsonObject.of("results", results).encode());
     }
@@ -150,6 +163,98 @@ class UserAlertsIT {
     }
 
     @Test
+    void aSplitThatOnlyTheExchangeKnowsConvertsAnAlertInPlaceOfFiringIt() {
+        String user = alone.user(aloneOperator, "sam", "trader");
+        list(alone, aloneOperator, "HALF");
+        set(alone, user, "a", "HALF", "40.00");
+        JsonObject split =
+                JsonObject.of("symbol", "HALF", "type", "split", "newShares", 2, "oldShares", 1, "now", true);
+        long time = expect(201, alone.call("POST", "/v1/corporateActions", aloneOperator, split))
+                .json()
+                .getLong("updateTime");
+
+        // The analysis has begun anew, with a trade in new shares.
+        RESULTS.put(
+                "HALF 40.00",
+                JsonObject.of("status", "met", "time", time + 5_000, "price", "25.00", "searchTime", time + 5_000));
+
+        Eventually.equalSlowly(List.of("20.00"), () -> values(alone, user, "alerts", "price"));
+        assertThat(items(alone, user, "firings")).isEmpty();
+    }
+
+    @Test
+    void anAlertSaysThatItsEngineOrInstrumentIsGoneAndANewOneIsRefused() {
+        String user = alone.user(aloneOperator, "joe", "trader");
+        list(alone, aloneOperator, "END");
+        JsonObject onEngine = JsonObject.of("symbol", "ACME", "type", "signal", "engine", "trend");
+        JsonObject onPrice = JsonObject.of("symbol", "END", "type", "price", "price", "1");
+        expect(200, alone.call("PUT", "/v1/alerts/a", user, onEngine));
+        expect(200, alone.call("PUT", "/v1/alerts/b", user, onPrice));
+
+        RESULTS.put("ACME trend", JsonObject.of("status", "unknown", "missing", "engine", "detail", "No such engine"));
+        expect(200, alone.call("DELETE", "/v1/instruments/END", aloneOperator, null));
+
+        Eventually.equalSlowly(List.of("symbol", "engine"), () -> values(alone, user, "alerts", "missing"));
+        assertThat(expect(400, alone.call("PUT", "/v1/alerts/c", user, onEngine))
+                        .json()
+                        .getMap())
+                .containsEntry("field", "engine")
+                .containsEntry("detail", "No such engine");
+        assertThat(alone.call("PUT", "/v1/alerts/c", user, onPrice).code()).isEqualTo("instrument-delisted");
+        RESULTS.remove("ACME trend");
+        Eventually.equalSlowly(List.of("symbol", ""), () -> values(alone, user, "alerts", "missing"));
+    }
+
+    @Test
+    void aDatabaseThatLosesItsLastChangesGivesNoVersionAgainAndItsAlertsWaitAgain() throws Exception {
+        String url = TestDatabase.of(first.folder);
+        String kim = user("kim");
+        set(first, kim, "a", "BACK", "105.00");
+        TestDatabase.run(url, "CREATE TABLE gateway.saved AS SELECT * FROM gateway.alerts WHERE user_name = 'kim'");
+        expect(200, first.call("DELETE", "/v1/alerts/a", kim, null));
+        long lost = version(kim);
+
+        TestDatabase.run(
+                url,
+                "BEGIN",
+                "ALTER TABLE gateway.alerts DISABLE TRIGGER USER",
+                "UPDATE gateway.alerts a SET version = s.version, content = s.content FROM gateway.saved s WHERE s.user_name = a.user_name",
+                "UPDATE gateway.alerts_version SET last = (SELECT version FROM gateway.saved)",
+                "ALTER TABLE gateway.alerts ENABLE TRIGGER USER",
+                "COMMIT");
+        RESULTS.put("BACK 105.00", MET);
+
+        Eventually.equalSlowly(List.of("105.02"), () -> values(first, kim, "firings", "price"));
+        assertThat(version(kim)).isGreaterThan(lost);
+    }
+
+    @Test
+    void whatIsMetWhileTheDatabaseIsAwayFiresOnceWhenItReturns() throws Exception {
+        try (EmbeddedPostgres database = EmbeddedPostgres.at(folder.resolve("postgres"), FreePorts.tcp())
+                        .start();
+                TestGateway gateway = TestGateway.start(
+                        folder.resolve("third"), Map.of("database.url", database.url(), "routing.web", server))) {
+            String user = gateway.operator();
+            set(gateway, user, "a", "AWAY", "105.00");
+
+            database.kill();
+            RESULTS.put("AWAY 105.00", MET);
+            QUESTIONS.remove("AWAY 105.00");
+            Eventually.equalSlowly(true, () -> QUESTIONS.getOrDefault("AWAY 105.00", 0) > 2);
+            expect(503, gateway.call("DELETE", "/v1/alerts/a", user, null));
+            database.start();
+
+            Eventually.equalSlowly(
+                    1,
+                    () -> gateway.call("GET", "/v1/alerts", user, null)
+                            .json()
+                            .getJsonArray("firings", new JsonArray())
+                            .size());
+            assertThat(items(gateway, user, "alerts")).isEmpty();
+        }
+    }
+
+    @Test
     void aWebhookIntoTheOwnNetworkAndAFieldOfTheOtherTypeAreRefused() {
         String eve = user("eve");
         for (String url : List.of("https://169.254.169.254/", "https://[::ffff:10.0.0.1]/", "https://127.0.0.2/")) {
@@ -166,11 +271,7 @@ class UserAlertsIT {
 
     @Test
     void beforeTheFirstTradeTheReferencePriceGivesTheDirection() {
-        expect(201, first.call("POST", "/v1/assets", operator, JsonObject.of("symbol", "USD", "decimals", 2)));
-        expect(201, first.call("POST", "/v1/assets", operator, JsonObject.of("symbol", "IPO", "decimals", 0)));
-        JsonObject listing =
-                JsonObject.of("symbol", "IPO", "base", "IPO", "quote", "USD", "tickSize", "0.01", "lotSize", "1");
-        expect(201, first.call("POST", "/v1/instruments", operator, listing.put("referencePrice", "50.00")));
+        list(first, operator, "IPO");
         JsonObject alert = JsonObject.of("symbol", "IPO", "type", "price", "price", "49.50");
 
         for (String status : List.of("unknown", "waiting")) {
@@ -192,6 +293,23 @@ class UserAlertsIT {
         assertThat(TestDatabase.texts(TestDatabase.of(first.folder), "SELECT user_name FROM gateway.alerts"))
                 .contains("operator")
                 .doesNotContain("gone");
+    }
+
+    private static void list(TestGateway gateway, String token, String symbol) {
+        expect(201, gateway.call("POST", "/v1/assets", token, JsonObject.of("symbol", symbol, "decimals", 0)));
+        JsonObject listing =
+                JsonObject.of("symbol", symbol, "base", symbol, "quote", "USD", "tickSize", "0.01", "lotSize", "1");
+        expect(201, gateway.call("POST", "/v1/instruments", token, listing.put("referencePrice", "50.00")));
+    }
+
+    private static long version(String user) {
+        return Long.parseLong(first.call("GET", "/v1/alerts", user, null).json().getString("version"));
+    }
+
+    private static List<String> values(TestGateway gateway, String user, String list, String field) {
+        return items(gateway, user, list).stream()
+                .map(item -> item.getString(field, ""))
+                .toList();
     }
 
     private static String user(String name) {

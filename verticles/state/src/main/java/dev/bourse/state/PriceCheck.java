@@ -42,6 +42,7 @@ final class PriceCheck {
         if (from < search.newestTime() - RECENT_MILLIS && ++longSearches > MAX_LONG_SEARCHES) {
             return result.put("status", "unavailable");
         }
+        result.put("searchTime", Math.max(0, search.newestTime()) * MICROS);
         return search.first(
                         new BigDecimal(condition.getString("price")),
                         condition.getString("direction").equals("rises"),
@@ -50,6 +51,6 @@ final class PriceCheck {
                 .map(found -> result.put("status", "met")
                         .put("time", found.time() * MICROS)
                         .put("price", found.price().toPlainString()))
-                .orElseGet(() -> result.put("searchTime", Math.max(0, search.newestTime()) * MICROS));
+                .orElse(result);
     }
 }

@@ -13,10 +13,13 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Asks the owners of states and signals whether conditions were met. Conditions and results are the documents
@@ -55,7 +58,7 @@ public final class ConditionChecks {
         for (JsonObject condition : conditions) {
             Optional<Instrument> found = universe.bySymbol(condition.getString("symbol"));
             JsonObject result = new JsonObject().put("status", found.isPresent() ? "unavailable" : "unknown");
-            results.add(result);
+            results.add(found.isPresent() ? result : result.put("missing", "symbol"));
             found.ifPresent(instrument -> {
                 int id = instrument.id();
                 List<Check> together = condition.getString("type").equals("signal")
@@ -67,7 +70,57 @@ public final class ConditionChecks {
         List<Future<?>> answers = new ArrayList<>();
         pricesByPartition.forEach((partition, checks) -> answers.add(checkPrices(partition, checks)));
         signalsByInstrument.forEach((instrument, checks) -> answers.add(checkSignals(instrument, checks)));
-        return Future.join(answers).transform(answered -> Future.succeededFuture(results));
+        Future<JsonObject> engines = conditions.stream().anyMatch(ConditionChecks::namesSource)
+                ? ask(Stage.SIGNALS.query(0), JsonObject.of("op", "engines"))
+                : Future.succeededFuture(JsonObject.of());
+        answers.add(engines);
+        return Future.join(answers).transform(answered -> {
+            for (int index = 0; index < conditions.size(); index++) {
+                checkSource(conditions.get(index), results.get(index), engines);
+            }
+            return Future.succeededFuture(results);
+        });
+    }
+
+    private static boolean namesSource(JsonObject condition) {
+        return condition.containsKey("engine") || condition.containsKey("class");
+    }
+
+    /** A signal that was given counts, even if its engine has been removed since. */
+    private static void checkSource(JsonObject condition, JsonObject result, Future<JsonObject> engines) {
+        if (!namesSource(condition) || result.getString("status").equals("met")) {
+            return;
+        }
+        if (engines.failed()) {
+            result.put("status", "unavailable").remove("missing");
+            return;
+        }
+        JsonObject classes = engines.result();
+        Set<String> named =
+                condition.containsKey("engine") ? Set.of(condition.getString("engine")) : classes.fieldNames();
+        if (!classes.fieldNames().containsAll(named)) {
+            missing(
+                    result,
+                    "engine",
+                    "No engine has the id '" + condition.getString("engine") + "'",
+                    classes.fieldNames());
+            return;
+        }
+        List<String> allowed = named.stream()
+                .flatMap(engine -> classes.getJsonArray(engine).stream())
+                .map(String::valueOf)
+                .toList();
+        if (condition.containsKey("class") && !allowed.contains(condition.getString("class"))) {
+            String subject = condition.containsKey("engine")
+                    ? "The engine " + condition.getString("engine") + " has no class '"
+                    : "No engine has the class '";
+            missing(result, "class", subject + condition.getString("class") + "'", allowed);
+        }
+    }
+
+    private static void missing(JsonObject result, String field, String fault, Collection<String> allowed) {
+        String choice = allowed.isEmpty() ? "" : ", allowed are " + String.join(", ", new TreeSet<>(allowed));
+        result.put("status", "unknown").put("missing", field).put("detail", fault + choice);
     }
 
     private Future<?> checkPrices(int partition, List<Check> checks) {

@@ -9,8 +9,13 @@ import java.math.BigDecimal;
  * @param id chosen by the user
  * @param startTime earlier trades and signals do not count
  * @param splitTime of the last split that its price includes, 0 for none
+ * @param missing the field whose value no longer exists, so that the alert cannot fire. Empty for none
  */
-record Alert(String id, String symbol, Condition condition, long startTime, long splitTime) {
+record Alert(String id, String symbol, Condition condition, long startTime, long splitTime, String missing) {
+    Alert(String id, String symbol, Condition condition, long startTime, long splitTime) {
+        this(id, symbol, condition, startTime, splitTime, "");
+    }
+
     /** What an alert waits for. */
     sealed interface Condition {}
 
@@ -32,11 +37,15 @@ record Alert(String id, String symbol, Condition condition, long startTime, long
     }
 
     Alert named(String next) {
-        return new Alert(id, next, condition, startTime, splitTime);
+        return new Alert(id, next, condition, startTime, splitTime, missing);
+    }
+
+    Alert without(String field) {
+        return new Alert(id, symbol, condition, startTime, splitTime, field);
     }
 
     Alert startingAt(long time) {
-        return new Alert(id, symbol, condition, time, splitTime);
+        return new Alert(id, symbol, condition, time, splitTime, missing);
     }
 
     /** This alert with its price in new shares. */
@@ -46,6 +55,6 @@ record Alert(String id, String symbol, Condition condition, long startTime, long
         }
         BigDecimal exact = split.price(price).stripTrailingZeros();
         BigDecimal converted = exact.setScale(Math.max(exact.scale(), price.scale()));
-        return new Alert(id, symbol, new OnPrice(direction, converted), startTime, split.time());
+        return new Alert(id, symbol, new OnPrice(direction, converted), startTime, split.time(), missing);
     }
 }

@@ -87,13 +87,17 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
         return withAlerts(alerts.stream().filter(each -> !each.id().equals(id)));
     }
 
-    /** Does nothing if the alert was changed or has fired in between. */
-    AlertBook fire(Alert alert, Firing.Cause cause, String id, Limits limits) {
+    /**
+     * Does nothing if the alert was changed or has fired in between.
+     *
+     * @param skipped numbers up to this one may have been given before a restore
+     */
+    AlertBook fire(Alert alert, Firing.Cause cause, String id, long skipped, Limits limits) {
         if (!alerts.contains(alert)) {
             return this;
         }
         Delivery delivery = new Delivery(webhook.isPresent() ? Status.PENDING : Status.NONE, 0, 0, "");
-        Firing firing = new Firing(newest() + 1, id, alert, cause, delivery);
+        Firing firing = new Firing(Math.max(newest(), skipped) + 1, id, alert.without(""), cause, delivery);
         AlertBook rest = alert.condition() instanceof Alert.OnSignal signal && signal.repeats()
                 ? replace(alert, alert.startingAt(cause.time() + QUIET_MICROS))
                 : remove(alert.id());

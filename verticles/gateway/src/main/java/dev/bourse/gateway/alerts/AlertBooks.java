@@ -82,7 +82,8 @@ final class AlertBooks {
     Future<Versioned> read(String user) {
         long known = version(user);
         return store.read(user).map(found -> {
-            if (found.isEmpty() && versions.remove(user, known)) {
+            // The user is removed, or a replica has taken over that lacks the last change.
+            if (found.map(AlertStore.Stored::version).orElse(0L) < known && versions.remove(user, known)) {
                 index(user, AlertBook.EMPTY);
             }
             return found.map(stored -> remember(user, stored.version(), json.read(stored.content())))

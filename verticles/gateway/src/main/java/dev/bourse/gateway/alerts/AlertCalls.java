@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The calls for a user's own alerts, firings and webhook. */
 final class AlertCalls {
@@ -90,7 +91,7 @@ final class AlertCalls {
         String user = admit(request);
         String id = id(request);
         Function<JsonObject, Alert.Condition> condition = condition(request.body());
-        return present(request.body().text("symbol", Instrument.LONGEST_SYMBOL))
+        return present(request.body())
                 .map(now -> new Alert(
                         id,
                         now.getString("symbol"),
@@ -123,12 +124,35 @@ final class AlertCalls {
         };
     }
 
-    private Future<JsonObject> present(String symbol) {
-        return analysis.check(List.of(JsonObject.of("symbol", symbol, "type", "present")))
+    /** Refuses an alert that could never fire. */
+    private Future<JsonObject> present(Fields body) {
+        String symbol = body.text("symbol", Instrument.LONGEST_SYMBOL);
+        if (gateway.exchange()
+                .model()
+                .instrument(symbol)
+                .filter(ListedInstrument::isDelisted)
+                .isPresent()) {
+            throw Problem.of(ErrorCode.INSTRUMENT_DELISTED, "The instrument " + symbol + " is delisted")
+                    .field("symbol");
+        }
+        JsonObject question = JsonObject.of("symbol", symbol, "type", "present");
+        Stream.of("engine", "class")
+                .filter(body::has)
+                .forEach(field -> question.put(field, body.text(field, MAX_WORD)));
+        return analysis.check(List.of(question))
                 .otherwise(List.of(JsonObject.of("status", "unavailable")))
                 .map(results -> switch (results.getFirst().getString("status")) {
                     case "waiting" -> withPrice(results.getFirst());
-                    case "unknown" -> beforeFirstTrade(symbol);
+                    case "unknown" -> {
+                        String field = results.getFirst().getString("missing", "symbol");
+                        if (!field.equals("symbol")) {
+                            throw Problem.of(
+                                            ErrorCode.INVALID_FIELD,
+                                            results.getFirst().getString("detail"))
+                                    .field(field);
+                        }
+                        yield beforeFirstTrade(symbol);
+                    }
                     default ->
                         throw Problem.of(ErrorCode.UNAVAILABLE, "Alerts need the analysis, which does not answer")
                                 .retryAfter(1);

@@ -40,7 +40,8 @@ final class AlertJson {
     }
 
     static JsonObject document(Alert alert) {
-        JsonObject json = new JsonObject().put("id", alert.id()).put("symbol", alert.symbol());
+        JsonObject json =
+                text(new JsonObject().put("id", alert.id()).put("symbol", alert.symbol()), "missing", alert.missing());
         return switch (alert.condition()) {
             case Alert.OnPrice(Alert.Direction direction, BigDecimal price) ->
                 json.put("type", "price")
@@ -85,6 +86,7 @@ final class AlertJson {
                 .put("splitTime", alert.splitTime());
         json.remove("id");
         json.remove("repeat");
+        json.remove("missing");
         return json;
     }
 
@@ -161,7 +163,8 @@ final class AlertJson {
                 json.getString("symbol"),
                 condition,
                 json.getLong("startTime"),
-                json.getLong("splitTime"));
+                json.getLong("splitTime"),
+                json.getString("missing", ""));
     }
 
     private static Firing firing(JsonObject json) {

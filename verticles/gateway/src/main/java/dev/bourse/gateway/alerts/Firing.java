@@ -3,7 +3,7 @@ package dev.bourse.gateway.alerts;
 /**
  * An alert has fired.
  *
- * @param number counts the firings of a user from 1
+ * @param number counts the firings of a user from 1, and jumps after a restore
  * @param id lets a receiver recognise a webhook that it gets twice
  */
 record Firing(long number, String id, Alert alert, Cause cause, Delivery delivery) {

@@ -22,9 +22,10 @@ class AlertBookTest {
     @Test
     void anAlertFiresOnceAndNotAfterItWasChanged() {
         book = book.put(at("a", "105.00"), UNVERIFIED).put(at("a", "106.00"), UNVERIFIED);
-        assertThat(book.fire(at("a", "105.00"), TRADE, "old", UNVERIFIED)).isEqualTo(book);
+        assertThat(book.fire(at("a", "105.00"), TRADE, "old", 0, UNVERIFIED)).isEqualTo(book);
 
-        book = book.fire(at("a", "106.00"), TRADE, "one", UNVERIFIED).fire(at("a", "106.00"), TRADE, "two", UNVERIFIED);
+        book = book.fire(at("a", "106.00"), TRADE, "one", 0, UNVERIFIED)
+                .fire(at("a", "106.00"), TRADE, "two", 0, UNVERIFIED);
 
         assertThat(book.firings()).extracting(Firing::id).containsExactly("one");
         assertThat(book.alerts()).isEmpty();
@@ -34,10 +35,22 @@ class AlertBookTest {
     void anAlertThatRepeatsWaitsAgainFromAMinuteAfterItsSignal() {
         Alert alert = new Alert("s", "ACME", new Alert.OnSignal("", "NEW_HIGH", true), 0, 0);
 
-        book = book.put(alert, UNVERIFIED).fire(alert, TRADE, "one", UNVERIFIED).fire(alert, TRADE, "two", UNVERIFIED);
+        book = book.put(alert, UNVERIFIED)
+                .fire(alert, TRADE, "one", 0, UNVERIFIED)
+                .fire(alert, TRADE, "two", 0, UNVERIFIED);
 
         assertThat(book.firings()).hasSize(1);
         assertThat(book.alerts()).containsExactly(alert.startingAt(60_007_000));
+    }
+
+    @Test
+    void afterARestoreNoNumberOfTheLostTimeIsGivenAgain() {
+        fire("before");
+        for (String id : List.of("a", "b")) {
+            book = book.put(at(id, "1"), UNVERIFIED).fire(at(id, "1"), TRADE, id, 1_000, UNVERIFIED);
+        }
+
+        assertThat(book.firings()).extracting(Firing::number).containsExactly(1_002L, 1_001L, 1L);
     }
 
     @Test
@@ -118,7 +131,7 @@ class AlertBookTest {
     }
 
     private void fire(String id) {
-        book = book.put(at(id, "105.00"), UNVERIFIED).fire(at(id, "105.00"), TRADE, id, UNVERIFIED);
+        book = book.put(at(id, "105.00"), UNVERIFIED).fire(at(id, "105.00"), TRADE, id, 0, UNVERIFIED);
     }
 
     private static Alert at(String id, String price) {
