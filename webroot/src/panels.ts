@@ -101,7 +101,6 @@ export const PANELS: readonly PanelType[] = [
     title: 'Journal',
     group: 'Trading',
     needs: 'trading',
-    needsServers: true,
     linked: true,
     load: () => import('./journal/journal-panel.ts'),
   },

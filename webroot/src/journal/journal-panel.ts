@@ -1,4 +1,4 @@
-import { html, nothing } from 'lit';
+import { html, nothing, render } from 'lit';
 import { pathOf } from '../../../clients/typescript/src/bourse.ts';
 import { showAccount } from '../account/account-panel.ts';
 import { numberColumn, SYMBOL, timeColumn } from '../account/columns.ts';
@@ -17,6 +17,7 @@ import { DataTable, type Column } from '../kit/table.ts';
 import { toast } from '../kit/toast.ts';
 import type { Value } from '../kit/value.ts';
 import { marketTime } from '../market-time.ts';
+import { configuration } from '../shell/services.ts';
 import type { Panel, PanelStatus } from '../workspace/panel.ts';
 import { EquityCurve, type Measure } from './equity-curve.ts';
 import { formatWinRate, type Journal, type Results, type RoundTrip } from './journal.ts';
@@ -64,7 +65,14 @@ const COLUMNS: readonly Column<RoundTrip>[] = [
 ];
 
 export function mount(panel: Panel): void {
-  new JournalPanel(panel);
+  if (configuration.value.sandbox === undefined) {
+    new JournalPanel(panel);
+  } else {
+    const text =
+      'A sandbox keeps no records, so it has no journal and no equity curve. Fills and Positions show what you have traded.';
+    render(html`<p class="account-notice">${text}</p>`, panel.root);
+    panel.status('ready');
+  }
 }
 
 /** The round trips of the account beside its equity curve. The server derives both from its records. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 import { Bourse } from '../../../clients/typescript/src/bourse.ts';
-import { clipped, expect, NARROW, open, SERVER, violations } from './harness/index.ts';
+import { clipped, expect, expectSound, NARROW, open, SERVER, violations } from './harness/index.ts';
 
 const TOKEN = process.env['BOURSE_SANDBOX_TOKEN'];
 const BID = { symbol: 'BTCUSDT', side: 'buy', orderType: 'limit', price: '1234.56', quantity: '0.1' } as const;
@@ -54,11 +54,15 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
   });
 
   it('can be watched but not driven without its token', async () => {
-    const { page } = await open({ path: '?panels=watchlist#token=wrong' });
+    const { page } = await open({ path: '?panels=watchlist,journal#token=wrong' });
 
     await expect(page.getByTestId('toast')).toHaveText('This is not the token of this sandbox.');
     await expect(page.locator('[data-panel=watchlist]')).toContainText('BTCUSDT');
     await expect(page.locator('.sandbox-bar button')).toHaveText(['Enter the token']);
+    await expect(page.locator('[data-panel=journal]')).toContainText(
+      'A sandbox keeps no records, so it has no journal',
+    );
+    await expectSound(page, '[data-panel=journal]');
   });
 });
 
