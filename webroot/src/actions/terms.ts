@@ -20,7 +20,11 @@ export function splitSince(actions: readonly Action[], symbol: string, time: num
 
 /** Converts a price of an earlier time into that of a present share. */
 export function presentPrice(actions: readonly Action[], symbol: string, time: number, price: string): string {
-  const [old, now] = splitSince(actions, symbol, time);
+  return priceAfter(price, ...splitSince(actions, symbol, time));
+}
+
+/** Converts a price by a split. */
+export function priceAfter(price: string, old: number, now: number): string {
   if (old === now) {
     return price;
   }

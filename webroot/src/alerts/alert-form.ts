@@ -2,7 +2,6 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Schema } from '../../../clients/typescript/src/bourse.ts';
 import { readNumber } from '../account/entered-number.ts';
 import { messageOf } from '../account/problem-text.ts';
-import { signInButtons } from '../account/sign-in-dialog.ts';
 import { trading } from '../account/trading.ts';
 import { newClientId } from '../client-id.ts';
 import { text } from '../format/decimal.ts';
@@ -12,9 +11,8 @@ import { field, segments } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { toast } from '../kit/toast.ts';
 import { fetchSignals } from '../rest.ts';
-import { configuration } from '../shell/services.ts';
 import type { AnyAlert } from './alert.ts';
-import { changeAlerts } from './service.ts';
+import { alertCalls, changeAlerts } from './service.ts';
 import { conditionText } from './wording.ts';
 import './alerts.css';
 
@@ -35,14 +33,11 @@ const CLASSES: Readonly<Record<string, string>> = {
 };
 const SEARCHED_SIGNALS = 200;
 
-const { bourse, session } = trading;
+const { session } = trading;
 
-/** Tells a visitor how to get alerts. */
-export function accountNeeded(): TemplateResult {
-  return configuration.value.trading
-    ? html`<p>Alerts need an account, because they wait on the server and also fire while this page is closed.</p>
-        <div class="actions">${signInButtons()}</div>`
-    : html`<p>Alerts need an account, and this server has no exchange that keeps accounts.</p>`;
+/** Only the alerts of a user wait on the server. */
+function whileWhat(): string {
+  return session.state === 'in' ? 'even if this page is closed' : 'as long as this page is open';
 }
 
 export async function openAlertForm(draft: Draft): Promise<void> {
@@ -72,7 +67,7 @@ export async function openAlertForm(draft: Draft): Promise<void> {
       isBusy = true;
       void globalThis.Notification?.requestPermission();
       try {
-        const set = await changeAlerts(bourse.alerts.set(id, alert));
+        const set = await changeAlerts((await alertCalls()).set(id, alert));
         close();
         toast(`Alert for ${set.symbol} is set. ${conditionText(set)}.`);
       } catch (refusal) {
@@ -95,33 +90,23 @@ export async function openAlertForm(draft: Draft): Promise<void> {
     const select = html`<select @change=${(event: Event) => (chosen = (event.target as HTMLSelectElement).value)}>
       ${options}
     </select>`;
-    return html`${field('Signal', select, { error, hint: 'Fires with the next such signal, even if this page is closed.' })}
+    return html`${field('Signal', select, { error, hint: `Fires with the next such signal, ${whileWhat()}.` })}
       <label class="alert-choice">
         <input type="checkbox" .checked=${repeat} @change=${() => (repeat = !repeat)} />Each time, at most once a minute
       </label>`;
   };
 
-  const open = new AbortController();
   const closed = openDialog(`Alert for ${symbol}`, (close, update) => {
     redraw = update;
-    const hint = 'Fires once when a trade reaches this price, even if this page is closed.';
-    return session.state !== 'in'
-      ? html`<div class="stack alert-form">${accountNeeded()}</div>`
-      : html`<form class="stack alert-form" @submit=${(event: Event) => submit(event, close)}>
-          ${segments({ label: 'Alert on', options: TYPES, value: type, change: choose })}
-          ${type === 'price' ? field('Price', input, { hint, error }) : onSignal()}
-          <div class="actions">
-            <button class="button primary" aria-disabled=${isBusy || nothing}>Set alert</button>
-          </div>
-        </form>`;
+    const hint = `Fires once when a trade reaches this price, ${whileWhat()}.`;
+    return html`<form class="stack alert-form" @submit=${(event: Event) => submit(event, close)}>
+      ${segments({ label: 'Alert on', options: TYPES, value: type, change: choose })}
+      ${type === 'price' ? field('Price', input, { hint, error }) : onSignal()}
+      <div class="actions">
+        <button class="button primary" aria-disabled=${isBusy || nothing}>Set alert</button>
+      </div>
+    </form>`;
   });
-  session.watch(() => {
-    const hadInput = input.isConnected;
-    redraw();
-    if (!hadInput) {
-      input.focus();
-    }
-  }, open.signal);
   input.select();
   fetchSignals(SEARCHED_SIGNALS).then(
     (signals) => {
@@ -131,5 +116,4 @@ export async function openAlertForm(draft: Draft): Promise<void> {
     () => {},
   );
   await closed;
-  open.abort();
 }

@@ -5,14 +5,20 @@ export type AnyAlert = Schema<'Alert'>;
 export type Firing = Schema<'Firing'>;
 export type AlertList = Schema<'AlertList'>;
 
+/** The calls of the client, which the browser answers for a visitor. */
+export interface AlertCalls {
+  list(version?: string): Promise<AlertList>;
+  set(id: string, alert: Schema<'NewAlert'>): Promise<AnyAlert>;
+  delete(id: string): Promise<unknown>;
+  markSeen(number: number): Promise<unknown>;
+}
+
 /** An alert that waits for a price, which is a decimal text. */
 export interface Alert {
   readonly id: string;
   readonly symbol: string;
   readonly price: string;
   readonly direction: 'rises' | 'falls';
-  /** Only those that release 0.2.0 has saved can have it. */
-  readonly firedAt?: number;
 }
 
 /** The way from the last price to that of an alert. */

@@ -5,14 +5,14 @@ import { formatRecent } from '../format/time.ts';
 import { icon, iconButton } from '../kit/controls.ts';
 import { DataTable, type Column } from '../kit/table.ts';
 import { marketTime } from '../market-time.ts';
-import { showFeedStatus } from '../shell/services.ts';
+import { configuration, showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
-import { accountNeeded, openAlertForm } from './alert-form.ts';
+import { openAlertForm } from './alert-form.ts';
 import type { AnyAlert, Firing } from './alert.ts';
 import { alertSound, chime } from './announcer.ts';
 import { alertList, removeAlert } from './service.ts';
 import { openWebhookDialog } from './webhook-dialog.ts';
-import { conditionText, deliveryText, reasonOf } from './wording.ts';
+import { conditionText, deliveryText, missingText, reasonOf } from './wording.ts';
 
 /** An alert that waits, or one that has fired. */
 interface Row {
@@ -34,7 +34,7 @@ const COLUMNS: readonly Column<Row>[] = [
     title: 'Fired',
     wrap: true,
     text: ({ firing }) => String(firing?.time ?? ''),
-    cell: ({ firing }) => (firing === undefined ? html`<span class="quiet">Not yet</span>` : fired(firing)),
+    cell: ({ alert, firing }) => (firing === undefined ? notFired(alert) : fired(firing)),
   },
   {
     title: '',
@@ -59,21 +59,19 @@ export function mount(panel: Panel): void {
     label: 'Alerts',
     columns: COLUMNS,
     key: ({ alert, firing }) => (firing === undefined ? `waits ${alert.id}` : firing.id),
-    empty: 'No alerts. An alert tells you when a price is reached or a signal is given, even if this page is closed.',
+    empty: 'No alerts. An alert tells you when a price is reached or a signal is given.',
     activate: ({ alert }) => panel.select(alert.symbol),
     tools: () => tools(panel.symbol.value),
   });
   table.element.classList.add('alerts');
   const draw = (): void => {
     const { alerts = [], firings = [] } = alertList.value ?? {};
-    const isVisitor = session.state === 'out' || session.state === 'enrolling';
-    const own = alertList.value === undefined ? nothing : table.element;
     table.setRows([
       ...alerts.map((alert) => ({ alert })),
       ...firings.map((firing) => ({ alert: firing.alert, firing })),
     ]);
-    render(isVisitor ? html`<div class="account-notice">${accountNeeded()}</div>` : own, panel.root);
-    panel.status(isVisitor || alertList.value !== undefined ? 'ready' : 'loading');
+    render(alertList.value === undefined ? nothing : table.element, panel.root);
+    panel.status(alertList.value === undefined ? 'loading' : 'ready');
   };
   panel.whileVisible((until) => {
     showFeedStatus(panel, until);
@@ -82,6 +80,12 @@ export function mount(panel: Panel): void {
     alertSound.watch(table.refresh, until);
     panel.symbol.watch(table.refresh, until);
   });
+}
+
+function notFired(alert: AnyAlert): unknown {
+  return alert.missing === undefined
+    ? html`<span class="quiet">Not yet</span>`
+    : [html`<span class="error">Cannot fire</span>`, note(missingText(alert))];
 }
 
 function fired(firing: Firing): unknown {
@@ -103,12 +107,16 @@ function tools(symbol: string | undefined): unknown {
     }
   };
   const isFailing = alertList.value?.webhook?.last?.delivered === false;
+  const webhook = html`<button type="button" class="button" @click=${openWebhookDialog}>
+    Webhook${isFailing ? html`<span class="error">fails</span>` : alertList.value?.webhook && icon('check')}
+  </button>`;
+  const remedy = configuration.value.trading
+    ? 'Sign in, and they also fire while it is closed.'
+    : 'This server has no accounts that could keep them.';
   return html`${symbol && html`<button type="button" class="button" title="Alert for ${symbol}" @click=${() => openAlertForm({ symbol })}>${icon('plus')}New alert</button>`}
-    <button type="button" class="button" @click=${openWebhookDialog}>
-      Webhook${isFailing ? html`<span class="error">fails</span>` : alertList.value?.webhook && icon('check')}
-    </button>
+    ${session.state === 'in' ? webhook : nothing}
     <label><input type="checkbox" .checked=${alertSound.value} @change=${switchSound} />Sound</label>
     <span class="quiet" ?hidden=${globalThis.Notification?.permission !== 'denied'}
       >The browser blocks notifications</span
-    >`;
+    >${session.state === 'in' ? nothing : html`<p class="quiet alerts-note">Alerts wait only while this page is open. ${remedy}</p>`}`;
 }

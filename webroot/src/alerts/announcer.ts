@@ -1,9 +1,8 @@
 import { preference } from '../account/preferences.ts';
-import { trading } from '../account/trading.ts';
 import { directionOf } from '../format/word.ts';
 import { toast } from '../kit/toast.ts';
 import type { Readable } from '../kit/value.ts';
-import type { AlertList, Firing } from './alert.ts';
+import type { AlertCalls, AlertList, Firing } from './alert.ts';
 import { firingText } from './wording.ts';
 
 export const alertSound = preference('alert-sound', true);
@@ -15,7 +14,7 @@ const MOST_TOLD = 3;
 let audio: AudioContext | undefined;
 
 /** Tells what fires. What fires while the page is closed or hidden is told when the user returns. */
-export function announce(list: Readable<AlertList | undefined>, until: AbortSignal): void {
+export function announce(list: Readable<AlertList | undefined>, calls: AlertCalls, until: AbortSignal): void {
   let known: number | undefined;
   let shown = 0;
   const tell = (): void => {
@@ -33,7 +32,7 @@ export function announce(list: Readable<AlertList | undefined>, until: AbortSign
       show(missed, 'While you were away: ');
       show(fresh, '');
       // If this fails, the user is told once more on the next visit.
-      trading.bourse.alerts.markSeen(newest).catch(() => {});
+      calls.markSeen(newest).catch(() => {});
     }
   };
   list.watch(tell, until);

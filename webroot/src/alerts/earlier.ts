@@ -1,60 +1,69 @@
-/* Release 0.2.0 kept alerts as a preference, and those of a visitor in the browser. */
+/* Alerts that are not on the server yet: those of a visitor who has signed in, and the preference of release 0.2.0. */
 import { Problem } from '../../../clients/typescript/src/bourse.ts';
+import type { UserCopy } from '../account/preference.ts';
 import { trading } from '../account/trading.ts';
-import { loadActions, applied } from '../actions/applied.ts';
-import { inPresentTerms } from '../actions/terms.ts';
 import { stored } from '../kit/storage.ts';
 import { toast } from '../kit/toast.ts';
-import type { Alert } from './alert.ts';
+import { convertedAlerts, documentOf, keptAlerts, termsOf, type KeptAlert } from './in-browser.ts';
+import { conditionText } from './wording.ts';
 
 const NAME = 'alerts';
 /** Statuses with which the server refuses an alert for good. */
-const REFUSALS = [400, 404, 409];
+const REFUSALS = [400, 404, 422];
 
-const inBrowser = stored<readonly Alert[]>(NAME, []);
+const { bourse, session } = trading;
+/** It has the changes that release 0.2.0 could no longer send. */
+const copy = stored<UserCopy<readonly KeptAlert[]> | null>(`user.${NAME}`, null);
 
-/** Moves those that still wait to the server. They keep their ids, so a second attempt adds none twice. */
+/** Moves those that still wait to the server. What cannot move yet stays where it is, for the next visit. */
 export async function importEarlierAlerts(until: AbortSignal): Promise<void> {
-  const { preferences } = trading.bourse;
   try {
-    const saved = await preferences.get<{ value?: readonly Alert[] }>(NAME);
-    const waiting = [...(saved?.value ?? []), ...inBrowser.value].filter(({ firedAt }) => firedAt === undefined);
-    if (waiting.length > 0) {
-      await loadActions();
-      const converted = inPresentTerms(applied.value, waiting, (old, convert) => ({
-        ...old,
-        price: convert(old.price),
-      }));
-      await setAll(converted.toReversed(), until);
-      inBrowser.set([]);
+    const saved = await bourse.preferences.get<{ value?: readonly KeptAlert[] }>(NAME);
+    const own = copy.read()?.user === session.user ? copy.value : null;
+    const ofUser = (own?.isSaved === false ? own.value : saved?.value) ?? [];
+    const ofVisitor = keptAlerts.read().filter(({ id }) => !ofUser.some((each) => each.id === id));
+    const left = await moveAll([...ofVisitor, ...ofUser], until);
+    keptAlerts.set(ofVisitor.filter(({ id }) => left.has(id)));
+    const rest = ofUser.filter(({ id }) => left.has(id));
+    until.throwIfAborted();
+    if (rest.length > 0) {
+      await bourse.preferences.put(NAME, { value: rest });
+    } else if (saved !== undefined) {
+      await bourse.preferences.delete(NAME);
     }
-    if (saved !== undefined && !until.aborted) {
-      await preferences.delete(NAME);
+    if (own !== null) {
+      copy.set(null);
     }
   } catch (error) {
     console.debug('earlier alerts wait for the next visit:', error);
   }
 }
 
-async function setAll(alerts: readonly Alert[], until: AbortSignal): Promise<void> {
-  let kept = 0;
-  let refusal: Problem | undefined;
-  for (const { id, symbol, price, direction } of alerts) {
-    until.throwIfAborted();
+/** Returns the ids of those that are left. They keep their ids, so a second attempt adds none twice. */
+async function moveAll(all: readonly KeptAlert[], until: AbortSignal): Promise<ReadonlySet<string>> {
+  const waiting = all.filter(({ firedAt }) => firedAt === undefined);
+  const left = new Set(waiting.map(({ id }) => id));
+  for (const alert of waiting.length === 0 ? [] : (await convertedAlerts(waiting)).toReversed()) {
+    if (until.aborted) {
+      break;
+    }
     try {
-      await trading.bourse.alerts.set(id, { symbol, type: 'price', price, direction });
-      kept++;
+      await bourse.alerts.set(alert.id, termsOf(alert));
     } catch (error) {
-      if (!(error instanceof Problem && REFUSALS.includes(error.status))) {
+      if (!(error instanceof Problem)) {
         throw error;
       }
-      refusal = error;
-      if (error.code === 'too-many-alerts') {
+      if (!REFUSALS.includes(error.status)) {
+        toast(`Earlier alerts that do not wait until your next visit: ${left.size}. ${error.message}`, 'warning');
         break;
       }
+      const name = `${alert.symbol}: ${conditionText(documentOf(alert))}`;
+      toast(`An earlier alert is removed (${name}). ${error.message}`, 'warning');
     }
+    left.delete(alert.id);
   }
-  if (refusal !== undefined) {
-    toast(`${alerts.length - kept} of your earlier alerts could not be kept. ${refusal.message}`, 'warning');
+  if (waiting.length < all.length) {
+    toast('Your alerts now wait on the server. Those that had fired before are no longer listed.');
   }
+  return left;
 }

@@ -1,10 +1,10 @@
-/* The page's copy of the user's alerts, which wait and fire on the server. */
+/* The page's copy of the alerts. Those of a user wait on the server, and those of a visitor in the browser. */
 import { messageOf } from '../account/problem-text.ts';
 import { trading } from '../account/trading.ts';
 import { poll } from '../kit/schedule.ts';
 import { toast } from '../kit/toast.ts';
 import { during, Value, type Readable } from '../kit/value.ts';
-import { onPrices, type Alert, type AlertList } from './alert.ts';
+import { onPrices, type Alert, type AlertCalls, type AlertList } from './alert.ts';
 
 const PAUSE = 1_000;
 /** While no alert waits, the page asks only each so many times. */
@@ -16,12 +16,17 @@ const waiting = new Value<readonly Alert[]>([]);
 /** Counts what makes an answer that is on its way outdated. */
 let changes = 0;
 
-/** Alerts, firings and webhook. Undefined until they are loaded, and for a visitor. */
+/** Alerts, firings and webhook. Undefined until they are loaded. */
 export const alertList: Readable<AlertList | undefined> = list;
 /** The alerts that wait for a price, newest first. */
 export const alerts: Readable<readonly Alert[]> = waiting;
 
-/** Makes a change on the server. When it resolves, the page has the list after it. */
+/** Where the alerts wait now. */
+export async function alertCalls(): Promise<AlertCalls> {
+  return session.state === 'in' ? bourse.alerts : (await import('./in-browser.ts')).inBrowser;
+}
+
+/** Makes a change. When it resolves, the page has the list after it. */
 export async function changeAlerts<T>(call: Promise<T>): Promise<T> {
   changes++;
   try {
@@ -36,23 +41,23 @@ export async function changeAlerts<T>(call: Promise<T>): Promise<T> {
 export function saveAlert(alert: Alert): void {
   const { id, symbol, price, direction } = alert;
   waiting.set(waiting.value.map((each) => (each.id === id ? alert : each)));
-  changeAlerts(bourse.alerts.set(id, { symbol, type: 'price', price, direction })).catch(refused);
+  changeAlerts(alertCalls().then((calls) => calls.set(id, { symbol, type: 'price', price, direction }))).catch(refused);
 }
 
 export function removeAlert({ id }: Pick<Alert, 'id'>): void {
   waiting.set(waiting.value.filter((each) => each.id !== id));
-  changeAlerts(bourse.alerts.delete(id)).catch(refused);
+  changeAlerts(alertCalls().then((calls) => calls.delete(id))).catch(refused);
 }
 
-/** Follows the alerts of whoever is signed in, whichever panels are open. */
+/** Follows the alerts of the user or the visitor, whichever panels are open. */
 export function watchAlerts(): void {
-  const user = new Value('');
-  session.watch(() => user.set(session.state === 'in' ? session.user : ''));
+  const user = new Value<string | undefined>(undefined);
+  session.watch(() => user.set({ in: session.user, out: '', enrolling: '', restoring: undefined }[session.state]));
   list.watch(showWaiting);
   during(user, (name, until) => {
     changes++;
     list.set(undefined);
-    if (name !== '') {
+    if (name !== undefined) {
       let turn = 0;
       const isDue = (): boolean =>
         (list.value?.alerts?.length ?? 1) > 0 || (!document.hidden && ++turn % IDLE_TURNS === 0);
@@ -63,7 +68,9 @@ export function watchAlerts(): void {
         until,
         () => {},
       );
-      void import('./announcer.ts').then(({ announce }) => announce(list, until));
+      void import('./announcer.ts').then(async ({ announce }) => announce(list, await alertCalls(), until));
+    }
+    if (name) {
       void import('./earlier.ts').then(({ importEarlierAlerts }) => importEarlierAlerts(until));
     }
   });
@@ -71,7 +78,7 @@ export function watchAlerts(): void {
 
 async function load(version?: string): Promise<void> {
   const asked = changes;
-  const answer = await bourse.alerts.list(version);
+  const answer = await (await alertCalls()).list(version);
   if (asked === changes && answer.alerts !== undefined) {
     list.set(answer);
   }

@@ -13,6 +13,18 @@ export function conditionText({ direction, price, class: name, engine, repeat }:
   return `${signal}${engine === undefined ? '' : ` of ${engine}`}${repeat ? ', each time' : ''}`;
 }
 
+/** Why an alert cannot fire. */
+export function missingText({ missing, symbol, engine }: AnyAlert): string | undefined {
+  return (
+    missing &&
+    {
+      symbol: `${symbol} is not traded now`,
+      engine: `The engine ${engine} is not running`,
+      class: 'No engine gives this signal now',
+    }[missing]
+  );
+}
+
 /** Why the signal of a firing was given. */
 export function reasonOf({ signal }: Firing): string | undefined {
   return signal && reasonText(signal.reason);

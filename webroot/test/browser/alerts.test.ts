@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
@@ -6,6 +7,7 @@ import { text } from 'node:stream/consumers';
 import { describe, it, type TestContext } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 import { expect, expectSound, newStock, newTrader, open } from './harness/index.ts';
+import { operate } from './harness/system.ts';
 
 const PANEL = '[data-panel=alerts]';
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
@@ -119,11 +121,50 @@ describe('alerts', () => {
     expect(await heard.jsonValue()).toEqual(['note', 'note', message]);
   });
 
-  it('need an account, and wait for signals and for instruments that the exchange does not list', async () => {
+  it('of a visitor wait in the browser, with those of 0.2.0, follow a split, and move to the server at the sign-in', async () => {
     const stock = await newStock();
+    const { symbol } = stock;
+    const { page } = await open({ path: `?panels=alerts#${symbol}` });
+    const rows = page.locator(`${PANEL} tbody tr`);
+    const earlier = [
+      { id: 'waits', symbol, direction: 'falls', price: '90.00' },
+      { id: 'gone', symbol: 'GONE', direction: 'falls', price: '1.00' },
+      { id: 'fired', symbol, direction: 'falls', price: '92.00', firedAt: Date.now() },
+    ];
+    await page.evaluate((text) => localStorage.setItem('bourse.alerts', text), JSON.stringify(earlier));
+    await expect(page.locator(PANEL)).toContainText('Alerts wait only while this page is open. Sign in');
+    await setAlert(page, '100.50');
+
+    await stock.trade('100.60', 1);
+    await stock.trade('100.00', 1);
+    await expect(page.getByText(`${symbol} has risen to 100.60`, { exact: true })).toBeVisible();
+    await operate('POST', '/v1/corporateActions', { symbol, type: 'split', newShares: 2, oldShares: 1, now: true });
+    await expect(rows).toHaveText([/45.00.*Not yet/s, /Cannot fire.*GONE is not traded/s, /100.60/, /92.00/]);
+    await expectSound(page, PANEL);
+
+    await button(page, 'Try it').first().press('Enter');
+    await expect(toasts(page, 'An earlier alert is removed (GONE: Falls to 1.00). No instrument has')).toBeVisible();
+    await expect(rows).toHaveText([/45.00.*Not yet/s]);
+    await expect(button(page, 'Webhook')).toBeVisible();
+  });
+
+  it('wait for signals of engines that run, with and without a user, and for instruments that the exchange does not list', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    const { api } = user;
+    const onSignal = { symbol: stock.symbol, type: 'signal' } as const;
+    for (const [terms, field, message] of [
+      [{ engine: 'rnage' }, 'engine', /^No engine has the id 'rnage', allowed are .*range/],
+      [{ class: 'UP' }, 'class', /^No engine has the class 'UP', allowed are .*NEW_HIGH/],
+      [
+        { engine: 'range', class: 'ABOVE' },
+        'class',
+        /^The engine range has no class 'ABOVE', allowed are INSIDE, NEW_HIGH, NEW_LOW$/,
+      ],
+    ] as const) {
+      await assert.rejects(api.alerts.set('typo', { ...onSignal, ...terms }), { field, message });
+    }
+    await api.alerts.set('high', { ...onSignal, engine: 'range', class: 'NEW_HIGH' });
     const { page } = await open({ path: `?panels=alerts#${stock.symbol}` });
-    await expect(page.locator(PANEL)).toContainText('Alerts need an account');
-    await page.locator(PANEL).getByRole('button', { name: 'Try it' }).press('Enter');
 
     await button(page, 'New alert').press('Enter');
     await page.getByRole('radio', { name: 'Price' }).press('ArrowRight');
@@ -136,8 +177,8 @@ describe('alerts', () => {
     await Promise.all([...Array<string>(20).fill('100.00'), '100.20'].map((price) => stock.offer(price, 1)));
     await stock.bid('100.20', 21);
     await expect(row).toContainText(/Signal: New high.*high of 100.00.*100.20/s);
+    await expect.poll(async () => (await api.alerts.list()).firings?.[0]?.signal?.class).toBe('NEW_HIGH');
 
-    const { api } = await newTrader();
     await api.alerts.set('index', { symbol: '^INDEX', type: 'price', direction: 'rises', price: '0' });
     await expect.poll(async () => (await api.alerts.list()).firings?.[0]?.alert.symbol).toBe('^INDEX');
   });

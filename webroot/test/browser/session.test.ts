@@ -91,10 +91,11 @@ describe('the session of the page', () => {
     // ProxyIT gets the same from such a server.
     const json = { trading: false, orderBooks: false, demo: false };
     const { page } = await open({
-      path: '?panels=watchlist,ticket',
+      path: '?panels=watchlist,ticket,alerts',
       prepare: ({ network }) => network.mock(/config.json/, () => ({ json })),
     });
     await expect(page.locator('[data-panel=watchlist]')).toHaveAttribute('data-status', 'ready');
     await expect(page.getByRole('button', { name: 'Sign in' })).toHaveCount(0);
+    await expect(page.locator('[data-panel=alerts]')).toContainText(/New alert.*This server has no accounts/s);
   });
 });
