@@ -115,7 +115,15 @@ class DailyBars(Market):
         strategy = self.acme({1: lambda s: [s.replace(s.buy("ACME", amount=1030), displayQuantity=1),
                                             s.replace(s.buy("ACME", 1), trailingDistance=1)]})
         self.assertEqual([(1, "buy", 10, 102), (1, "buy", 1, 102)], strategy.fills)
-        self.assertEqual(({}, 2), (strategy.orders, [event for event, _ in strategy.events].count("change-rejected")))
+        self.assertEqual({}, strategy.orders)
+        self.assertEqual(["invalid-quantity: An order for an amount cannot be changed before it has a quantity",
+                          "invalid-trail: An open order cannot become a trailing stop"],
+                         [reason for event, reason in strategy.events if event == "change-rejected"])
+
+    def test_a_refused_change_of_an_order_in_the_book_names_the_broken_rule(self):
+        strategy = self.acme({1: lambda s: s.buy("ACME", 10, 50), 2: lambda s: s.replace("1", displayQuantity=2)})
+        self.assertIn(("change-rejected", "invalid-display-quantity: An open order cannot become an iceberg"),
+                      strategy.events)
 
     def test_sales_that_must_not_be_short_cannot_sell_the_same_shares_twice(self):
         def sell(s):

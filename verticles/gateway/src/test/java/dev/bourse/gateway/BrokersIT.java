@@ -170,6 +170,31 @@ class BrokersIT {
     }
 
     @Test
+    void aRefusedAllocationNamesTheOneRuleThatItBreaks() {
+        int firm = firm("Blocks", 1);
+        expect(200, gateway.call("PUT", "/v1/firms", operator, JsonObject.of("name", "Blocks", "maxAccounts", 3)));
+        String admin = member(firm, "admin");
+        JsonObject block = JsonObject.of("accounts", JsonArray.of(JsonObject.of("name", "Block", "block", true)));
+        gateway.call("POST", "/v1/firms/" + firm + "/accounts", operator, block);
+        JsonObject part = JsonObject.of("receiver", firm + 1, "quantity", "1", "reference", "a");
+        JsonObject body = JsonObject.of("symbol", "ACME", "side", "sell", "allocations", JsonArray.of(part));
+
+        assertThat(gateway.call("POST", "/v1/allocations", admin, body.put("account", firm + 1))
+                        .json()
+                        .encode())
+                .contains("The account " + (firm + 1) + " is no block account");
+        assertThat(gateway.call("POST", "/v1/allocations", admin, body.put("account", firm + 2))
+                        .json()
+                        .encode())
+                .contains("The account " + (firm + 2) + " has no sales of ACME left to allocate");
+        block.getJsonArray("accounts").getJsonObject(0).put("block", false);
+        assertThat(gateway.call("POST", "/v1/firms/" + firm + "/accounts", operator, block)
+                        .json()
+                        .encode())
+                .contains("The firm's account 'Block' exists, and is a block account");
+    }
+
+    @Test
     void aFirmCannotLiftTheLimitThatAnOperatorHasSetForOneOfItsAccounts() {
         int firm = firm("Limited", 1);
         String admin = member(firm, "admin");

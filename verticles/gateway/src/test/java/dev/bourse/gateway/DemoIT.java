@@ -86,8 +86,11 @@ class DemoIT {
             assertThat(demo(closed, Map.of()).code()).isEqualTo("demo-closed");
         }
         try (TestGateway gateway = TestGateway.start(other, Map.of())) {
-            assertThat(demo(gateway, Map.of("X-Forwarded-For", "203.0.113.7")).code())
-                    .isEqualTo("demo-closed");
+            assertThat(demo(gateway, Map.of("X-Forwarded-For", "203.0.113.7"))
+                            .json()
+                            .getMap())
+                    .containsEntry("code", "demo-closed")
+                    .containsEntry("detail", "Only a client on the server's own machine gets a demo account");
             Answer last = demo(gateway, Map.of());
             for (int more = 0; more < 10; more++) {
                 last = demo(gateway, Map.of());

@@ -244,8 +244,10 @@ class TransfersIT {
         assertThat(gateway.call("GET", "/v1/account", olga, null).json().getBoolean("withdrawalsFrozen"))
                 .isTrue();
         assertThat(gateway.call("POST", "/v1/withdrawals", olga, transfer("1", "during"))
-                        .code())
-                .isEqualTo("withdrawals-frozen");
+                        .json()
+                        .getMap())
+                .containsEntry("code", "withdrawals-frozen")
+                .containsEntry("detail", "The withdrawals of the account are frozen until an operator releases them");
         assertThat(change(open, "paid", "").code()).isEqualTo("withdrawals-frozen");
         assertThat(gateway.call("PUT", path, olga, JsonObject.of("frozen", false))
                         .code())

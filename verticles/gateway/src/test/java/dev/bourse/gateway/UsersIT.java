@@ -76,8 +76,11 @@ class UsersIT {
             expect(200, gateway.call("PUT", "/v1/preferences/p" + i, token, large));
         }
 
-        assertThat(gateway.call("PUT", "/v1/preferences/more", token, large).code())
-                .isEqualTo("too-many-preferences");
+        assertThat(gateway.call("PUT", "/v1/preferences/more", token, large)
+                        .json()
+                        .getMap())
+                .containsEntry("code", "too-many-preferences")
+                .containsEntry("detail", "Your preferences can have 1024 KiB in all");
         assertThat(gateway.call("PUT", "/v1/preferences/p0", token, JsonObject.of("content", "{"))
                         .field())
                 .isEqualTo("content");

@@ -147,10 +147,13 @@ final class StrategyOrders {
         if (reason == null || status.event() == OrderStatus.Event.CANCELLED) {
             return status.reason();
         }
-        // The status of a refused change has the terms from before it.
-        return text(RefusedOrder.of(status.order(), steps(status.order().instrumentId()), 0)
+        RefusedOrder order =
+                RefusedOrder.of(status.order(), steps(status.order().instrumentId()), 0);
+        return text(status.refused()
+                .map(asked -> order.changed(
+                        asked.triggered(), asked.price(), asked.quantity(), asked.stopPrice(), asked.further()))
+                .orElse(order)
                 .problem(reason)
-                .filter(problem -> status.event() == OrderStatus.Event.REJECTED)
                 .orElseGet(() -> Rejections.problem(reason)));
     }
 

@@ -278,7 +278,8 @@ public final class Broker {
                 OwnOrders.word(RejectReason.UNKNOWN_ORDER),
                 order == null ? NewOrder.of(1).build() : order.terms,
                 order == null ? 0 : order.filled,
-                0));
+                0,
+                Optional.empty()));
         send(
                 order == null ? 1 : order.instrumentId(),
                 new Change(() -> Optional.ofNullable(open.get(number)).ifPresentOrElse(action, refusal)));

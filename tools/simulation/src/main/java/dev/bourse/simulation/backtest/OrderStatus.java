@@ -1,6 +1,8 @@
 package dev.bourse.simulation.backtest;
 
 import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.order.OrderChange;
+import java.util.Optional;
 
 /**
  * An own order after something has happened to it. Prices are ticks, and quantities are lots.
@@ -11,9 +13,25 @@ import dev.bourse.exchange.order.NewOrder;
  * @param reason why it was rejected or cancelled, such as {@code insufficient-funds}, otherwise empty
  * @param order its present terms
  * @param remaining 0 if the order has ended
+ * @param refused the replace that was rejected, if that is the event
  */
 public record OrderStatus(
-        long time, long number, long parent, Event event, String reason, NewOrder order, long filled, long remaining) {
+        long time,
+        long number,
+        long parent,
+        Event event,
+        String reason,
+        NewOrder order,
+        long filled,
+        long remaining,
+        Optional<Replace> refused) {
+    /**
+     * What a replace asks for. A value of 0 stays as it is.
+     *
+     * @param triggered whether the order's stop had triggered before
+     */
+    public record Replace(boolean triggered, long price, long quantity, long stopPrice, OrderChange further) {}
+
     /** What has happened. */
     public enum Event {
         /** The order is on its way. Only {@link Broker#openOrders} shows this. */

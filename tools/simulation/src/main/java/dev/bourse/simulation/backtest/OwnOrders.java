@@ -68,7 +68,9 @@ final class OwnOrders extends OutputObserver {
     private final CommandWriter writer = new CommandWriter(buffer);
     private @Nullable OwnOrder placing;
     private @Nullable OwnOrder replacing;
-    private OrderChange change = OrderChange.NONE;
+    /** The newest replace. It is accepted or refused before the next one. */
+    private OrderStatus.Replace asked = new OrderStatus.Replace(/* triggered= */ false, 0, 0, 0, OrderChange.NONE);
+
     private @Nullable NewOrder exit;
     private long bracketsOf;
     private long numbers;
@@ -312,6 +314,7 @@ final class OwnOrders extends OutputObserver {
 
     /** A value of 0 stays as it is. */
     void replace(OwnOrder order, long price, long quantity, long stopPrice, OrderChange further) {
+        asked = new OrderStatus.Replace(order.triggered, price, quantity, stopPrice, further);
         Holding holding = account.holding(order.instrumentId());
         long limit = price != 0 ? price : order.terms.price();
         long open = quantity != 0 ? quantity - order.filled : order.remaining;
@@ -351,10 +354,8 @@ final class OwnOrders extends OutputObserver {
             inCore = field.isPrice() ? inCore.with(field, shifted(further.get(field), offset)) : inCore;
         }
         replacing = order;
-        change = further;
         exchange.send(inCore.addTo(Arrays.copyOf(buffer.byteArray(), CommandWriter.REPLACE)));
         replacing = null;
-        change = OrderChange.NONE;
     }
 
     private void changed(OwnOrder order, long price, long remaining, long stopPrice) {
@@ -391,7 +392,7 @@ final class OwnOrders extends OutputObserver {
         }
     }
 
-    void refuseChange(OwnOrder order, RejectReason reason) {
+    private void refuseChange(OwnOrder order, RejectReason reason) {
         tell(order, Event.CHANGE_REJECTED, word(reason));
     }
 
@@ -418,7 +419,15 @@ final class OwnOrders extends OutputObserver {
 
     OrderStatus status(OwnOrder order, Event event, String reason) {
         return new OrderStatus(
-                exchange.now(), order.number, order.parent, event, reason, order.terms, order.filled, order.remaining);
+                exchange.now(),
+                order.number,
+                order.parent,
+                event,
+                reason,
+                order.terms,
+                order.filled,
+                order.remaining,
+                event == Event.CHANGE_REJECTED ? Optional.of(asked) : Optional.empty());
     }
 
     static String word(Enum<?> reason) {
@@ -580,7 +589,7 @@ final class OwnOrders extends OutputObserver {
         find(event.accountId(), event.orderId()).ifPresent(order -> {
             long offset = routes.apply(order.instrumentId()).offset();
             if (order.equals(replacing)) {
-                order.terms = order.terms.with(change);
+                order.terms = order.terms.with(asked.further());
             }
             changed(order, shifted(event.price(), -offset), event.remaining(), shifted(event.stopPrice(), -offset));
         });

@@ -142,20 +142,42 @@ final class TransferCalls {
                                 body.clientId("reference")));
     }
 
+    private Problem problem(RejectReason reason, int account) {
+        return switch (reason) {
+            case INSUFFICIENT_FUNDS ->
+                Problem.of(
+                                ErrorCode.INSUFFICIENT_FUNDS,
+                                "The account's available balance does not cover the withdrawal")
+                        .field("amount");
+            case WITHDRAWALS_FROZEN ->
+                Problem.of(
+                        ErrorCode.WITHDRAWALS_FROZEN,
+                        "The withdrawals of " + frozen(accounts.account(account))
+                                + " are frozen until an operator releases them");
+            default -> Rejections.problem(reason);
+        };
+    }
+
+    private String frozen(Account account) {
+        if (exchange.model().transfers().isMarketFrozen()) {
+            return "the whole market";
+        }
+        return exchange.model()
+                        .account(account.firm())
+                        .filter(Account::isFrozen)
+                        .isPresent()
+                ? "the firm"
+                : "the account";
+    }
+
     /** Sends the command of a new transfer. A repeated command returns the earlier transfer. */
     private Future<Reply> transfer(Fields body, int account, byte[] command) {
         String reference = body.clientId("reference");
         return exchange.submit(command).compose(answer -> {
             RejectReason reason = CommandOutcome.of(answer, 0).rejection().orElse(null);
             boolean repeated = reason == RejectReason.TRANSFER_REPEATED;
-            if (reason == RejectReason.INSUFFICIENT_FUNDS) {
-                throw Problem.of(
-                                ErrorCode.INSUFFICIENT_FUNDS,
-                                "The account's available balance does not cover the withdrawal")
-                        .field("amount");
-            }
             if (reason != null && !repeated) {
-                throw Rejections.problem(reason);
+                throw problem(reason, account);
             }
             return exchange.reached(answer.lastOutput()).map(reached -> {
                 Transfer transfer = exchange.model()
@@ -248,10 +270,10 @@ final class TransferCalls {
     }
 
     /** The state that a transfer already has is no error, so a call can be repeated. */
-    private static Future<Reply> reply(Transfer transfer, Future<RejectReason> moved) {
+    private Future<Reply> reply(Transfer transfer, Future<RejectReason> moved) {
         return moved.map(reason -> {
             if (reason != RejectReason.NULL_VAL && reason != RejectReason.TRANSFER_REPEATED) {
-                throw Rejections.problem(reason);
+                throw problem(reason, transfer.account());
             }
             return Reply.ok(Documents.transfer(transfer));
         });

@@ -15,6 +15,7 @@ import dev.bourse.gateway.call.PreparedCommand;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.FirmDocuments;
 import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.FirmDirectory;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.CommandOutcome;
@@ -67,7 +68,7 @@ final class AllocationCalls {
             byte[] command = exchange.commands().allocate(block, reference, instrument.id(), side, lots, receiver);
             return new PreparedCommand(
                     command,
-                    answer -> result(answer, block, reference, instrument, receiver)
+                    answer -> result(answer, block, reference, instrument, receiver, side == Side.BUY)
                             .map(done -> done.containsKey("repeated") ? Reply.ok(done) : Reply.created(done)));
         };
         return CommandBatches.execute(
@@ -98,20 +99,41 @@ final class AllocationCalls {
         ListedInstrument instrument =
                 exchange.model().instrument(giveUp.portion().instrument()).orElseThrow();
         return exchange.submit(exchange.commands().endGiveUp(giveUp, next, receiver))
-                .compose(answer -> result(answer, giveUp.account(), giveUp.reference(), instrument, receiver))
+                .compose(answer -> result(
+                        answer,
+                        giveUp.account(),
+                        giveUp.reference(),
+                        instrument,
+                        receiver,
+                        giveUp.portion().buy()))
                 .map(Reply::ok);
     }
 
     private Future<JsonObject> result(
-            CommittedAnswer answer, int block, String reference, ListedInstrument instrument, int receiver) {
+            CommittedAnswer answer,
+            int block,
+            String reference,
+            ListedInstrument instrument,
+            int receiver,
+            boolean buy) {
         CommandOutcome outcome = CommandOutcome.of(answer, 0);
         RejectReason reason = outcome.rejection().orElse(null);
-        if (reason == RejectReason.INVALID_RECEIVER) {
-            throw Problem.of(ErrorCode.INVALID_RECEIVER, "The receiver " + receiver + whyNot(receiver, block))
-                    .field("receiver");
-        }
         if (reason != null && reason != RejectReason.ALLOCATION_REPEATED) {
-            throw Rejections.problem(reason, outcome.allowed(), instrument, /* buy= */ true);
+            // The block account gives shares for a buy and money for a sale, and the receiver gives the other.
+            int lacking = buy == (reason == RejectReason.INSUFFICIENT_SHARES) ? block : receiver;
+            throw switch (reason) {
+                case INVALID_RECEIVER ->
+                    Problem.of(ErrorCode.INVALID_RECEIVER, "The receiver " + receiver + whyNot(receiver, block))
+                            .field("receiver");
+                case EXCEEDS_UNALLOCATED -> unallocated(block, outcome.allowed(), instrument, buy);
+                case INSUFFICIENT_FUNDS -> lacks(ErrorCode.INSUFFICIENT_FUNDS, lacking, instrument.quote());
+                case INSUFFICIENT_SHARES ->
+                    lacks(ErrorCode.INSUFFICIENT_SHARES, lacking, instrument.base())
+                            .field("quantity");
+                case MAX_OPEN_TRANSFERS ->
+                    Problem.of(ErrorCode.MAX_OPEN_TRANSFERS, "The account has 100 pending give-ups");
+                default -> Rejections.problem(reason, outcome.allowed(), instrument, buy);
+            };
         }
         return exchange.reached(answer.lastOutput()).map(reached -> {
             Allocation stored = firms().allocation(block, reference)
@@ -119,6 +141,29 @@ final class AllocationCalls {
             JsonObject json = FirmDocuments.allocation(stored, exchange.model());
             return reason == null ? json : json.put("repeated", true);
         });
+    }
+
+    private Problem unallocated(int block, long lots, ListedInstrument instrument, boolean buy) {
+        if (exchange.model()
+                .account(block)
+                .filter(account -> !account.isBlock())
+                .isPresent()) {
+            return Problem.of(ErrorCode.EXCEEDS_UNALLOCATED, "The account " + block + " is no block account")
+                    .field("account");
+        }
+        return lots > 0
+                ? Rejections.problem(RejectReason.EXCEEDS_UNALLOCATED, lots, instrument, buy)
+                : Problem.of(
+                                ErrorCode.EXCEEDS_UNALLOCATED,
+                                "The account %d has no %s of %s left to allocate"
+                                        .formatted(block, buy ? "buys" : "sales", instrument.symbol()))
+                        .field("quantity");
+    }
+
+    private static Problem lacks(ErrorCode code, int account, Asset asset) {
+        return Problem.of(
+                code,
+                "The available " + asset.symbol() + " of the account " + account + " do not cover the allocation");
     }
 
     private String whyNot(int receiver, int block) {

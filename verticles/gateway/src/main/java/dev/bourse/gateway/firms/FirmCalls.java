@@ -19,6 +19,8 @@ import dev.bourse.gateway.users.identity.FirmMembership;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -83,7 +85,13 @@ final class FirmCalls {
                             .account(name)
                             .filter(found -> found.isBlock() == block)
                             .map(FirmDocuments::summary)
-                            .orElseThrow(() -> Rejections.problem(reason.orElseThrow()));
+                            .orElseThrow(() -> reason.orElseThrow() == RejectReason.ACCOUNT_EXISTS
+                                    ? Problem.of(
+                                                    ErrorCode.ACCOUNT_EXISTS,
+                                                    "The firm's account '" + name + "' exists, and is "
+                                                            + (block ? "no" : "a") + " block account")
+                                            .field("name")
+                                    : Rejections.problem(reason.orElseThrow()));
                     return reason.isEmpty() ? Reply.created(account) : Reply.ok(account);
                 }));
     }

@@ -12,7 +12,9 @@ import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.PartialUpdate;
+import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
 import io.vertx.core.Future;
 
 /** Reads and changes the circuit breaker, and the durations of the auctions of instruments. */
@@ -78,8 +80,13 @@ final class InterruptionCalls {
         ListedInstrument instrument = instrument(request);
         int weight = (int) request.body().whole("weight", 0, BreakerRules.MAX_WEIGHT);
         return exchange.change(
-                exchange.commands().setIndexWeight(instrument.id(), weight),
-                answer -> RuleDocuments.indexWeight(answer, instrument));
+                        exchange.commands().setIndexWeight(instrument.id(), weight),
+                        answer -> RuleDocuments.indexWeight(answer, instrument))
+                .recover(failure -> Future.failedFuture(Rejections.explain(
+                        failure,
+                        ErrorCode.INVALID_INDEX_MEMBER,
+                        "weight",
+                        "The index has its maximum of 1,000 members")));
     }
 
     private Future<Reply> setDurations(Request request) {

@@ -38,6 +38,12 @@ public record NewInstrument(
         String symbol = symbol(fields, "symbol");
         Asset base = asset(fields, "base", model);
         Asset quote = asset(fields, "quote", model);
+        if (base.id() == quote.id()) {
+            throw Problem.of(
+                            ErrorCode.INVALID_INSTRUMENT,
+                            "The quote asset " + quote.symbol() + " must differ from the base asset")
+                    .field("quote");
+        }
         long lot = base.step().count("lotSize", fields.value("lotSize"));
         BigDecimal costOfLot =
                 fields.decimal("tickSize").multiply(base.step().size().multiply(BigDecimal.valueOf(lot)));

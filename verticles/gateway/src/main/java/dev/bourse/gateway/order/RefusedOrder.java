@@ -67,27 +67,36 @@ public final class RefusedOrder {
     /** A replace command for an open order. */
     public static RefusedOrder ofChange(Order open, byte[] command) {
         ReplaceOrderWithKeyDecoder replace = OrderChange.decode(command);
-        long price = Math.max(0, replace.price());
-        long quantity = Math.max(0, replace.quantity());
         long stopPrice = Math.max(0, replace.stopPrice());
-        NewOrder terms = open.terms();
-        NewOrder.Builder now = copy(terms).price(open.price()).quantity(open.quantity());
-        if (open.isTriggered()) {
-            now.type(open.price() == 0 ? OrderType.MARKET : OrderType.LIMIT).set(STOP_PRICE, 0);
+        NewOrder terms =
+                copy(open.terms()).price(open.price()).quantity(open.quantity()).build();
+        return of(terms, open.instrument(), open.instrument().lastPrice())
+                .changed(
+                        open.isTriggered(),
+                        Math.max(0, replace.price()),
+                        Math.max(0, replace.quantity()),
+                        stopPrice != 0 || open.isTriggered() ? stopPrice : open.stopPrice(),
+                        OrderChange.of(replace));
+    }
+
+    /** A replace of this order, which is open. A value of 0 stays as it is. */
+    public RefusedOrder changed(boolean triggered, long price, long quantity, long stopPrice, OrderChange further) {
+        NewOrder.Builder now = copy(order);
+        if (triggered) {
+            now.type(order.price() == 0 ? OrderType.MARKET : OrderType.LIMIT).set(STOP_PRICE, 0);
             now.set(OrderField.OCO_STOP_PRICE, 0).set(OCO_LIMIT_PRICE, 0);
             now.set(TRAILING_DISTANCE, 0).set(TRAILING_BPS, 0);
         }
-        long stop = stopPrice != 0 || open.isTriggered() ? stopPrice : open.stopPrice();
-        NewOrder.Builder after = copy(now.build().with(OrderChange.of(replace)))
-                .price(price == 0 ? open.price() : price)
-                .quantity(quantity == 0 ? open.quantity() : quantity);
+        long stop = stopPrice != 0 || triggered ? stopPrice : order.triggerPrice();
+        NewOrder.Builder after = copy(now.build().with(further))
+                .price(price == 0 ? order.price() : price)
+                .quantity(quantity == 0 ? order.quantity() : quantity);
         if (now.build().isOco()) {
-            after.set(OrderField.OCO_STOP_PRICE, stop).set(OCO_LIMIT_PRICE, terms.ocoLimitAt(stop));
+            after.set(OrderField.OCO_STOP_PRICE, stop).set(OCO_LIMIT_PRICE, order.ocoLimitAt(stop));
         } else {
             after.set(STOP_PRICE, stop);
         }
-        return new RefusedOrder(
-                after.build(), now.build(), open.instrument(), open.instrument().lastPrice());
+        return new RefusedOrder(after.build(), now.build(), steps, last);
     }
 
     private static NewOrder.Builder copy(NewOrder order) {
@@ -120,6 +129,7 @@ public final class RefusedOrder {
             case INVALID_REDUCE_ONLY -> reduceOnly();
             case EXCEEDS_ORDER_AMOUNT -> growthOfAmount();
             case PHASE_REFUSES_ORDER_TYPE -> phase();
+            case KEY_NEEDS_PRICE -> collarOfKey();
             default -> null;
         };
         return Optional.ofNullable(rule)
@@ -146,6 +156,9 @@ public final class RefusedOrder {
     }
 
     private Rule quantity() {
+        if (before != null && before.quantity() == 0) {
+            return new Rule(QUANTITY, "An order for an amount cannot be changed before it has a quantity");
+        }
         return order.quantity() < 1
                 ? new Rule(QUANTITY, "The order needs a quantity above 0")
                 : atMost(QUANTITY, "The quantity", steps.step(QUANTITY).text(OrderRequest.MAX_QUANTITY));
@@ -386,6 +399,27 @@ public final class RefusedOrder {
             return new Rule(MINIMUM_QUANTITY, "During an auction, an order cannot have a minimum quantity");
         }
         return rests() ? null : new Rule(TIME_IN_FORCE, timed() + " cannot wait for the end of the auction");
+    }
+
+    /** The collar lies around the stop price, or else around the last trade. */
+    private Rule collarOfKey() {
+        String needs = "An API key with a collar needs ";
+        if (isStop() && order.price() == 0) {
+            return new Rule(PRICE, needs + "a limit for the stop order");
+        }
+        if (order.isOco() && order.ocoLimitPrice() == 0) {
+            return new Rule(OCO_LIMIT_PRICE, needs + "a limit for the stop leg");
+        }
+        if (order.stopLossPrice() != 0 && order.stopLossLimitPrice() == 0) {
+            return new Rule(STOP_LOSS_LIMIT_PRICE, needs + "a limit for the stop loss");
+        }
+        boolean waits = order.price() == 0 && (last != 0 || order.isForAuction());
+        return new Rule(
+                PRICE,
+                needs
+                        + (waits
+                                ? "a limit for an order that waits"
+                                : "a market price, and the instrument has none yet"));
     }
 
     private Rule atMost(OrderField field, String name, String most) {

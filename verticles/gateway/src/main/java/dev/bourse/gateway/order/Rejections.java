@@ -20,9 +20,6 @@ public final class Rejections {
 
     /** The error for a rejected order. It names the rule that the order has broken, or what the limit allows. */
     public static Problem problem(RejectReason reason, long allowed, ListedInstrument instrument, RefusedOrder order) {
-        if (reason == RejectReason.INSUFFICIENT_FUNDS) {
-            return Problem.of(code(reason), "The account's available balance does not cover the order with its fee");
-        }
         return order.problem(reason).orElseGet(() -> problem(reason, allowed, instrument, order.isBuy()));
     }
 

@@ -118,8 +118,11 @@ final class DemoCalls implements SimulatedAccounts {
 
     private Future<Reply> begin(Request request) {
         Address address = request.address();
-        if (!gateway.simulated() || !address.isLoopback()) {
-            throw Problem.of(ErrorCode.DEMO_CLOSED);
+        if (!gateway.simulated()) {
+            throw notSimulated();
+        }
+        if (!address.isLoopback()) {
+            throw Problem.of(ErrorCode.DEMO_CLOSED, "Only a client on the server's own machine gets a demo account");
         }
         rateLimit.admit(address.counted(), clock.monotonicNanos());
         UserCalls.requireRoom(gateway.users(), maxUsers);
@@ -137,10 +140,14 @@ final class DemoCalls implements SimulatedAccounts {
                 .map(added -> Reply.created(identity.begin(name)));
     }
 
+    private static Problem notSimulated() {
+        return Problem.of(ErrorCode.DEMO_CLOSED, "Only a simulated market has demo accounts");
+    }
+
     /** Only the way to sign in changes. The user keeps its first name, and with it all that it has. */
     private Future<Reply> name(Request request) {
         if (!gateway.simulated()) {
-            throw Problem.of(ErrorCode.DEMO_CLOSED);
+            throw notSimulated();
         }
         String user = request.principal().user();
         requireUnnamed(gateway.users().user(user).orElseThrow());
@@ -178,7 +185,7 @@ final class DemoCalls implements SimulatedAccounts {
     @Override
     public Future<Integer> open(String program) {
         if (!gateway.simulated()) {
-            return Future.failedFuture(Problem.of(ErrorCode.DEMO_CLOSED));
+            return Future.failedFuture(notSimulated());
         }
         String name = Users.INTERNAL_PREFIX + program;
         Future<Void> created = gateway.users().user(name).isPresent()

@@ -106,9 +106,19 @@ final class PreferenceCalls {
                         .compose(next -> store.replace(user, name, present, next, maxBytes)
                                 .compose(outcome -> switch (outcome) {
                                     case SAVED -> Future.succeededFuture(next);
-                                    case FULL -> Future.failedFuture(Problem.of(ErrorCode.TOO_MANY_PREFERENCES));
+                                    case FULL -> full(user, name, maxBytes);
                                     case OUTDATED -> update(request, change, attempts - 1);
                                 })));
+    }
+
+    private Future<Document> full(String user, String name, int maxBytes) {
+        return store.versions(user)
+                .compose(saved -> Future.failedFuture(Problem.of(
+                        ErrorCode.TOO_MANY_PREFERENCES,
+                        saved.size() >= PreferenceStore.MAX_DOCUMENTS && !saved.containsKey(name)
+                                ? "You have " + saved.size() + " preferences, and cannot have more. Delete one first"
+                                : "Your preferences can have " + maxBytes / 1024 + " KiB in all"
+                                        + (users.isVerified(user) ? "" : " until you are verified"))));
     }
 
     private static Document merged(Document present, String id, List<PreferenceChange> changes) {

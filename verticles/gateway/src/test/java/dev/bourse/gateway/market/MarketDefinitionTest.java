@@ -58,8 +58,7 @@ class MarketDefinitionTest {
                         "m.yaml:20: instrument B: quote is USD",
                         "m.yaml:21: instrument C: tickSize '0.000000000001' is not allowed",
                         "m.yaml:22: lotSize is given twice",
-                        "m.yaml:22: instrument D: An instrument has two different assets, and a tick and a lot above"
-                                + " 0");
+                        "m.yaml:22: instrument D: The quote asset A must differ from the base asset");
     }
 
     @ParameterizedTest

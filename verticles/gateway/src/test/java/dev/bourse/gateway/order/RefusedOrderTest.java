@@ -9,6 +9,8 @@ import dev.bourse.gateway.model.OrderSteps;
 import dev.bourse.gateway.model.Step;
 import dev.bourse.platform.http.problem.Problem;
 import java.math.BigDecimal;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -81,6 +83,32 @@ class RefusedOrderTest {
                 .orElseThrow();
 
         assertThat(problem.field() + ": " + problem.detail()).isEqualTo(field + ": " + text);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        SIDE=SELL ORDER_TYPE=STOP STOP_PRICE=9000 | 10000 | a limit for the stop order
+        SIDE=SELL PRICE=10500 OCO_STOP_PRICE=9000 | 10000 | a limit for the stop leg
+        PRICE=9900 STOP_LOSS_PRICE=9000           | 10000 | a limit for the stop loss
+        ORDER_TYPE=MARKET TIME_IN_FORCE=CLS       | 10000 | a limit for an order that waits
+        PRICE=9900                                |     0 | a market price, and the instrument has none yet
+        """)
+    void theCollarOfAKeyNamesThePriceThatItLacks(String fields, long last, String text) {
+        assertThat(RefusedOrder.of(order(fields), CENTS, last)
+                        .problem(RejectReason.KEY_NEEDS_PRICE)
+                        .orElseThrow()
+                        .detail())
+                .isEqualTo("An API key with a collar needs " + text);
+    }
+
+    /** A door that does not know the order, such as FIX for one that has ended, says this much. */
+    @Test
+    void noReasonOfTheExchangeLeavesTheChoiceBetweenCausesToTheReader() {
+        assertThat(Stream.of(RejectReason.values())
+                        .filter(reason -> reason != RejectReason.INVALID_BRACKET)
+                        .map(reason -> Rejections.problem(reason).detail()))
+                .noneMatch(text -> text.matches(
+                        ".*(, or (has|is|was|would|the|more) |, and (not|absent|only) |\\. (Its|An?) ).*"));
     }
 
     private static NewOrder order(String fields) {

@@ -4,7 +4,8 @@ import java.util.Locale;
 
 /**
  * The error codes of all APIs, REST and WebSocket, with HTTP status and meaning. The table in
- * {@code docs/reference/protocol/errors.md} is generated from them.
+ * {@code docs/reference/protocol/errors.md} is generated from them. A meaning is also the text of a refusal that
+ * brings none of its own, so it must not list rules: who refuses knows which one was broken, and names it.
  */
 public enum ErrorCode {
     // The request does not match the contract.
@@ -32,7 +33,7 @@ public enum ErrorCode {
     INVALID_SIGNATURE(401, "The signature does not match the request, or the request is too old or repeated"),
     INVALID_REFRESH_TOKEN(401, "The refresh token is invalid or expired, or was used before"),
     WRONG_PASSWORD(401, "The user does not exist, or the password is wrong"),
-    COMMON_PASSWORD(400, "The new password is common, or is easy to guess"),
+    COMMON_PASSWORD(400, "The new password is too easy to guess"),
     SECOND_FACTOR_REQUIRED(403, "The user must enrol a second factor first"),
     CODE_REQUIRED(
             403, "The call needs a code of your authenticator app, or a recovery code, in the header Bourse-Code"),
@@ -45,15 +46,15 @@ public enum ErrorCode {
     USER_DISABLED(403, "An operator has disabled the user"),
     REGISTRATION_CLOSED(403, "Only an operator can create users"),
     NOT_KILLABLE(403, "The process was started without the setting node.killable"),
-    DEMO_CLOSED(403, "Demo accounts need a simulated market and a client on the same machine"),
+    DEMO_CLOSED(403, "The server gives no demo account to this client"),
     FOREIGN_ORIGIN(403, "Pages of this origin may not use the server"),
 
     // Limits.
     TOO_MANY_REQUESTS(429, "The client sends too many requests. The header Retry-After has the seconds to wait"),
     TOO_MANY_ATTEMPTS(429, "Too many passwords or codes were tried. The header Retry-After has the seconds to wait"),
     TOO_MANY_SUBSCRIPTIONS(400, "The connection has reached its maximum number of subscriptions"),
-    TOO_MANY_PREFERENCES(409, "A user can have 64 preferences with 1 MiB in all, or 32 KiB until verified"),
-    TOO_MANY_ALERTS(409, "A user can have 100 alerts, or 20 until verified"),
+    TOO_MANY_PREFERENCES(409, "The user has no room for more preferences"),
+    TOO_MANY_ALERTS(409, "The user has the maximum number of alerts. Remove one first"),
     NO_WEBHOOK(404, "The user has no webhook"),
     TOO_MANY_KEYS(409, "The user has the maximum number of API keys. Revoke one first"),
     TOO_MANY_USERS(503, "The gateway has reached its maximum number of users"),
@@ -73,7 +74,7 @@ public enum ErrorCode {
     NO_ACCOUNT(409, "The user has no account yet"),
     UNKNOWN_ACCOUNT(404, "The account does not exist"),
     UNKNOWN_DOCUMENT(404, "The account has no such document, or its file was not sent"),
-    ACCOUNT_EXISTS(409, "The user has an account, or the account number was used before"),
+    ACCOUNT_EXISTS(409, "The account exists already"),
     ACCOUNT_ID_OUT_OF_RANGE(400, "Account numbers are 1 to 4,194,303"),
     ACCOUNT_CLOSED(422, "The account is closed"),
     ACCOUNT_NOT_VERIFIED(422, "The account is not verified"),
@@ -81,7 +82,7 @@ public enum ErrorCode {
     ACCOUNT_NOT_EMPTY(422, "The account has balances. Only an empty account can be closed"),
     ACCOUNT_HAS_ORDERS(422, "The account has open orders. Cancel them first"),
     ACCOUNT_HAS_TRANSFERS(422, "The account has deposits or withdrawals that are still open"),
-    INSUFFICIENT_FUNDS(422, "The account's available balance does not cover the order with its fee, or the withdrawal"),
+    INSUFFICIENT_FUNDS(422, "The account's available balance does not cover the order with its fee"),
     INSUFFICIENT_SHARES(422, "The account's available shares do not cover the order"),
     INVALID_AMOUNT(400, "An amount must be above 0"),
     AMOUNT_OVERFLOW(422, "The asset's total over all accounts would be too large"),
@@ -90,16 +91,15 @@ public enum ErrorCode {
     CHAT_LIMIT(409, "The chat has the maximum number of rooms, or the room that of members"),
     DUPLICATE_NEWS_ID(409, "The vendor used the id for another news item"),
     DUPLICATE_REFERENCE(409, "The account used the reference for another transfer or allocation"),
-    TRANSFER_REPEATED(409, "The same transfer was made before, or is in this state already"),
-    UNKNOWN_TRANSFER(404, "The transfer does not exist, or is too old to be changed"),
+    TRANSFER_REPEATED(409, "The same request for a transfer was executed before"),
+    UNKNOWN_TRANSFER(404, "The exchange does not have the transfer. It forgets old ones"),
     INVALID_TRANSFER_STATE(409, "The state of the transfer does not allow the change"),
-    MAX_OPEN_TRANSFERS(422, "The account has 100 open deposits, withdrawals or give-ups"),
+    MAX_OPEN_TRANSFERS(422, "The account has 100 open transfers of this kind"),
     UNKNOWN_DESTINATION(404, "The account has no such destination"),
     MAX_DESTINATIONS(
             422, "The account has 20 destinations, including removed ones that were added in the last 24 hours"),
     TRANSFER_SENT(409, "The payment was sent, so it can no longer be refused or cancelled"),
-    WITHDRAWALS_FROZEN(
-            422, "The withdrawals of the account or of the whole market are frozen until an operator releases them"),
+    WITHDRAWALS_FROZEN(422, "Withdrawals are frozen until an operator releases them"),
     WITHDRAWALS_HALTED(422, "No withdrawal is sent while the whole market is halted"),
     FIRM_RIGHT_MISSING(403, "The call needs another role in the firm"),
     UNKNOWN_FIRM(404, "The firm does not exist"),
@@ -113,23 +113,22 @@ public enum ErrorCode {
     FIRM_ORDER_RATE(429, "The firm sends too many orders in one second"),
     FIRM_MAX_POSITION(422, "The position of all accounts of the firm would exceed its limit"),
     FIRM_MAX_DAY_VOLUME(422, "The day's volume of all accounts of the firm would exceed its limit"),
-    EXCEEDS_UNALLOCATED(422, "The account is no block account, or has less left to allocate"),
-    INVALID_RECEIVER(422, "Trades go to another account of the firm, or to another firm that picks its account"),
-    ALLOCATION_REPEATED(409, "The same allocation was made before, or has this result already"),
-    UNKNOWN_ALLOCATION(404, "The allocation does not exist, or is no longer stored"),
+    EXCEEDS_UNALLOCATED(422, "The quantity is more than the account has left to allocate"),
+    INVALID_RECEIVER(422, "The receiver cannot take the trades of this block account"),
+    ALLOCATION_REPEATED(409, "The same request for an allocation was executed before"),
+    UNKNOWN_ALLOCATION(404, "The exchange does not have the allocation. It forgets old ones"),
     ALLOCATION_ENDED(409, "The give-up is no longer pending"),
 
     UNKNOWN_TRADE(404, "No execution has the id"),
     INVALID_TRADE(400, "The exchange has not made such a trade"),
     TRADE_TOO_OLD(409, "Only a trade of this trading day or the one before can be cancelled or corrected"),
-    TRADE_BEFORE_CONVERSION(409, "The instrument has had a split, a dividend or a new tick since the trade"),
+    TRADE_BEFORE_CONVERSION(409, "The prices of the instrument were converted after the trade, as for a split"),
     TRADE_CANCELLED(409, "The trade is cancelled, which is final"),
     TRADE_REVISED(409, "The trade has another revision than the given one"),
     AMENDMENT_REPEATED(409, "The trade was cancelled or corrected in this way before. Nothing is done again"),
-    INVALID_CORRECTION(
-            400, "A correction needs other terms, with a price above 0 and at most the quantity that was matched"),
+    INVALID_CORRECTION(400, "A correction needs other terms than the trade has"),
     TRADE_ALLOCATED(409, "The block account has allocated the trade"),
-    INVALID_SPLIT(400, "A split needs two different numbers from 1 to 10,000, and cannot split a quote asset"),
+    INVALID_SPLIT(400, "The instrument cannot be split in this way"),
     INVALID_DIVIDEND(400, "A dividend is above 0 and below the market price"),
     INVALID_EX_DATE(400, "The ex-date must be after the present trading date"),
     ACTION_NEEDS_PRICE(
@@ -137,9 +136,9 @@ public enum ErrorCode {
     ACTION_REPEATED(409, "The instrument has the same corporate action on this date already"),
     UNKNOWN_ACTION(404, "The corporate action does not exist"),
     ACTION_ENDED(409, "The corporate action is no longer scheduled"),
-    CORPORATE_ACTION(409, "A split or a dividend has made the terms of the parent order outdated"),
+    CORPORATE_ACTION(409, "A corporate action has made the terms of the parent order outdated"),
 
-    CHECK_NOT_PENDING(409, "The identity check was answered before, or a later one has replaced it"),
+    CHECK_NOT_PENDING(409, "The identity check no longer waits for an answer"),
 
     // Assets, instruments and the trading day.
     UNKNOWN_ASSET(404, "The asset does not exist"),
@@ -151,49 +150,41 @@ public enum ErrorCode {
     INSTRUMENT_ID_OUT_OF_RANGE(400, "Instrument numbers are 1 to 65,535"),
     INSTRUMENT_DELISTED(422, "The instrument is delisted"),
     NO_DECIMAL_PRICES(422, "The instrument's prices are not decimal numbers"),
-    INVALID_SYMBOL(
-            400,
-            "A symbol has 1 to 16 printable ASCII characters without spaces, and does not begin with =, +, - or @"),
-    INVALID_INSTRUMENT(400, "An instrument has two different assets, and a tick and a lot above 0"),
+    INVALID_SYMBOL(400, "The symbol has a character that is not allowed in its place"),
+    INVALID_INSTRUMENT(400, "The exchange cannot list an instrument with these terms"),
     INVALID_FEE(400, "Fees are 0 to 10,000 basis points"),
     INVALID_LIMIT(400, "A limit is -1 for nothing, 0 for no limit, or a positive number"),
-    INVALID_BAND(400, "A price band is 0 (none) to 10,000 basis points, with a reference price above 0"),
+    INVALID_BAND(400, "A setting of the price band is outside its range"),
     INVALID_PHASE(422, "The instrument cannot enter this phase from its current phase"),
-    INVALID_MARKET(422, "The market does not exist or has no calendar"),
+    INVALID_MARKET(422, "The exchange has no calendar for the market"),
     MARKET_HALTED(422, "The whole market is halted. PUT /v1/market resumes it"),
     UPGRADE_INCOMPLETE(409, "The call is possible once all nodes of the exchange run the release that has added it"),
     INVALID_DURATION(422, "A duration is outside its range"),
     INVALID_CIRCUIT_BREAKER(422, "The three levels of the circuit breaker must rise"),
-    INVALID_INDEX_MEMBER(422, "The index has at most 1,000 instruments of the first market"),
+    INVALID_INDEX_MEMBER(422, "The instrument cannot be a member of the index"),
     CALENDAR_IN_USE(422, "The market has this calendar already"),
     TRANSITION_NOT_LATER(422, "A transition must be later than all planned transitions of its market"),
     SCHEDULE_FULL(422, "The market has reached its maximum number of planned transitions"),
-    DATE_NOT_SCHEDULED(422, "The date is over, or more than a month ahead. Later dates belong in the calendar"),
-    INVALID_OVERRIDE(422, "The market is in this phase already, or would not close before the day ends"),
+    DATE_NOT_SCHEDULED(422, "The date is not in the schedule of the market"),
+    INVALID_OVERRIDE(422, "The trading day cannot be changed in this way now"),
 
     // Orders.
     UNKNOWN_ORDER(404, "The account has no such order"),
     ORDER_ENDED(409, "The parent order has ended and cannot be changed"),
-    MASS_CANCELLED(409, "A mass cancel, the dead man's switch or a kill switch ended the parent order"),
+    MASS_CANCELLED(409, "The parent order was ended together with the account's other orders"),
     TOO_MANY_PARENT_ORDERS(409, "The account has the maximum number of open parent orders"),
-    INVALID_PRICE(400, "A limit price must be above 0. Orders without a limit have no price"),
+    INVALID_PRICE(400, "The limit price does not fit the type of the order"),
     INVALID_QUANTITY(400, "A quantity is above 0 and at most 2^40 lots"),
-    INVALID_STOP_PRICE(400, "A stop price is above 0 for stop orders, and absent for others"),
+    INVALID_STOP_PRICE(400, "The stop price does not fit the type of the order"),
     INVALID_BOUND(400, "A bound of the instrument is outside its range"),
     OFF_TICK(400, "A price is not a multiple of the tick size that the instrument has at this price"),
     INVALID_TICKS(400, "The exchange cannot count the prices of the instrument in this tick size"),
     TICKS_CHANGED(
             409, "The tick size of the instrument has become finer. Read its reference data, and send the order again"),
-    INVALID_DISPLAY_QUANTITY(
-            400,
-            "A displayed quantity is at most the quantity, and only for new orders that can rest and for icebergs"),
-    INVALID_MINIMUM_QUANTITY(
-            400,
-            "A minimum quantity is at most the quantity,"
-                    + " and not for stop orders, budget orders or market orders with amount"),
+    INVALID_DISPLAY_QUANTITY(400, "The order cannot have this displayed quantity"),
+    INVALID_MINIMUM_QUANTITY(400, "The order cannot have this minimum quantity"),
     INVALID_TIME_IN_FORCE(400, "The order type does not allow the time in force"),
-    INVALID_EXPIRE_TIME(
-            400, "An expire time is in the future. A gtd order needs one, and a new ioc order can have one"),
+    INVALID_EXPIRE_TIME(400, "The expire time does not fit the order"),
     INVALID_POST_ONLY(400, "Only limit orders that can rest can be post-only"),
     INVALID_SELL_SHORT(400, "Only a sell can be a short sale"),
     SHORT_SALES_NOT_ALLOWED(422, "An operator has not allowed the account to sell this instrument short"),
@@ -202,29 +193,17 @@ public enum ErrorCode {
             422, "The available money is less than the collateral of the short sale, which is half of its value"),
     REDUCE_ONLY(
             422,
-            "The account lacks collateral or has a debt."
-                    + " Until a deposit covers that, it can only sell what it owns and buy what it owes"),
+            "The account's money does not cover what it owes."
+                    + " Until a deposit does, it can only sell what it owns and buy what it owes"),
     SHORT_SALE_NEEDS_PRICE(422, "A short sale needs a limit while the instrument has no market price"),
     SHORT_IN_OTHER_INSTRUMENT(422, "The account sells this asset short in another instrument"),
     ACCOUNT_IS_BLOCK(422, "A block account trades for others, and cannot sell short"),
-    INVALID_SHORT_LIMIT(
-            400,
-            "A limit for short sales is 0 to 2^60 smallest units of a currency that the account has not sold short"),
+    INVALID_SHORT_LIMIT(400, "The account cannot have this limit for short sales"),
     INVALID_FUNDS(400, "Only budget orders and market buys have funds"),
-    INVALID_ORDER_AMOUNT(
-            400,
-            "An amount replaces the quantity and must pay for at least one lot. A market order with"
-                    + " an amount cannot be fill-or-kill"),
-    INVALID_OCO(
-            400,
-            "A one-cancels-other order must be able to rest and cannot be an iceberg. Its stop price"
-                    + " must be below its price and the last price for a sell, and above them for a buy"),
-    INVALID_STOP_LIMIT_PRICE(
-            400, "The limit of a stop leg must be inside the collar. A one-cancels-other buy needs it"),
-    INVALID_TRAIL(
-            400,
-            "Only stop orders can trail, either by a distance of 1 or more ticks or by 1 to 5,000 basis points."
-                    + " A replace cannot add a trail"),
+    INVALID_ORDER_AMOUNT(400, "The order cannot have this amount"),
+    INVALID_OCO(400, "An order with these terms cannot be one-cancels-other"),
+    INVALID_STOP_LIMIT_PRICE(400, "The limit of the stop leg does not fit the order"),
+    INVALID_TRAIL(400, "The order cannot have this trail"),
     INVALID_BRACKET(
             400,
             "Only a buy or a short sale can have a bracket. Its price must lie between"
@@ -238,20 +217,15 @@ public enum ErrorCode {
     STOP_WOULD_TRIGGER(422, "The last price has reached the stop price. Without triggerAtOnce, a stop order must wait"),
     INVALID_TRIGGER_AT_ONCE(
             400, "Only a stop or stop-limit order that waits for its stop price can have triggerAtOnce"),
-    INVALID_REDUCE_ONLY(
-            400,
-            "A reduce-only order cannot be post-only, an iceberg, a short sale or for an auction,"
-                    + " and has no bracket and no minimum quantity"),
+    INVALID_REDUCE_ONLY(400, "An order with these terms cannot be reduce-only"),
     EXCEEDS_POSITION(422, "An exit order cannot be larger than its position"),
     POSITION_IN_ORDERS(422, "Other open orders close the position already. Cancel them first"),
     MAX_EXITS(422, "The position has 100 exit orders"),
     INVALID_SELF_TRADE_SCOPE(400, "Only an account of a firm can have the self-trade scope firm"),
     BRACKET_HAS_EXIT(409, "The bracket has an open exit order, which further fills join. Change that order instead"),
-    EXCEEDS_ORDER_AMOUNT(
-            422,
-            "A buy for an amount must cost at most that amount at its new limit, and cannot grow once it has traded"),
+    EXCEEDS_ORDER_AMOUNT(422, "After the change, the buy could cost more than its amount"),
     VALUE_OVERFLOW(422, "Price times quantity is too large"),
-    PHASE_REFUSES_ORDERS(422, "The instrument is halted or closed"),
+    PHASE_REFUSES_ORDERS(422, "The instrument takes no orders in its present phase"),
     PHASE_REFUSES_ORDER_TYPE(422, "Outside continuous trading, only orders that can wait for an auction are accepted"),
     WOULD_TRADE(422, "The post-only order would trade at once"),
     CANNOT_FILL(422, "The order cannot be filled completely at once"),
@@ -262,21 +236,20 @@ public enum ErrorCode {
     MAX_OPEN_ORDERS(422, "The account has reached its maximum number of open orders"),
     MAX_DAY_VOLUME(422, "The day's volume in the instrument would exceed the limit"),
     MIN_ORDER_VALUE(422, "The value of the open quantity is below the instrument's minOrderValue"),
-    MIN_DISPLAY_QUANTITY(
-            422, "The displayed quantity is too small for the instrument's maxIcebergParts or minOrderValue"),
+    MIN_DISPLAY_QUANTITY(422, "The displayed quantity is too small for the bounds of the instrument"),
     MAX_TRAILING_STOPS(422, "The account has reached the instrument's maxTrailingStops"),
     MAX_TRADES(422, "The quantity that must trade at once may need more trades than the instrument's maxTrades"),
     PRICE_COLLAR(422, "The price is too far from the market"),
     ORDER_RATE(429, "The account sends too many orders in one second"),
-    SHARE_USED(422, "The account or its firm has used its share of the exchange's capacity"),
+    SHARE_USED(422, "The member has used its share of the exchange's capacity"),
     CLIENT_ID_RATE(429, "The exchange cannot remember more client order ids of the account in this second"),
     REFERENCE_RATE(429, "The exchange cannot remember more references of the account in this minute"),
     KEY_MAX_ORDER_VALUE(422, "The value of the order exceeds the limit of the API key"),
     KEY_MAX_DAY_VALUE(422, "The value of the order exceeds what is left of the API key's limit for the day"),
     KEY_PRICE_COLLAR(422, "The price is further from the market than the API key allows"),
-    KEY_NEEDS_PRICE(422, "An API key with a collar needs a market price, and a limit for each stop"),
+    KEY_NEEDS_PRICE(422, "The collar of the API key has no price by which to check the order"),
     KEY_RESTRICTED(403, "The limits of the API key do not allow this instrument or call"),
-    CAPACITY(503, "The exchange is full: it has no room for more open orders, accounts or holdings"),
+    CAPACITY(503, "The exchange is full, and has no room for what the request would add"),
 
     // History.
     NO_LONGER_KEPT(410, "Data for the requested time or sequence is no longer stored"),

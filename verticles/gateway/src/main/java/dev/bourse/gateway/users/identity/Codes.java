@@ -91,14 +91,18 @@ public final class Codes {
         return new Enrolment(Totp.text(secret), Totp.uri(user.name(), secret), encrypt(content, enrolmentLabel(user)));
     }
 
+    private static Problem badEnrolment(String fault) {
+        return Problem.of(ErrorCode.INVALID_FIELD, "The enrolment " + fault + ". Begin it again")
+                .field("enrolmentToken");
+    }
+
     /** The factor of an enrolment, if the code shows that the app has its secret. That code is then used. */
     public SecondFactor confirm(User user, String token, String code, List<String> recoveryCodes, long nowMillis) {
-        byte[] secret = decrypt(token, enrolmentLabel(user))
-                .filter(content -> nowMillis < ByteBuffer.wrap(content).getLong(Totp.SECRET_BYTES))
-                .map(content -> Arrays.copyOf(content, Totp.SECRET_BYTES))
-                .orElseThrow(() -> Problem.of(
-                                ErrorCode.INVALID_FIELD, "The enrolment is not valid or has expired. Begin it again")
-                        .field("enrolmentToken"));
+        byte[] content = decrypt(token, enrolmentLabel(user)).orElseThrow(() -> badEnrolment("is not valid"));
+        if (nowMillis >= ByteBuffer.wrap(content).getLong(Totp.SECRET_BYTES)) {
+            throw badEnrolment("has expired");
+        }
+        byte[] secret = Arrays.copyOf(content, Totp.SECRET_BYTES);
         long step = step(secret, plain(code), nowMillis).orElseThrow(() -> wrong().field("code"));
         return new SecondFactor(
                 encrypt(secret, user.name()), hashes(user.name(), recoveryCodes), Set.of(), step, Map.of(), Map.of());

@@ -67,8 +67,7 @@ public final class Password {
         if (Estimator.ZXCVBN.measure(estimated, List.of(user, "bourse")).getGuesses() < MIN_GUESSES) {
             throw Problem.of(
                             ErrorCode.COMMON_PASSWORD,
-                            "The password is common, or is made of the user's name, a common word or a simple pattern."
-                                    + " Choose another one, such as four unrelated words")
+                            "The password is too easy to guess. Choose another one, such as four unrelated words")
                     .field(field);
         }
     }
