@@ -6,6 +6,7 @@ import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.http.SignalDocument;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -73,10 +74,9 @@ public final class ConditionChecks {
         Future<JsonObject> engines = conditions.stream().anyMatch(ConditionChecks::namesSource)
                 ? ask(Stage.SIGNALS.query(0), JsonObject.of("op", "engines"))
                 : Future.succeededFuture(JsonObject.of());
-        answers.add(engines);
-        return Future.join(answers).transform(answered -> {
+        return Future.join(answers).transform(answered -> engines).transform(classes -> {
             for (int index = 0; index < conditions.size(); index++) {
-                checkSource(conditions.get(index), results.get(index), engines);
+                checkSource(conditions.get(index), results.get(index), classes);
             }
             return Future.succeededFuture(results);
         });
@@ -87,7 +87,7 @@ public final class ConditionChecks {
     }
 
     /** A signal that was given counts, even if its engine has been removed since. */
-    private static void checkSource(JsonObject condition, JsonObject result, Future<JsonObject> engines) {
+    private static void checkSource(JsonObject condition, JsonObject result, AsyncResult<JsonObject> engines) {
         if (!namesSource(condition) || result.getString("status").equals("met")) {
             return;
         }
