@@ -131,7 +131,11 @@ export function describeOptions(order: Described): readonly string[] {
   const { trailingBps, participationBps, startTime, durationSeconds } = order;
   const percent = (bps: number): string => formatDecimal(text({ units: BigInt(bps), decimals: 2 }));
   return [
-    phrase(order, 'suspended', 'another order has its shares'),
+    phrase(
+      order,
+      'suspended',
+      order.side === 'buy' ? 'another order covers its position' : 'another order has its shares',
+    ),
     startTime === undefined ? '' : `from ${formatMinute(Number(startTime) / 1_000)}`,
     durationSeconds === undefined ? '' : `over ${formatDecimal(minutesOf(durationSeconds))} min`,
     phrase(order, 'intervalSeconds', 'a slice every # s'),

@@ -4848,7 +4848,7 @@ components:
         trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
         parentId: {type: string, description: Id of the bracket order whose position this order closes}
         triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
-        suspended: {type: boolean, description: 'True while an exit that sells is out of the book, because another order has its shares. Otherwise missing'}
+        suspended: {type: boolean, description: 'True while an exit is out of the book, because another order would close its position. Otherwise missing'}
         cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}
         displayQuantity: {$ref: '#/components/schemas/DecimalText', description: Part that the order book shows. Missing if it shows all}
         minimumQuantity: {$ref: '#/components/schemas/DecimalText', description: Quantity that had to trade at once}
@@ -4949,7 +4949,7 @@ components:
         stopLossLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the exit order after the stop-loss price'}
         parentId: {type: string, description: Id of the bracket order whose position this order closes}
         triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
-        suspended: {type: boolean, description: 'True if an exit that sells is suspended after this event. A corporate action leaves that as it was'}
+        suspended: {type: boolean, description: 'True if an exit is suspended after this event. A corporate action leaves that as it was'}
         cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}
         minimumQuantity: {$ref: '#/components/schemas/DecimalText', description: Quantity that had to trade at once}
         funds: {$ref: '#/components/schemas/DecimalText', description: 'Highest cost of a market buy, or the budget'}

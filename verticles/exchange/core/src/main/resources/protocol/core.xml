@@ -1160,6 +1160,7 @@
         <field name="side" id="13" type="Side" description="Side of the order"/>
         <field name="keptPriority" id="14" type="Flag" description="Whether the order kept its priority"/>
         <field name="automatic" id="15" type="Flag" description="YES: a trailing stop moved, an exit order grew, shrank, was suspended or resumed, a stop leg replaced its limit leg, or the order entered or left an auction"/>
+        <field name="suspended" id="16" type="Flag" sinceVersion="3" description="Whether the order is a suspended exit after the change"/>
     </sbe:message>
     <sbe:message name="OrderRested" id="117" description="The open quantity of an order was added to the end of its price level. For an iceberg order, this output repeats for each new part. A market order in an auction has the price 0">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
@@ -1286,6 +1287,7 @@
         <field name="triggerAtOnce" id="16" type="Flag" sinceVersion="3" description="Whether the stop order was allowed to trigger on arrival"/>
         <field name="selfTradeScope" id="17" type="SelfTradeScope" sinceVersion="3" description="Whose orders self-trade prevention avoids"/>
         <field name="reduceOnly" id="18" type="Flag" sinceVersion="3" description="Whether the order only makes a position smaller, and follows it"/>
+        <field name="suspended" id="19" type="Flag" sinceVersion="3" description="Whether the order is an exit that begins suspended"/>
     </sbe:message>
     <sbe:message name="FillPreviewed" id="126" description="One of the first ten price levels at which the order of a dry run would trade">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>

@@ -44,7 +44,7 @@
         <field name="commandNumber" id="3" type="int64" description="Number of the command in the core, or 0 for an abandoned one. An abandoned command is eight zero bytes and only uses up its sequence number"/>
         <field name="firstOutput" id="4" type="int64" description="Number of the first output. If there is none, the number of the next output of the exchange"/>
         <field name="outputs" id="5" type="int32" description="Number of outputs of the command"/>
-        <field name="length" id="6" type="int32" description="Length of the outputs after the block in bytes. If they exceed 4,096 bytes, only the first ones that fit and the last two are included"/>
+        <field name="length" id="6" type="int32" description="Length of the outputs after the block in bytes. If they exceed 4,096 bytes, only the first ones that fit and the last two are included. Side effects, such as changes of exits, may be left out beyond 2,048 bytes"/>
         <field name="repeated" id="7" type="Repeat" description="Whether the command was answered before"/>
         <field name="sentMicros" id="8" type="int32" description="Low 32 bits of the time in microseconds at which the leader sent the answer, or 0. It only serves to measure latency and is never stored"/>
     </sbe:message>

@@ -193,6 +193,12 @@ class FixSessionsIT {
 
             copy.expect("11=before|150=F|797=Y|17=" + FixFrames.field(wire.expect("150=F"), 17));
             copy.expectNothing();
+
+            String sell = "35=D|54=2|40=2|55=" + symbol + TIME;
+            wire.send(sell + "|11=exit|38=10|44=105|8067=Y").expect("11=exit|150=0|39=0");
+            wire.send(sell + "|11=sale|38=10000|44=104").expect("11=exit|150=D|39=9");
+            copy.expect("11=exit|150=0|39=0");
+            copy.expect("11=exit|150=D|39=9|58=suspended|797=Y");
         }
     }
 

@@ -107,7 +107,8 @@ final class BinaryMember implements BinaryListener, AutoCloseable {
         add(
                 message.order(),
                 "accepted " + message.quantity() + " at " + message.price()
-                        + (message.stopPrice() == 0 ? "" : ", stop " + message.stopPrice()));
+                        + (message.stopPrice() == 0 ? "" : ", stop " + message.stopPrice())
+                        + (message.suspended() == Flag.YES ? ", suspended" : ""));
     }
 
     @Override
@@ -136,7 +137,10 @@ final class BinaryMember implements BinaryListener, AutoCloseable {
 
     @Override
     public void onReplaced(OrderReplacedDecoder message) {
-        add(message.order(), "replaced " + message.quantity() + " at " + message.price());
+        add(
+                message.order(),
+                "replaced " + message.quantity() + " at " + message.price()
+                        + (message.suspended() == Flag.YES ? ", suspended" : ""));
     }
 
     @Override

@@ -1,11 +1,13 @@
 package dev.bourse.gateway;
 
+import static dev.bourse.gateway.TestGateway.expect;
 import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.client.BinaryClient;
 import dev.bourse.client.protocol.Flag;
 import dev.bourse.client.protocol.OrderType;
+import dev.bourse.client.protocol.Side;
 import dev.bourse.client.protocol.Sides;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -45,6 +47,26 @@ class BinaryOptionsIT extends BinaryVenue {
                         "b accepted 10 at 990, stop 1040",
                         "c accepted 10 at 1030, stop 1020",
                         "d accepted 20 at 990");
+    }
+
+    @Test
+    void anExitSaysWhileItIsSuspended() throws Exception {
+        BinaryMember member = subscribed(BinaryClient.NEW_EVENTS);
+        place(member, order -> buy(order, "a").side(Side.SELL).price(1_050).reduceOnly(Flag.YES));
+        place(member, order -> buy(order, "b").side(Side.SELL).price(1_040).quantity(10_000));
+        place(member, order -> buy(order, "c").side(Side.SELL).price(1_060).reduceOnly(Flag.YES));
+        member.client.cancel(order -> order.clientOrderId("b"));
+
+        assertThat(member.events(7))
+                .containsExactly(
+                        "a accepted 10 at 1050",
+                        "a replaced 10 at 1050, suspended",
+                        "b accepted 10000 at 1040",
+                        "c accepted 10 at 1060, suspended",
+                        "b cancelled 10000, requested",
+                        "a replaced 10 at 1050",
+                        "c replaced 10 at 1060");
+        expect(200, gateway.call("DELETE", "/v1/orders/all", token, null));
     }
 
     @Test

@@ -72,6 +72,23 @@ class OrderOptionsIT {
     }
 
     @Test
+    void aSaleIsAnsweredWithItsOwnOrderHoweverManyExitsItSuspends() throws Exception {
+        String operator = gateway.operator();
+        String cleo = gateway.user(operator, "cleo", "trader");
+        gateway.openAccount(operator, cleo);
+        for (int i = 0; i < 100; i++) {
+            place(cleo, order("sell", "105", "10").put("reduceOnly", true));
+        }
+
+        String sale = place(cleo, order("sell", "103", "1000"));
+
+        JsonObject open = expect(200, gateway.call("GET", "/v1/orders/" + sale, cleo, null))
+                .json();
+        assertThat(fields(open, "price", "quantity")).isEqualTo("103.00 1000.0");
+        expect(200, gateway.call("DELETE", "/v1/orders/all", cleo, null));
+    }
+
+    @Test
     void theExitOfABracketIsAnOcoOrderThatCanBeChanged() throws Exception {
         try (SocketClient client = new SocketClient(gateway).logIn(ann)) {
             String entry = place(

@@ -64,6 +64,7 @@ class ShortSalesIT {
                     .isFalse();
 
             assertBracket(gateway, sam, ann);
+            assertThatAnExitThatBuysIsSuspendedLikeOneThatSells(gateway, sam);
         }
     }
 
@@ -79,6 +80,38 @@ class ShortSalesIT {
         JsonObject exit = get(gateway, sam, "/v1/orders").getJsonArray("orders").getJsonObject(0);
         assertThat(fields(exit, "side", "orderType", "quantity", "stopPrice", "price", "parentId"))
                 .isEqualTo("buy stop-limit 10.0 2500.00 2550.00 " + id);
+    }
+
+    private static void assertThatAnExitThatBuysIsSuspendedLikeOneThatSells(TestGateway gateway, String sam) {
+        expect(200, gateway.call("DELETE", "/v1/orders/all", sam, null));
+        JsonObject target = order("buy", "2300", "1").put("reduceOnly", true);
+        String exit = place(gateway, sam, target);
+        long before = get(gateway, sam, "/v1/account").getLong("sequence");
+
+        String cover = place(gateway, sam, order("buy", "2350", "10"));
+        String second = place(gateway, sam, target);
+        assertThat(get(gateway, sam, exit).getBoolean("suspended")).isTrue();
+        assertThat(get(gateway, sam, second).getBoolean("suspended")).isTrue();
+        expect(200, gateway.call("DELETE", cover, sam, null));
+
+        assertThat(get(gateway, sam, exit).fieldNames()).doesNotContain("suspended");
+        assertThat(get(gateway, sam, "/v1/events?after=" + before).getJsonArray("events").stream()
+                        .map(event -> fields((JsonObject) event, "event", "suspended")))
+                .containsExactly(
+                        "replaced true",
+                        "accepted null",
+                        "accepted true",
+                        "cancelled null",
+                        "replaced null",
+                        "replaced null");
+    }
+
+    /** Returns the path of the order. */
+    private static String place(TestGateway gateway, String token, JsonObject order) {
+        return "/v1/orders/"
+                + expect(201, gateway.call("POST", "/v1/order", token, order))
+                        .json()
+                        .getString("id");
     }
 
     private static void assertUncovered(TestGateway gateway, String sam, long before) {

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.protocol.Side;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.ChildProcess;
@@ -24,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -158,6 +164,47 @@ class ExactlyOnceIT {
         first.destroyForcibly().onExit().join();
         awaitEqual(exchange);
         second.destroyForcibly().onExit().join();
+    }
+
+    @Test
+    @DisplayName("and know after a restart that a suspended exit is open, is not in the book, and has shrunk")
+    void suspendedExit() {
+        RecordedExchange exchange = new RecordedExchange(9).trade(1_000);
+        UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
+        CommandWriter commands = new CommandWriter(buffer);
+        IntConsumer send =
+                length -> exchange.apply(buffer, length, exchange.core().timestamp());
+        send.accept(commands.addInstrument(0, 9, 2, 1, 0, 0, 1, 1, "EXITS"));
+        send.accept(commands.changePhase(0, 9, Phase.CONTINUOUS));
+        send.accept(commands.openAccount(0, 21));
+        send.accept(commands.changeKyc(0, 21, Kyc.VERIFIED));
+        send.accept(commands.deposit(0, 21, 2, 10, "shares"));
+        commands.place(0, 21, 9).side(Side.SELL).quantity(10).price(11_000);
+        commands.options().reduceOnly(Flag.YES);
+        send.accept(CommandWriter.PLACE_WITH_OPTIONS);
+        commands.place(0, 21, 9).side(Side.SELL).quantity(4).price(10_900);
+        send.accept(CommandWriter.PLACE);
+        String exit = "SELECT concat_ws(' ', quantity, resting, ended) FROM reporting.orders"
+                + " WHERE account = 21 AND price = 11000";
+
+        writeAll(exchange);
+        assertThat(texts(exit)).containsExactly("10 f 0");
+
+        commands.place(0, 1, 9).side(Side.BUY).quantity(4).price(10_900);
+        send.accept(CommandWriter.PLACE);
+        writeAll(exchange);
+        assertThat(texts(exit)).containsExactly("6 t 0");
+    }
+
+    /** Starts a writer, and stops it when the reports agree with the exchange. */
+    private void writeAll(RecordedExchange exchange) {
+        Vertx own = Vertx.vertx();
+        try (ReportingReader reader = WriterProcess.start(own, exchange, server.url("reporting"))) {
+            awaitEqual(exchange);
+            assertThat(reader.failure()).isEmpty();
+        } finally {
+            own.close().await();
+        }
     }
 
     @Test

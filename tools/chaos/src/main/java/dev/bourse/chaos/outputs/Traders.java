@@ -53,7 +53,9 @@ final class Traders {
             commands.add(copy(writer.openAccount(++last, account)));
             commands.add(copy(writer.changeKyc(++last, account, Kyc.VERIFIED)));
             for (int asset = USD; asset <= USD + INSTRUMENTS; asset++) {
-                commands.add(copy(writer.deposit(++last, account, asset, asset == USD ? 2_000_000 : 2_000, last)));
+                // The sales of the last account compete with its exits for its few shares.
+                long shares = account == ACCOUNTS ? 40 : 2_000;
+                commands.add(copy(writer.deposit(++last, account, asset, asset == USD ? 2_000_000 : shares, last)));
             }
         }
         return commands;
@@ -66,6 +68,9 @@ final class Traders {
         List<Order> open = model.account(account)
                 .map(known -> List.copyOf(known.openOrders(0)))
                 .orElse(List.of());
+        if (open.stream().anyMatch(Order::isSuspended)) {
+            world.count("command beside a suspended exit");
+        }
         int kind = random.nextInt(100);
         last++;
         if (kind < 60 || (kind < 84 && open.isEmpty())) {

@@ -27,6 +27,7 @@ class OutputsSimulationTest {
                 .contains(
                         "entries lost with their leader",
                         "command answered again",
+                        "command beside a suspended exit",
                         "command with an unknown outcome",
                         "death during a write",
                         "write to a full disk",

@@ -64,8 +64,9 @@ record OrderLeg(Order order, Part part, String clientId, long quantity, long fil
         };
     }
 
+    /** Binance has no word for a suspended exit, but it is not on the book. */
     boolean isWorking() {
-        return workingMillis >= 0;
+        return workingMillis >= 0 && !order.isSuspended();
     }
 
     boolean isOpen() {

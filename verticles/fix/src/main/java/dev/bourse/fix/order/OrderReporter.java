@@ -5,6 +5,7 @@ import dev.bourse.exchange.protocol.AllCancelledDecoder;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
@@ -196,7 +197,7 @@ public final class OrderReporter {
     }
 
     /** Returns whether the session follows the order. */
-    boolean accepted(OrderAcceptedDecoder event, NewOrder placed) {
+    boolean accepted(OrderAcceptedDecoder event, NewOrder placed, boolean suspended) {
         PendingRequest request = dropCopy || placed.parentId() != 0 ? null : answer(event.correlationId());
         boolean follows = dropCopy ? client.mayRead(event.accountId()) : placed.parentId() != 0 || request != null;
         if (request != null) {
@@ -205,6 +206,7 @@ public final class OrderReporter {
         if (follows) {
             SessionOrder order = SessionOrder.of(event, placed, tickDivisor(event.instrumentId()));
             order.echoed = request == null ? orders.echoedOf(order.parentId) : request.echoed();
+            order.suspended = suspended;
             order.mayBeOfDay = client.model().version() < 3;
             orders.add(order);
             orders.protect(order.parentId);
@@ -276,7 +278,10 @@ public final class OrderReporter {
         }
         String original = rename(order, request);
         boolean hasGrown = !requested && event.quantity() > order.quantity;
-        String change = hasGrown ? "enlarged" : event.quantity() < order.quantity ? "reduced" : "moved";
+        boolean hasShrunk = event.quantity() < order.quantity;
+        boolean suspended = event.suspended() == Flag.YES;
+        String change = suspended == order.suspended ? "moved" : suspended ? "suspended" : "resumed";
+        order.suspended = suspended;
         if (hasGrown) {
             orders.protect(order.parentId);
         }
@@ -286,7 +291,7 @@ public final class OrderReporter {
         if (requested) {
             reportReplace(order, original);
         } else {
-            report(reports.restated(order, change));
+            report(hasShrunk ? reports.reduced(order) : reports.restated(order, hasGrown ? "enlarged" : change));
         }
     }
 

@@ -113,6 +113,13 @@ public final class OrderReports {
                 .put(Text.FIELD, why);
     }
 
+    /** The exchange has taken from the quantity of an order. */
+    FixBody reduced(SessionOrder order) {
+        return change(order, ExecType.RESTATED)
+                .put(ExecRestatementReason.FIELD, ExecRestatementReason.PARTIAL_DECLINE_OF_ORDERQTY)
+                .put(Text.FIELD, "reduced");
+    }
+
     FixBody trade(SessionOrder order, ExecutedDecoder event) {
         ListedInstrument instrument = instrument(order.identity);
         FixBody report = state(order, ExecType.TRADE)
@@ -261,7 +268,7 @@ public final class OrderReports {
                 .put(OrderID.FIELD, order == null ? NONE : String.valueOf(order.id))
                 .put(ClOrdID.FIELD, clientId)
                 .put(OrigClOrdID.FIELD, originalId.isEmpty() ? NONE : originalId)
-                .put(OrdStatus.FIELD, order == null ? otherwise : order.status)
+                .put(OrdStatus.FIELD, order == null ? otherwise : order.ordStatus())
                 .put(
                         CxlRejResponseTo.FIELD,
                         kind == PendingRequest.Kind.CANCEL
@@ -383,7 +390,7 @@ public final class OrderReports {
                 .put(ClOrdID.FIELD, clientId)
                 .put(ClOrdLinkID.FIELD, order.parentId == 0 ? "" : String.valueOf(order.parentId))
                 .put(ExecType.FIELD, execType)
-                .put(OrdStatus.FIELD, order.status)
+                .put(OrdStatus.FIELD, order.ordStatus())
                 .put(Symbol.FIELD, instrument.symbol())
                 .put(OrderCodes.SIDE, OrderCodes.side(order.identity))
                 .put(OrderQty.FIELD, lot.text(order.quantity))

@@ -91,7 +91,7 @@ public final class ReportRouter implements OutputListener {
     @Override
     public void onOrderAccepted(OrderAcceptedDecoder event) {
         if (event.hasOptions() == Flag.NO) {
-            accept(event, NewOrder.of(event));
+            accept(event, NewOrder.of(event), /* suspended= */ false);
         } else {
             acceptedBytes.putBytes(0, event.buffer(), event.offset(), OrderAcceptedDecoder.BLOCK_LENGTH);
             withoutOptions = new OrderAcceptedDecoder()
@@ -104,20 +104,20 @@ public final class ReportRouter implements OutputListener {
         OrderAcceptedDecoder order = withoutOptions;
         withoutOptions = null;
         if (order != null) {
-            accept(order, NewOrder.of(order).with(event));
+            accept(order, NewOrder.of(order).with(event), event.suspended() == Flag.YES);
         }
     }
 
     /** An exit order belongs to the session of its bracket, and not to that of the command that has caused it. */
-    private void accept(OrderAcceptedDecoder event, NewOrder placed) {
+    private void accept(OrderAcceptedDecoder event, NewOrder placed, boolean suspended) {
         notify(
                 placed.parentId() == 0 ? requester(event.correlationId()) : ownerOfBracket(placed.parentId()),
                 session -> {
-                    if (session.accepted(event, placed)) {
+                    if (session.accepted(event, placed, suspended)) {
                         byOrder.put(event.orderId(), session);
                     }
                 });
-        notifyWithCopies(null, session -> session.accepted(event, placed));
+        notifyWithCopies(null, session -> session.accepted(event, placed, suspended));
     }
 
     private @Nullable OrderReporter ownerOfBracket(long id) {

@@ -18,6 +18,7 @@ final class SessionOrder {
     // Flags above the status in a checkpoint.
     private static final long BRACKET = 1 << Character.SIZE;
     private static final long AWAITS_EXIT = BRACKET << 1;
+    private static final long SUSPENDED = BRACKET << 2;
     private static final long OWN_TIME_IN_FORCE = BRACKET << 8;
 
     final long id;
@@ -49,6 +50,8 @@ final class SessionOrder {
     long accepted;
 
     boolean isBracket;
+    /** Whether it is an exit that has made room for another order. */
+    boolean suspended;
     /** A bracket has traded, and the output that places or enlarges its exit order has not come yet. */
     boolean awaitsExit;
     /** Whether it may be from before version 3, when a stop for the day became one with IOC. */
@@ -96,6 +99,7 @@ final class SessionOrder {
         order.quantity = known.quantity();
         order.filled = known.filled();
         order.value = known.value();
+        order.suspended = known.isSuspended();
         order.link(known.placed());
         order.status = switch (known.status()) {
             case NEW -> known.filled() > 0 ? OrdStatus.PARTIALLY_FILLED : OrdStatus.NEW;
@@ -157,6 +161,11 @@ final class SessionOrder {
         return divisor > tickDivisor ? ticks * (divisor / tickDivisor) : ticks / (tickDivisor / divisor);
     }
 
+    /** In FIX, Suspended takes precedence over New and Partially filled. */
+    char ordStatus() {
+        return suspended && isOpen() ? OrdStatus.SUSPENDED : status;
+    }
+
     boolean isOpen() {
         return status == OrdStatus.NEW || status == OrdStatus.PARTIALLY_FILLED;
     }
@@ -179,10 +188,12 @@ final class SessionOrder {
                 status
                         | (isBracket ? BRACKET : 0)
                         | (awaitsExit ? AWAITS_EXIT : 0)
+                        | (suspended ? SUSPENDED : 0)
                         | (mayBeOfDay ? 0 : OWN_TIME_IN_FORCE));
         status = (char) flags;
         isBracket = (flags & BRACKET) != 0;
         awaitsExit = (flags & AWAITS_EXIT) != 0;
+        suspended = (flags & SUSPENDED) != 0;
         mayBeOfDay = (flags & OWN_TIME_IN_FORCE) == 0;
         price = snapshot.number("price", price);
         stopPrice = snapshot.number("stop price", stopPrice);

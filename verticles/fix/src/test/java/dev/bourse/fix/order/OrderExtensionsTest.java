@@ -58,6 +58,29 @@ class OrderExtensionsTest {
     }
 
     @Test
+    void anExitIsReportedAsSuspendedAlsoByAnotherProcessAndIsRestatedWhenItShrinksAndReturns() {
+        session.receive(BUY);
+        session.settle();
+        session.sell(10);
+        session.receive("35=D|11=exit|54=2|38=10|44=105|8067=Y");
+        session.receive("35=D|11=sale|54=2|38=4|44=103");
+        session.expect("11=a|150=F", "11=exit|150=0|39=0", "11=exit|150=D|39=9|378=8|58=suspended", "11=sale|150=0");
+        session.store(true);
+        session.die();
+
+        session.receive("35=D|11=stop|54=2|38=10|40=3|99=90|8067=Y");
+        session.receive("35=G|11=moved|41=exit|54=2|38=10|44=106");
+        session.receive("35=F|11=gone|41=stop|54=2");
+        session.expect("11=stop|150=0|39=9|151=10", "11=moved|150=5|39=9|44=106.00", "11=gone|150=4|39=4");
+        session.buy(4, 10_300);
+
+        session.expect(
+                "11=sale|150=F",
+                "11=moved|150=D|39=9|378=5|38=6|58=reduced",
+                "11=moved|150=D|39=0|378=8|38=6|58=resumed");
+    }
+
+    @Test
     void corporateActionsRestateAnOrderUntilAReverseSplitCancelsIt() {
         session.receive(BUY);
         session.settle();

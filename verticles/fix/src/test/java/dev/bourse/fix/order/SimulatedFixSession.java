@@ -233,8 +233,17 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     }
 
     void sell(long quantity, long ticks) {
+        take(Side.SELL, quantity, ticks);
+    }
+
+    /** Account 2 buys with what its sales have brought. */
+    void buy(long quantity, long ticks) {
+        take(Side.BUY, quantity, ticks);
+    }
+
+    private void take(Side side, long quantity, long ticks) {
         writer.place(0, 2, 1)
-                .side(Side.SELL)
+                .side(side)
                 .orderType(OrderType.LIMIT)
                 .timeInForce(TimeInForce.IOC)
                 .price(ticks)

@@ -224,6 +224,7 @@ final class BinaryWriter {
         message.price(placed.price())
                 .quantity(placed.quantity())
                 .stopPrice(placed.triggerPrice())
+                .suspended(flag(event.suspended()))
                 .tickDivisor(event.order().tickDivisor());
     }
 
@@ -271,6 +272,7 @@ final class BinaryWriter {
                 .remaining(event.remaining())
                 .keptPriority(flag(event.keptPriority()))
                 .automatic(flag(event.automatic()))
+                .suspended(flag(event.suspended()))
                 .displayQuantity(change.get(OrderField.DISPLAY_QUANTITY))
                 .expireTime(change.get(OrderField.EXPIRE_TIME))
                 .trailingDistance(change.trailingDistance())
@@ -291,6 +293,7 @@ final class BinaryWriter {
                 .remaining(event.remaining())
                 .keptPriority(Flag.YES)
                 .automatic(Flag.YES)
+                .suspended(Flag.NO)
                 .displayQuantity(terms.get(OrderField.DISPLAY_QUANTITY))
                 .trailingDistance(terms.trailingDistance())
                 .takeProfitPrice(terms.takeProfitPrice())

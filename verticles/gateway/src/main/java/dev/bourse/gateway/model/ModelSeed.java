@@ -226,6 +226,7 @@ final class ModelSeed implements ExchangeStateVisitor {
         order.remaining = state.remaining();
         order.filled = state.filled();
         order.held = state.held();
+        order.suspended = state.suspended();
         order.tradedBefore = state.filled() != 0;
         orders.add(order);
         if (!state.waits()) {

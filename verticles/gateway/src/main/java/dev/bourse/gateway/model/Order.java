@@ -3,6 +3,7 @@ package dev.bourse.gateway.model;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderType;
@@ -54,6 +55,7 @@ public final class Order {
 
     long updatedMicros;
     boolean triggered;
+    boolean suspended;
     Status status = Status.NEW;
 
     @Nullable
@@ -163,9 +165,9 @@ public final class Order {
         return triggered;
     }
 
-    /** Returns true if this is an exit that sells, and whose shares another order has. */
+    /** Returns true if this is an exit that has made room for another order. */
     public boolean isSuspended() {
-        return placed.isExit() && !isBuy() && status == Status.NEW && held == 0;
+        return suspended && status == Status.NEW;
     }
 
     public long quantity() {
@@ -219,6 +221,7 @@ public final class Order {
     void setOptions(OrderOptionsSetDecoder event) {
         placed = placed.with(event);
         stopPrice = placed.triggerPrice();
+        suspended = event.suspended() == Flag.YES;
     }
 
     public long filled() {
@@ -296,6 +299,7 @@ public final class Order {
         }
         if (snapshot.since(3)) {
             announced = snapshot.value("announced terms", announced);
+            suspended = snapshot.flag("suspended", isSuspended());
         }
     }
 }

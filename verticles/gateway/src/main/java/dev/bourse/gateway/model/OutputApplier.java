@@ -262,6 +262,7 @@ final class OutputApplier implements OutputListener {
         order.quantity = event.quantity();
         order.remaining = event.remaining();
         order.updatedMicros = event.timestamp();
+        order.suspended = event.suspended() == Flag.YES;
         hold(order, event.held());
         model.publish(new AccountEvent.Replaced(
                 event.outputNumber(),

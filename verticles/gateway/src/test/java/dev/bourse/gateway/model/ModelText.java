@@ -105,7 +105,8 @@ final class ModelText {
     private static String order(Order order) {
         return order.id() + " " + order.clientOrderId() + " " + order.account() + " "
                 + order.instrument().id() + " " + order.side() + " " + order.price() + " " + order.remaining() + " "
-                + order.filled() + " " + order.held + " " + order.terms().get(OrderField.DISPLAY_QUANTITY) + " "
+                + order.filled() + " " + order.held + " " + order.isSuspended() + " "
+                + order.terms().get(OrderField.DISPLAY_QUANTITY) + " "
                 + order.terms().get(OrderField.EXPIRE_TIME) + " "
                 + order.placed().get(OrderField.POST_ONLY) + " "
                 + order.timeInForce() + " " + order.placed().parentId() + " "

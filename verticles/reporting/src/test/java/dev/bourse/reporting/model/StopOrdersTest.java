@@ -12,7 +12,7 @@ import dev.bourse.exchange.protocol.TimeInForce;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** The row of an order that waits for its stop price. */
+/** The row of an order that waits outside the book, for its stop price or as a suspended exit. */
 class StopOrdersTest {
     private static final int USD = 1;
     private static final int ACME = 2;

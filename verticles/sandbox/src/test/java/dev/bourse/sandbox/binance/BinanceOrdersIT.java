@@ -181,6 +181,43 @@ class BinanceOrdersIT {
     }
 
     @Test
+    void aSuspendedExitIsOpenButNeitherWorkingNorInTheDepth() {
+        Messages stream = alice.userData();
+        String all = objects(alice.signed("GET", "account", "").json().getJsonArray("balances")).stream()
+                .filter(balance -> balance.getString("asset").equals("ETH"))
+                .findFirst()
+                .orElseThrow()
+                .getString("free");
+        JsonObject exit = JsonObject.of("symbol", "ETHUSDT", "side", "sell", "price", "110", "quantity", "1");
+        String token = alice.own("POST", "/v1/sandbox/session", sandbox.token(), "{'trader':'alice'}")
+                .json()
+                .getString("accessToken");
+        assertThat(alice.own(
+                                "POST",
+                                "/v1/order",
+                                token,
+                                exit.put("orderType", "limit")
+                                        .put("reduceOnly", true)
+                                        .encode())
+                        .status())
+                .isEqualTo(201);
+
+        place(alice, "side=SELL&type=LIMIT&timeInForce=GTC&price=105&newClientOrderId=all&quantity=" + all);
+        assertThat(each(alice.signed("GET", "openOrders", ETH).list(), "price status isWorking"))
+                .containsExactly("110 NEW false", "105 NEW true");
+        assertThat(fields(alice.get("depth?" + ETH).json(), "asks")).doesNotContain("[110,");
+        alice.signed("DELETE", "order", ETH + "origClientOrderId=all").json();
+
+        assertThat(reports(stream, "x p w"))
+                .containsExactly(
+                        "NEW 110 true",
+                        "REPLACED 110 false",
+                        "NEW 105 true",
+                        "CANCELED 105 false",
+                        "REPLACED 110 true");
+    }
+
+    @Test
     void aHaltRefusesOrdersAndTakesCancels() {
         place(alice, limit("SELL", 1, 100));
         sandbox.market().halt("ETHUSDT", Optional.empty()).await();

@@ -214,7 +214,8 @@ final class CoreExchangeState implements ExchangeState {
                 terms.build(),
                 displayed,
                 image.remaining() - displayed,
-                orders.held(number));
+                orders.held(number),
+                state.contingent.isSuspended(number));
     }
 
     private static OrderType type(OrderImage image) {

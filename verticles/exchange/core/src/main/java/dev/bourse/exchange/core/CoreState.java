@@ -104,12 +104,14 @@ final class CoreState {
 
     /** Does what a command leaves for its end. A cancellation for lack of collateral can let an exit resume. */
     void settle() {
+        numbering.sideEffect = true;
         do {
             exits.settle();
             breaker.check();
             shorts.settle();
         } while (exits.hasChanges());
         exits.renewBudget();
+        numbering.sideEffect = false;
     }
 
     /** Returns the time of the next change that needs no command, or {@link Long#MAX_VALUE}. */

@@ -128,6 +128,14 @@ public final class ExchangeCore {
         return state.numbering.outputNumber;
     }
 
+    /**
+     * Returns whether the output that is being passed on only prepares its command or follows from it, like the change
+     * of an exit. There can be many of them before and after the result of the command.
+     */
+    public boolean writesSideEffect() {
+        return state.numbering.sideEffect;
+    }
+
     /** Returns the time of the last command in microseconds. */
     public long timestamp() {
         return state.numbering.timestamp;

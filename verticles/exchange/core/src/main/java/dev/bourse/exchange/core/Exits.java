@@ -226,12 +226,14 @@ final class Exits {
      * Suspends exits, oldest first, until there is room for further lots or none is left.
      *
      * @param order the number of the order that needs the room, or -1 for a new one
-     * @return the room afterwards
      */
-    long makeRoom(int account, CoreInstrument instrument, boolean buy, long lots, int order) {
+    void makeRoom(int account, CoreInstrument instrument, boolean buy, long lots, int order) {
         PositionExits exits = find(account, instrument, buy);
-        long room = room(account, instrument, buy);
-        return exits == null ? room : room + suspend(exits, lots - room, order);
+        if (exits != null) {
+            state.numbering.sideEffect = true;
+            suspend(exits, lots - room(account, instrument, buy), order);
+            state.numbering.sideEffect = false;
+        }
     }
 
     /** Suspends exits, oldest first, until they have some lots together or none is left. Returns their lots. */
@@ -478,7 +480,8 @@ final class Exits {
             return null;
         }
         long lots = terms.remaining;
-        long room = makeRoom(exits.account, exits.instrument, exits.buy, lots, NO_ORDER);
+        long room = room(exits.account, exits.instrument, exits.buy);
+        room += suspend(exits, lots - room, NO_ORDER);
         room += cancelOthers(exits, lots - room);
         if (room < lots && lotsOfOthers(exits) > 0) {
             return null;

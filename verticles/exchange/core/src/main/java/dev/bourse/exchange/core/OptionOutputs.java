@@ -3,6 +3,7 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.order.MutableOptions;
 import dev.bourse.exchange.protocol.CancelTimerSetEncoder;
 import dev.bourse.exchange.protocol.FillPreviewedEncoder;
+import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.OrderOptionsSetEncoder;
 import dev.bourse.exchange.protocol.OrderPreviewedEncoder;
 
@@ -18,14 +19,15 @@ final class OptionOutputs {
         this.numbering = numbering;
     }
 
-    void optionsSet(long orderId, MutableOptions options) {
+    void optionsSet(long orderId, MutableOptions options, boolean suspended) {
         orderOptionsSet
                 .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
                 .outputNumber(numbering.next())
                 .commandNumber(numbering.commandNumber)
                 .timestamp(numbering.timestamp)
                 .correlationId(numbering.correlationId)
-                .orderId(orderId);
+                .orderId(orderId)
+                .suspended(suspended ? Flag.YES : Flag.NO);
         options.write(orderOptionsSet);
         numbering.send(OrderOptionsSetEncoder.BLOCK_LENGTH);
     }

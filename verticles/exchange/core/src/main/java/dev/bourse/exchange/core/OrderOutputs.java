@@ -110,7 +110,8 @@ final class OrderOutputs {
         numbering.send(OrderCancelledEncoder.BLOCK_LENGTH);
     }
 
-    void replaced(int order, long price, long remaining, boolean keptPriority, IncomingOrder change) {
+    void replaced(
+            int order, long price, long remaining, boolean keptPriority, boolean suspended, IncomingOrder change) {
         byte[] to = begin(REPLACED);
         putOrder(to, OrderReplacedEncoder.orderIdEncodingOffset(), order);
         putLong(to, OrderReplacedEncoder.priceEncodingOffset(), price);
@@ -121,6 +122,7 @@ final class OrderOutputs {
         putByte(to, OrderReplacedEncoder.sideEncodingOffset(), side(order));
         putByte(to, OrderReplacedEncoder.keptPriorityEncodingOffset(), keptPriority ? 1 : 0);
         putByte(to, OrderReplacedEncoder.automaticEncodingOffset(), change.isAutomatic() ? 1 : 0);
+        putByte(to, OrderReplacedEncoder.suspendedEncodingOffset(), suspended ? 1 : 0);
         numbering.send(OrderReplacedEncoder.BLOCK_LENGTH);
     }
 

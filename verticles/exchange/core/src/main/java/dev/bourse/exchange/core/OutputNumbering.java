@@ -25,6 +25,9 @@ final class OutputNumbering {
     long timestamp;
 
     long correlationId;
+    /** See {@link ExchangeCore#writesSideEffect}. False between two commands. */
+    boolean sideEffect;
+
     private OutputConsumer consumer = NO_CONSUMER;
     private final VersionInForce version;
 

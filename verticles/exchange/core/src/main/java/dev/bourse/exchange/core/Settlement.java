@@ -95,7 +95,7 @@ final class Settlement implements MatchListener {
         outputs.accepted(intent, incoming.clientOrderId(), order.orderId(), incoming.held());
         if (intent.hasOptions) {
             state.contingent.accepted(instrument(), number, intent);
-            optionOutputs.optionsSet(order.orderId(), intent.options);
+            optionOutputs.optionsSet(order.orderId(), intent.options, intent.suspended);
         }
         changedPosition(number);
     }
@@ -169,7 +169,8 @@ final class Settlement implements MatchListener {
         if (isWatched(number)) {
             state.shortPositions.replaced(instrument(), number, remaining, incoming);
         }
-        outputs.replaced(number, order.price(), remaining, keptPriority, incoming);
+        outputs.replaced(
+                number, order.price(), remaining, keptPriority, state.contingent.isSuspended(number), incoming);
     }
 
     @Override

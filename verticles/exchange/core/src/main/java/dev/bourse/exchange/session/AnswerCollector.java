@@ -10,7 +10,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * Builds the answer to one command from its outputs. If they do not all fit, the answer has the first ones that fit and
- * the last two. These contain the result of the command.
+ * the last two. These contain the result of the command. So that side effects cannot displace it, they only get half
+ * of the room, and do not count among the last two.
  *
  * <p>The fields of the answer are written directly into the array at the offsets of the generated encoder, as the core
  * does for its outputs. Not thread-safe.
@@ -55,17 +56,17 @@ final class AnswerCollector {
     }
 
     /** Adds an output. Ignores outputs that the command did not cause, for example of orders that expired before it. */
-    void add(DirectBuffer output, int offset, int length) {
+    void add(DirectBuffer output, int offset, int length, boolean isSideEffect) {
         if (Messages.correlationOfOutput(output, offset) != correlationId) {
             return;
         }
         if (outputs++ == 0) {
             firstOutput = Messages.numberOfOutput(output, offset);
         }
-        if (leftOut == 0 && end + length <= start + PREFIX + ROOM) {
+        if (leftOut == 0 && end + length <= start + PREFIX + (isSideEffect ? ROOM / 2 : ROOM)) {
             output.getBytes(offset, bytes, end, length);
             end += length;
-        } else {
+        } else if (!isSideEffect) {
             int slot = leftOut++ & 1;
             output.getBytes(offset, last[slot], 0, length);
             lastLengths[slot] = length;

@@ -280,7 +280,7 @@ public final class SequencedExchange {
     }
 
     private void onOutput(DirectBuffer buffer, int offset, int length) {
-        collector.add(buffer, offset, length);
+        collector.add(buffer, offset, length, core.writesSideEffect());
         onUnansweredOutput(buffer, offset, length);
         int templateId = Messages.templateId(buffer, offset);
         snapshotMarked |= templateId == SnapshotMarkedDecoder.TEMPLATE_ID;

@@ -16,8 +16,10 @@ import dev.bourse.exchange.protocol.Side;
  *     order, and one in an auction, has the type MARKET if it has no limit
  * @param hidden hidden open quantity
  * @param held held amount in smallest units, of the quote asset for a buy and of the base asset for a sell
+ * @param suspended whether it is an exit that has made room for another order
  */
-public record ExchangeOrder(long id, int account, NewOrder terms, long displayed, long hidden, long held) {
+public record ExchangeOrder(
+        long id, int account, NewOrder terms, long displayed, long hidden, long held, boolean suspended) {
     public int instrument() {
         return terms.instrumentId();
     }
@@ -42,7 +44,7 @@ public record ExchangeOrder(long id, int account, NewOrder terms, long displayed
     }
 
     /**
-     * Returns whether the order waits outside the book, for its stop price, for its auction, or because it is paused.
+     * Returns whether the order waits outside the book, for its stop price, for its auction, or because it is paused or suspended.
      */
     public boolean waits() {
         return displayed == 0 || terms.type() == OrderType.STOP || terms.type() == OrderType.STOP_LIMIT;

@@ -311,7 +311,7 @@ class OrderLifeTest {
         assertThat(exchange.replace(ALICE, order, change -> change.quantity(4)))
                 .containsExactly("OrderReplaced orderId=" + order + " accountId=1 instrumentId=7"
                         + " price=1000 quantity=4 remaining=4 held=4008 stopPrice=0 side=BUY"
-                        + " keptPriority=YES automatic=NO");
+                        + " keptPriority=YES automatic=NO suspended=NO");
         assertThat(exchange.held(ALICE, USD)).isEqualTo(4_008);
         assertThat(exchange.replace(ALICE, order, change -> change.price(2_000)))
                 .hasSize(2);
