@@ -17,7 +17,8 @@ const CHART = '[data-panel=chart]';
 const candles = (page: Page): Locator => page.locator(CHART).getByRole('img');
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 
-const slider = (page: Page, name: string): Locator => page.getByRole('slider', { name });
+/** By the start of its name, because "Add stop loss 10" stands in for "Stop loss 10" while an exit is exchanged. */
+const slider = (page: Page, name: string): Locator => page.getByRole('slider', { name: new RegExp(`^${name}`) });
 const choice = (page: Page, name: string): Locator => page.getByRole('menuitemradio', { name, exact: true });
 
 /** The open orders as `side type price/stop`. */

@@ -49,9 +49,10 @@ describe('the header', () => {
 
 describe('a part of the page that cannot be loaded', () => {
   it('is reported, and not a button that does nothing', async () => {
-    const { page } = await open({ path: '?panels=watchlist', spoils: true });
+    // A new profile has nothing in its cache.
+    const { page, network } = await open({ path: '?panels=watchlist', device: {} });
     await page.evaluate(() => addEventListener('unhandledrejection', (event) => event.preventDefault()));
-    await page.route('**/own-list-*.js', (route) => route.abort());
+    network.disconnect(/own-list-/);
 
     await page.getByTestId('lists').press('Enter');
 
