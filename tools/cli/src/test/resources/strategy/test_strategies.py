@@ -25,6 +25,7 @@ class Script(Strategy):
     def __init__(self, actions=None, **parameters):
         super().__init__(**parameters)
         self.actions, self.heard, self.fills, self.events = actions or {}, [], [], []
+        self.refused_changes = []
 
     def on_bar(self, bar):
         self.heard.append((bar, dict(self.prices)))
@@ -36,6 +37,8 @@ class Script(Strategy):
     def on_order(self, event):
         self.events.append((event.event, event.reason.split(":")[0]))
         self.reason = event.reason
+        if event.event == "change-rejected":
+            self.refused_changes.append(event.reason)
 
 
 class Market(unittest.TestCase):
@@ -117,13 +120,11 @@ class DailyBars(Market):
         self.assertEqual([(1, "buy", 10, 102), (1, "buy", 1, 102)], strategy.fills)
         self.assertEqual({}, strategy.orders)
         self.assertEqual(["invalid-quantity: An order for an amount cannot be changed before it has a quantity",
-                          "invalid-trail: An open order cannot become a trailing stop"],
-                         [reason for event, reason in strategy.events if event == "change-rejected"])
+                          "invalid-trail: An open order cannot become a trailing stop"], strategy.refused_changes)
 
     def test_a_refused_change_of_an_order_in_the_book_names_the_broken_rule(self):
         strategy = self.acme({1: lambda s: s.buy("ACME", 10, 50), 2: lambda s: s.replace("1", displayQuantity=2)})
-        self.assertIn(("change-rejected", "invalid-display-quantity: An open order cannot become an iceberg"),
-                      strategy.events)
+        self.assertEqual(["invalid-display-quantity: An open order cannot become an iceberg"], strategy.refused_changes)
 
     def test_sales_that_must_not_be_short_cannot_sell_the_same_shares_twice(self):
         def sell(s):
