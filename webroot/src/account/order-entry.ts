@@ -4,6 +4,7 @@ import {
   type Bourse,
   type Instrument,
   type NewOrder,
+  type OpenOrder,
   type OrderChange,
   type Schema,
   type Side,
@@ -11,7 +12,7 @@ import {
 import { abs, compare, decimal, isZero, plus, text, type Decimal } from '../format/decimal.ts';
 import { Value } from '../kit/value.ts';
 import type { AccountStore } from './account-store.ts';
-import type { ParentOrder } from './algorithms.ts';
+import { parentOf, type ParentOrder } from './algorithms.ts';
 import { isExit } from './exits.ts';
 import { algorithmFacts, factsOf, warningsOf, type DryRun, type Fact } from './order-review.ts';
 import { describeAlgorithm, describeAnswer, describeOrder, SIDES, type EnteredOrder } from './order-text.ts';
@@ -73,7 +74,12 @@ export class OrderEntry {
     return this.attempt(options, () => this.enter(order, options));
   }
 
-  replace(id: string, change: OrderChange, options: EntryOptions = {}): Promise<boolean> {
+  /** The new price of a slice goes to its algorithm, since the next slice would return to the old one. */
+  replace({ id, ...seen }: OpenOrder, change: OrderChange, options: EntryOptions = {}): Promise<boolean> {
+    const parent = this.account.algorithms.get(parentOf(seen));
+    if (parent !== undefined && change.price !== undefined && Object.keys(change).length === 1) {
+      return this.changeAlgorithm(parent.id, { price: change.price }, options);
+    }
     return this.attempt(options, async () => {
       const before = this.account.orders.get(id) ?? refuse('The order is no longer open.');
       // The text has only the fields that the user can change.
@@ -94,7 +100,12 @@ export class OrderEntry {
     });
   }
 
-  cancel(id: string): Promise<boolean> {
+  /** Cancels an order, or the algorithm whose slice it is, since that would send the next one. */
+  cancel({ id, ...seen }: OpenOrder): Promise<boolean> {
+    const parent = this.account.algorithms.get(parentOf(seen));
+    if (parent !== undefined) {
+      return this.cancelAlgorithm(parent.id);
+    }
     return this.attempt({}, async () => {
       await this.bourse.cancel(id);
       return this.done('The order was cancelled.');

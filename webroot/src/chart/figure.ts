@@ -30,8 +30,8 @@ export interface Figure {
 }
 
 export interface OrderCommands {
-  replace(id: string, change: OrderChange): Promise<unknown>;
-  cancel(id: string): unknown;
+  replace(order: OpenOrder, change: OrderChange): Promise<unknown>;
+  cancel(order: OpenOrder): unknown;
 }
 
 /** A line for the limit of an order, and one for its stop until that is triggered. */
@@ -43,8 +43,8 @@ export function figuresOfOrder(order: OpenOrder, commands: OrderCommands): Figur
     tone: order.side === 'buy' ? 'up' : 'down',
     isDashed: field === 'stopPrice',
     anchors: [{ price }],
-    move: (to) => commands.replace(order.id, field === 'price' ? { price: to.price } : movedStop(order, to.price)),
-    removal: { verb: 'Cancel', run: () => commands.cancel(order.id) },
+    move: (to) => commands.replace(order, field === 'price' ? { price: to.price } : movedStop(order, to.price)),
+    removal: { verb: 'Cancel', run: () => commands.cancel(order) },
   });
   const stop = order.triggered ? undefined : order.stopPrice;
   // The price of a stop buy only bounds its cost.

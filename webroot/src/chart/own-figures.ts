@@ -86,9 +86,9 @@ function ofAccount(symbol: string, last: () => string): Figure[] {
   const { account, orders } = trading;
   const commands: ExitCommands = {
     place: (order) => orders.place(order),
-    replace: (id, change) => orders.replace(id, change),
+    replace: (order, change) => orders.replace(order, change),
     substitute: (id, order, before) => orders.substitute(id, order, before),
-    cancel: (id) => orders.cancel(id),
+    cancel: (order) => orders.cancel(order),
     refuse: (reason) => toast(reason, 'error'),
   };
   const position = account.position(symbol);

@@ -335,16 +335,16 @@ class Ladder {
   }
 
   private async cancel(marks: readonly OwnOrderMark[]): Promise<void> {
-    const ids = new Set(marks.map(({ order }) => order.id));
-    const what = ids.size === 1 ? 'the order' : `${ids.size} orders`;
+    const orders = new Set(marks.map(({ order }) => order));
+    const what = orders.size === 1 ? 'the order' : `${orders.size} orders`;
     const question = {
       title: `Cancel ${what}`,
       body: `Cancel ${what} in this row?`,
       action: `Cancel ${what}`,
       danger: true,
     };
-    if (ids.size > 0 && (!trading.orders.asksFirst.value || (await confirm(question)))) {
-      ids.forEach((id) => void trading.orders.cancel(id));
+    if (orders.size > 0 && (!trading.orders.asksFirst.value || (await confirm(question)))) {
+      orders.forEach((order) => void trading.orders.cancel(order));
     }
   }
 
@@ -355,7 +355,7 @@ class Ladder {
     for (const mark of carried) {
       if (market !== undefined && axis !== undefined && axis.rowOf(mark.price, mark.order.side) !== row) {
         const change = changeOf(mark, axis.priceOf(row), market.scale);
-        void trading.orders.replace(mark.order.id, change);
+        void trading.orders.replace(mark.order, change);
       }
     }
   }

@@ -104,9 +104,10 @@ export function openChange(order: OpenOrder | ParentOrder): void {
     const failed = (message: string, wrong: string | undefined): void => {
       faults = { [names.find((name) => name === wrong) ?? 'order']: message };
     };
+    const [{ orders }, options] = [trading, { confirm: false, failed }];
     return (
       changed.length === 0 ||
-      trading.orders[plain ? 'replace' : 'changeAlgorithm'](order.id, change, { confirm: false, failed })
+      (plain ? orders.replace(plain, change, options) : orders.changeAlgorithm(order.id, change, options))
     );
   };
   const input = (name: Name): unknown =>

@@ -68,7 +68,7 @@ function buttons(order: Row): unknown {
   const change = async (): Promise<void> => (await import('./change-dialog.ts')).openChange(order);
   if (!isParent(order)) {
     return [
-      iconButton('close', `Cancel order ${id}`, () => orders.cancel(id)),
+      iconButton('close', `Cancel order ${id}`, () => orders.cancel(order)),
       iconButton('edit', `Change order ${id}`, change),
     ];
   }

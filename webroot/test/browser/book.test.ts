@@ -234,6 +234,28 @@ describe('the ladder', () => {
     await expect(page.getByText('1 order was cancelled.'), 'an algorithm has no order in the book').toBeVisible();
   });
 
+  it('moves and cancels the whole iceberg by its slice', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    const iceberg = async (price: string) => {
+      const terms = { quantity: '50', displayQuantity: '5', intervalSeconds: 3_600, durationSeconds: 7_200 };
+      const order = { symbol: stock.symbol, side: 'buy', algorithm: 'iceberg', price, ...terms } as const;
+      const { id } = await user.api.call('POST', '/v1/routing/orders', order);
+      return () => user.api.call('GET', `/v1/routing/orders/${id}`);
+    };
+    const [moved, cancelled] = [await iceberg('99.98'), await iceberg('99.97')];
+    const { page } = await open({ path: `?panels=ladder,orders#${stock.symbol}`, user });
+    await expect(panel(page, 'orders').locator('tbody tr:not(.gone)')).toHaveText([/Iceberg/, /Iceberg/]);
+    await page.getByLabel('Ask first').uncheck();
+
+    await expect(cell(page, '99.98', BUYS)).toHaveText('5');
+    await cell(page, '99.98', BUYS).dragTo(cell(page, '99.96', BUYS));
+    await expect.poll(moved).toMatchObject({ price: '99.96' });
+
+    await expect(cell(page, '99.97', BUYS)).toHaveText('5');
+    await cell(page, '99.97', BUYS).click();
+    await expect.poll(cancelled).toMatchObject({ status: 'cancelled' });
+  });
+
   it('has room for the volume on a laptop, and draws an exit hollow while it is not in the book', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     await stock.offer('100.00', 10);

@@ -41,7 +41,7 @@ describe('lines on the chart', () => {
       stopPrice: '90',
     } as OpenOrder;
     const changes: unknown[] = [];
-    const commands = { replace: async (_id: string, change: object) => changes.push(change), cancel: () => {} };
+    const commands = { replace: async (_order: unknown, change: object) => changes.push(change), cancel: () => {} };
 
     figuresOfOrder(order, commands).forEach((figure) => figure.move?.({ price: '99' }, 0));
 
@@ -62,7 +62,7 @@ describe('lines on the chart', () => {
       stopPrice: '64.12',
     } as OpenOrder;
     const changes: unknown[] = [];
-    const commands = { replace: async (_id: string, change: object) => changes.push(change), cancel: () => {} };
+    const commands = { replace: async (_order: unknown, change: object) => changes.push(change), cancel: () => {} };
 
     figuresOfOrder(order, commands)[1]?.move?.({ price: '64.62' }, 0);
 
