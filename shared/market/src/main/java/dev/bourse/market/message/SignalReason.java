@@ -127,10 +127,12 @@ public final class SignalReason {
     }
 
     private Optional<BigDecimal> input(String name) {
-        return signal.inputs().stream()
-                .filter(input -> input.name().equals(name) && input.value() != StateField.ABSENT)
-                .findFirst()
-                .map(input -> BigDecimal.valueOf(input.value(), input.decimals()));
+        for (Signal.Input input : signal.inputs()) {
+            if (input.name().equals(name) && input.value() != StateField.ABSENT) {
+                return Optional.of(BigDecimal.valueOf(input.value(), input.decimals()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** An input, rounded to the decimals of the signal's price. */
