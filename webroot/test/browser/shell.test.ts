@@ -23,6 +23,9 @@ describe('the header', () => {
     await stock.trade('101.50', 9);
 
     await expect(header).toHaveText(/101\.50\s*\+1\.50 \+1\.50%\s*Range\s*98\.00 – 101\.50\s*Volume\s*30\s*Open/);
+    // The frame of a trade within the range has no range and no previous close.
+    await stock.trade('99.00', 5);
+    await expect(header).toHaveText(/99\.00\s*.1\.00 .1\.00%\s*Range\s*98\.00 – 101\.50\s*Volume\s*35\s*Open/);
     await stock.phase('halted');
     await expect(page.getByTestId('instrument-phase')).toHaveText('Halted');
     await expectSound(page, '.page-header');

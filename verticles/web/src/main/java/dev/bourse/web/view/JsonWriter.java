@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes JSON as ASCII into a buffer that is reused, and adds the commas. */
 final class JsonWriter {
+    private final byte[] digits = new byte[19];
     private byte[] bytes = new byte[16 * 1024];
     private int length;
     private boolean comma;
@@ -67,9 +68,22 @@ final class JsonWriter {
         return separate().append(value == null ? "null" : value.toPlainString());
     }
 
-    /** Writes a number, or null for {@link StateField#ABSENT}. */
+    /** Writes a number, or null for {@link StateField#ABSENT}. Strings of numbers would be most of a frame's garbage. */
     JsonWriter number(long value) {
-        return separate().append(value == StateField.ABSENT ? "null" : Long.toString(value));
+        separate();
+        if (value < 0) {
+            return append(value == StateField.ABSENT ? "null" : Long.toString(value));
+        }
+        int first = digits.length;
+        long rest = value;
+        do {
+            digits[--first] = (byte) ('0' + rest % 10);
+            rest /= 10;
+        } while (rest > 0);
+        reserve(digits.length);
+        System.arraycopy(digits, first, bytes, length, digits.length - first);
+        length += digits.length - first;
+        return this;
     }
 
     JsonWriter bool(boolean value) {
