@@ -68,7 +68,7 @@ final class JsonWriter {
         return separate().append(value == null ? "null" : value.toPlainString());
     }
 
-    /** Writes a number, or null for {@link StateField#ABSENT}. Strings of numbers would be most of a frame's garbage. */
+    /** Writes a number, or null for {@link StateField#ABSENT}. The usual ones leave no garbage. */
     JsonWriter number(long value) {
         separate();
         if (value < 0) {
