@@ -1,12 +1,21 @@
 /* What the panels of the account say about its short sales. */
 import { html, nothing } from 'lit';
-import type { Account, Position } from '../../../clients/typescript/src/bourse.ts';
-import { isZero } from '../format/decimal.ts';
+import type { Account, NewOrder, Position } from '../../../clients/typescript/src/bourse.ts';
+import { compare, decimal, isZero } from '../format/decimal.ts';
 import { formatDecimal } from '../format/number.ts';
+import type { AccountStore } from './account-store.ts';
 
 /** Whether the account may sell the instruments of a currency short. */
 export function maySellShort(account: Account | undefined, currency: string): boolean {
   return account?.shortSales?.some(({ asset, maxShortValue }) => asset === currency && !isZero(maxShortValue)) ?? false;
+}
+
+/** Marks a sale of more than the position as a short sale, if the account may make one. For panels without a switch. */
+export function shortIfBeyond(account: AccountStore, order: NewOrder): NewOrder {
+  const { symbol, side, quantity } = order;
+  const isBeyond = compare(decimal(String(quantity)), decimal(account.position(symbol)?.quantity ?? '0')) > 0;
+  const isShort = side === 'sell' && isBeyond && maySellShort(account.details, account.instrument(symbol)?.quote ?? '');
+  return isShort ? { ...order, sellShort: true } : order;
 }
 
 /** A short position can always be reversed, and a long one only by a short sale. */

@@ -1,8 +1,8 @@
 import { html, nothing, render } from 'lit';
-import type { NewOrder, Side } from '../../../clients/typescript/src/bourse.ts';
+import type { Side } from '../../../clients/typescript/src/bourse.ts';
 import { faultOf, readNumber } from '../account/entered-number.ts';
 import { sideOf } from '../account/order-text.ts';
-import { maySellShort } from '../account/short-sales.ts';
+import { shortIfBeyond } from '../account/short-sales.ts';
 import { instrumentOf, trading } from '../account/trading.ts';
 import { editAlert } from '../alerts/alert-dialog.ts';
 import { compare, decimal, isZero, text } from '../format/decimal.ts';
@@ -73,15 +73,8 @@ export async function openPriceMenu(request: PriceMenu): Promise<void> {
     html`<button type="button" class=${tone} ?disabled=${isDisabled} @click=${choose(action)}>${label}</button>`;
   const orderItem = (side: Side, level: string, size: string, isDisabled: boolean): unknown => {
     const held = account.position(symbol)?.quantity ?? '0';
-    const isShort =
-      side === 'sell' &&
-      maySellShort(account.details, instrument?.quote ?? '') &&
-      compare(decimal(size), decimal(held)) > 0;
-    const order: NewOrder = {
-      symbol,
-      ...orderAt({ side, price: level, quantity: size }, market, held, ticks ?? {}),
-      ...(isShort && { sellShort: true }),
-    };
+    const terms = orderAt({ side, price: level, quantity: size }, market, held, ticks ?? {});
+    const order = shortIfBeyond(account, { symbol, ...terms });
     const place = (): unknown => {
       quantity.set(size);
       return orders.place(order);

@@ -1,5 +1,6 @@
 import type { Side } from '../../../clients/typescript/src/bourse.ts';
 import { byKey } from '../account/order-entry.ts';
+import { shortIfBeyond } from '../account/short-sales.ts';
 import { openSignIn } from '../account/sign-in-dialog.ts';
 import { trading } from '../account/trading.ts';
 import { stopAt } from '../chart/orders-at.ts';
@@ -329,7 +330,7 @@ class Ladder {
         const held = trading.account.position(symbol)?.quantity ?? '0';
         const wanted = { side, price, quantity };
         const terms = isStop ? stopAt(wanted, held, tickSizes) : ({ ...wanted, orderType: 'limit' } as const);
-        void trading.orders.place({ symbol, ...terms });
+        void trading.orders.place(shortIfBeyond(trading.account, { symbol, ...terms }));
       }
     }
   }

@@ -271,4 +271,18 @@ describe('the ladder', () => {
     await user.api.cancel(sale.id);
     await expect(exit).not.toHaveClass(/ladder-hollow/);
   });
+
+  it('sells short beyond the position, if the account may', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    await operate('PUT', `/v1/accounts/${user.account}/shortLimit`, { asset: 'USD', maxShortValue: '5000' });
+    const { page } = await open({ path: `?panels=ladder#${stock.symbol}`, user });
+    await expect(page.getByRole('group', { name: 'Position' })).toContainText('Flat');
+    await expect(page.getByTestId('account')).toHaveAttribute('data-state', 'live');
+
+    await cell(page, '100.03', ASK).click();
+    await expect(page.getByRole('dialog')).toContainText('Sell short 10');
+    await page.getByTestId('confirm-send').press('Enter');
+
+    await expect(cell(page, '100.03', SELLS)).toHaveText('10');
+  });
 });
