@@ -191,6 +191,13 @@ describe('the ticket', () => {
     await expect(page.getByRole('slider', { name: 'Stop loss 50' })).toBeVisible();
     const rows = page.getByRole('grid', { name: 'Price ladder' }).getByRole('row');
     await expect(rows.filter({ hasText: '100.05' })).toContainText('50');
+
+    const orders = (await open({ path: '?panels=orders', user })).page.locator('[data-panel=orders]');
+    const cover = await user.api.buy(stock.symbol, 10, { price: '99.90' });
+    await expect(orders).toContainText(/Suspended.*another order covers its position/s);
+    await user.api.cancel(cover.id);
+    await expect(orders).not.toContainText('Suspended');
+
     await stock.offer('100.10', 50);
     await stock.bid('100.10', 1);
     await expect(told.last()).toContainText(

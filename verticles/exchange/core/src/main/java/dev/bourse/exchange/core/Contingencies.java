@@ -23,8 +23,8 @@ import dev.bourse.exchange.order.OrderOptions;
  *       its stop leg at the stop price. Its legs can therefore never trade more than its quantity together.
  *   <li>A <em>trailing stop</em> is a stop order of the book, which is replaced after each new best price.
  *   <li>A <em>bracket</em> order is a buy or a short sale. What it has traded goes into an exit order, before any other
- *       command can use the shares or the proceeds. What only closes a position needs no exit. {@link Exits} lets the exit
- *       follow the position.
+ *       command can use the shares or the proceeds. What only closes a position needs no exit. {@link Exits} lets the
+ *       exit follow the position.
  * </ul>
  */
 final class Contingencies {
@@ -178,8 +178,8 @@ final class Contingencies {
     }
 
     /**
-     * Risk limits do not apply, because the order only closes what was just opened. An exit that buys holds the proceeds
-     * of the sale, and {@link Shorts} takes the rest from the collateral at the end of the command.
+     * Risk limits do not apply, because the order only closes what was just opened. An exit that buys holds the
+     * proceeds of the sale, and {@link Shorts} takes the rest from the collateral at the end of the command.
      */
     private void placeExit(CoreInstrument instrument, ContingentOrder bracket, int account, long lots) {
         OrderOptions prices = bracket.options;
