@@ -92,6 +92,14 @@ class DailyBars(Market):
         self.assertEqual([(1, "buy", 10, 102), (2, "sell", 10, 107)], strategy.fills)
         self.assertEqual({}, strategy.orders)
 
+    def test_the_bracket_of_a_short_sale_stops_its_loss(self):
+        bracket = {"takeProfitPrice": 95, "stopLossPrice": 106, "stopLossLimitPrice": 108}
+        strategy = self.acme({1: lambda s: s.sell("ACME", 10, **bracket)})
+        self.assertEqual([(1, "sell", 10, 102), (2, "buy", 10, 106)], strategy.fills)
+        self.assertEqual({}, strategy.orders)
+        with self.assertRaisesRegex(ValueError, "stopLossLimitPrice"):
+            self.acme({1: lambda s: s.sell("ACME", 10, stopLossPrice=106)})
+
     def test_a_stop_that_a_gap_jumps_over_fills_at_the_open(self):
         strategy = self.acme({1: lambda s: s.buy("ACME", 10), 2: lambda s: s.sell("ACME", 10, stopPrice=94)})
         self.assertEqual((4, "sell", 10, 90), strategy.fills[1])

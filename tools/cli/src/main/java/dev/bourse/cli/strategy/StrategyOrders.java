@@ -76,7 +76,6 @@ final class StrategyOrders {
         try {
             Fields fields = known(body, OF_PLACE);
             boolean mayGoShort = fields.flag(OrderField.SELL_SHORT.word());
-            body.remove(OrderField.SELL_SHORT.word());
             for (OrderField money : List.of(OrderField.AMOUNT, OrderField.FUNDS)) {
                 // Every value of a trade is a multiple of this step, so the rest could buy nothing.
                 BigDecimal step = instrument.step(money).size();

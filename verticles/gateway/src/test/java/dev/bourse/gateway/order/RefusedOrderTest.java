@@ -47,8 +47,8 @@ class RefusedOrderTest {
             The take profit 99.50 must be below the limit, 99.00
         BRACKET | SIDE=SELL SELL_SHORT=1 PRICE=9900 STOP_LOSS_PRICE=9800 STOP_LOSS_LIMIT_PRICE=9900 | stopLossPrice | \
             The stop loss 98.00 must be above the limit, 99.00
-        BRACKET | SIDE=SELL SELL_SHORT=1 PRICE=100 STOP_LOSS_PRICE=140 STOP_LOSS_LIMIT_PRICE=141 | stopLossLimitPrice | \
-            The loss limit 1.41 must be at most 40 % above the lowest price of the sale, 1.00
+        BRACKET | SIDE=SELL SELL_SHORT=1 PRICE=50 STOP_LOSS_PRICE=70 STOP_LOSS_LIMIT_PRICE=71 | stopLossLimitPrice | \
+            The loss limit 0.71 must be at most 40 % above the lowest price of the sale, 0.50
         STOP_LIMIT_PRICE | SIDE=SELL PRICE=100 STOP_LOSS_PRICE=110 STOP_LOSS_LIMIT_PRICE=130 | stopLossLimitPrice | \
             The limit 1.30 is too far above the stop loss, 1.10
         OCO | SIDE=SELL PRICE=10500 OCO_STOP_PRICE=10100 | stopPrice | \
