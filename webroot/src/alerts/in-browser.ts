@@ -38,7 +38,7 @@ export const inBrowser: AlertCalls = {
     const others = keptAlerts.read().filter((each) => each.id !== id);
     if (now === undefined || now.status === 'unavailable') {
       throw new Problem(503, 'unavailable', 'Alerts need the analysis, which does not answer');
-    } else if (now.status === 'unknown') {
+    } else if (now.status === 'unknown' || (terms.price !== undefined && now.price === undefined)) {
       throw new Problem(400, 'invalid-field', now.detail ?? `${terms.symbol} has no price yet`);
     } else if (others.length >= MOST_ALERTS) {
       throw new Problem(409, 'too-many-alerts', `You have ${MOST_ALERTS} alerts. Remove one first`);
@@ -87,7 +87,7 @@ async function checkAll(): Promise<void> {
     return;
   }
   const results = await check(alerts.map(conditionOf));
-  const isNew = keys.some((key) => !progress.has(key));
+  const isNew = alerts.some((alert) => alert.missing === undefined && !progress.has(keyOf(alert)));
   const converted = isNew || results.some(({ status }) => status === 'split') ? await convertedAlerts(alerts) : alerts;
   results.forEach((result, index) => {
     const [alert, now] = [alerts[index], converted[index]] as [KeptAlert, KeptAlert];
