@@ -218,7 +218,8 @@ class UserAlertsIT {
                 url,
                 "BEGIN",
                 "ALTER TABLE gateway.alerts DISABLE TRIGGER USER",
-                "UPDATE gateway.alerts a SET version = s.version, content = s.content FROM gateway.saved s WHERE s.user_name = a.user_name",
+                "UPDATE gateway.alerts a SET version = s.version, content = s.content"
+                        + " FROM gateway.saved s WHERE s.user_name = a.user_name",
                 "UPDATE gateway.alerts_version SET last = (SELECT version FROM gateway.saved)",
                 "ALTER TABLE gateway.alerts ENABLE TRIGGER USER",
                 "COMMIT");
