@@ -11,7 +11,10 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -50,6 +53,20 @@ class WebhookClientIT {
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();
+        warmUp();
+    }
+
+    /** The first handshake of a JVM loads so much that it can exceed the 3 s of a webhook on a busy machine. */
+    private static void warmUp() {
+        HttpClientAgent patient = VERTX.createHttpClient(new HttpClientOptions()
+                .setSsl(true)
+                .setSslHandshakeTimeout(60)
+                .setVerifyHost(false)
+                .setTrustOptions(new PemTrustOptions().addCertPath(certificate)));
+        patient.request(HttpMethod.GET, port, "127.0.0.1", "/")
+                .compose(HttpClientRequest::send)
+                .eventually(patient::close)
+                .await();
     }
 
     @AfterAll
