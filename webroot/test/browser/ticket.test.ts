@@ -321,6 +321,7 @@ describe('the ticket', () => {
     await page.getByRole('dialog').getByLabel('Quantity').fill('90');
     await page.keyboard.press('Enter');
     await expect(rows.getByRole('progressbar')).toHaveAttribute('max', '90');
+    await expect(page.getByRole('dialog'), 'the row can change before the answer').toBeHidden();
     await orders.getByLabel('Cancel TWAP').press('Enter');
     await expect(page.getByTestId('toast').last()).toContainText('was cancelled. It has bought 10 at 100');
 
