@@ -12,8 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param firstOutput number of the first output
  * @param outputs number of outputs that the command caused
  * @param messages the outputs as SBE messages with headers, one after another
- * @param complete whether the messages have all outputs. Otherwise they have the first ones and the last two,
- *     not counting side effects such as the changes of exits
+ * @param complete whether the messages have all outputs. Otherwise they have the first ones and the last two, not
+ *     counting side effects such as the changes of exits
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record CommittedAnswer(long commandNumber, long firstOutput, int outputs, byte[] messages, boolean complete) {

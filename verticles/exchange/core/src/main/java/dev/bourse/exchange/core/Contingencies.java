@@ -15,8 +15,8 @@ import dev.bourse.exchange.order.OrderOptions;
 
 /**
  * Lets contingent orders follow the trades of a command, after the book has finished and triggered its own stop orders.
- * Stop legs and trails that the budget has no room for wait in the {@link Backlog}. A bracket places its exit
- * order at once, since there is at most one for each trade. Not thread-safe.
+ * Stop legs and trails that the budget has no room for wait in the {@link Backlog}. A bracket places its exit order at
+ * once, since there is at most one for each trade. Not thread-safe.
  *
  * <ul>
  *   <li>A <em>one-cancels-other</em> order is one order with one held amount. It rests as a limit order, and becomes

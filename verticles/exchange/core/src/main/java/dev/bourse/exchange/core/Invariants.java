@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *       deposits minus its withdrawals.
  *   <li>An order has a limit on the grid, and holds what it needs. A balance holds what its orders, withdrawals,
  *       give-ups and collateral hold together.
- *   <li>No exit order is larger than its position, unless it waits for a slice. Those that can trade never are,
- *       also together.
+ *   <li>No exit order is larger than its position, unless it waits for a slice. Those that can trade never are, also
+ *       together.
  *   <li>A short position is what its balance lacks. An account has the collateral that it needs, or no money available.
  *   <li>The balance of a firm is the sum of its accounts.
  *   <li>Each open order is in its book, and the books are {@link OrderBook#violation in order}.

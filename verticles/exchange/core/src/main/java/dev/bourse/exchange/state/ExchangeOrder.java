@@ -44,8 +44,8 @@ public record ExchangeOrder(
     }
 
     /**
-     * Returns whether the order waits outside the book, for its stop price, for its auction, or because it is paused
-     * or suspended.
+     * Returns whether the order waits outside the book, for its stop price, for its auction, or because it is paused or
+     * suspended.
      */
     public boolean waits() {
         return displayed == 0 || terms.type() == OrderType.STOP || terms.type() == OrderType.STOP_LIMIT;
