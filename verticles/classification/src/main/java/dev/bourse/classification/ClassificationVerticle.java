@@ -116,6 +116,11 @@ final class ClassificationVerticle extends VerticleBase {
                 signalPublisher,
                 engines.metrics(),
                 this::fenced);
+        return listen(restored);
+    }
+
+    /** Registers for queries and states, and only then announces the partition. */
+    private Future<?> listen(ClassificationHistory.Restored restored) {
         queries = new SignalQueries(
                 node,
                 number,
