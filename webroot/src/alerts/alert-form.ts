@@ -12,7 +12,7 @@ import { openDialog } from '../kit/dialog.ts';
 import { toast } from '../kit/toast.ts';
 import { fetchSignals } from '../rest.ts';
 import type { AnyAlert } from './alert.ts';
-import { alertCalls, changeAlerts } from './service.ts';
+import { changeAlerts, keeper } from './service.ts';
 import { conditionText } from './wording.ts';
 import './alerts.css';
 
@@ -67,7 +67,7 @@ export async function openAlertForm(draft: Draft): Promise<void> {
       isBusy = true;
       void globalThis.Notification?.requestPermission();
       try {
-        const set = await changeAlerts((await alertCalls()).set(id, alert));
+        const set = await changeAlerts((await keeper()).alerts.set(id, alert));
         close();
         toast(`Alert for ${set.symbol} is set. ${conditionText(set)}.`);
       } catch (refusal) {

@@ -14,7 +14,7 @@ const MOST_TOLD = 3;
 let audio: AudioContext | undefined;
 
 /** Tells what fires. What fires while the page is closed or hidden is told when the user returns. */
-export function announce(list: Readable<AlertList | undefined>, calls: AlertCalls, until: AbortSignal): void {
+export function announce(list: Readable<AlertList | undefined>, alerts: AlertCalls, until: AbortSignal): void {
   let known: number | undefined;
   let shown = 0;
   const tell = (): void => {
@@ -32,7 +32,7 @@ export function announce(list: Readable<AlertList | undefined>, calls: AlertCall
       show(missed, 'While you were away: ');
       show(fresh, '');
       // If this fails, the user is told once more on the next visit.
-      calls.markSeen(newest).catch(() => {});
+      alerts.markSeen(newest).catch(() => {});
     }
   };
   list.watch(tell, until);

@@ -21,9 +21,9 @@ export const alertList: Readable<AlertList | undefined> = list;
 /** The alerts that wait for a price, newest first. */
 export const alerts: Readable<readonly Alert[]> = waiting;
 
-/** Where the alerts wait now. */
-export async function alertCalls(): Promise<AlertCalls> {
-  return session.state === 'in' ? bourse.alerts : (await import('./in-browser.ts')).inBrowser;
+/** The server or the browser. */
+export async function keeper(): Promise<{ readonly alerts: AlertCalls }> {
+  return session.state === 'in' ? bourse : { alerts: (await import('./in-browser.ts')).inBrowser };
 }
 
 /** Makes a change. When it resolves, the page has the list after it. */
@@ -41,12 +41,14 @@ export async function changeAlerts<T>(call: Promise<T>): Promise<T> {
 export function saveAlert(alert: Alert): void {
   const { id, symbol, price, direction } = alert;
   waiting.set(waiting.value.map((each) => (each.id === id ? alert : each)));
-  changeAlerts(alertCalls().then((calls) => calls.set(id, { symbol, type: 'price', price, direction }))).catch(refused);
+  changeAlerts(keeper().then(({ alerts }) => alerts.set(id, { symbol, type: 'price', price, direction }))).catch(
+    refused,
+  );
 }
 
 export function removeAlert({ id }: Pick<Alert, 'id'>): void {
   waiting.set(waiting.value.filter((each) => each.id !== id));
-  changeAlerts(alertCalls().then((calls) => calls.delete(id))).catch(refused);
+  changeAlerts(keeper().then(({ alerts }) => alerts.delete(id))).catch(refused);
 }
 
 /** Follows the alerts of the user or the visitor, whichever panels are open. */
@@ -68,7 +70,7 @@ export function watchAlerts(): void {
         until,
         () => {},
       );
-      void import('./announcer.ts').then(async ({ announce }) => announce(list, await alertCalls(), until));
+      void import('./announcer.ts').then(async ({ announce }) => announce(list, (await keeper()).alerts, until));
     }
     if (name) {
       void import('./earlier.ts').then(({ importEarlierAlerts }) => importEarlierAlerts(until));
@@ -78,7 +80,7 @@ export function watchAlerts(): void {
 
 async function load(version?: string): Promise<void> {
   const asked = changes;
-  const answer = await (await alertCalls()).list(version);
+  const answer = await (await keeper()).alerts.list(version);
   if (asked === changes && answer.alerts !== undefined) {
     list.set(answer);
   }

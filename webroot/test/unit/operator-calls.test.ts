@@ -15,8 +15,6 @@ const FOR_MACHINES: Readonly<Record<string, string>> = {
   time: 'A program sets the clock of its signatures by it',
   endedSessions: 'The other groups poll it, to refuse the tokens of ended sessions',
   recordRead: 'Reporting and the history report their reads by it',
-  savePreference: 'A program replaces a whole document by it. The page merges its changes',
-  checkConditions: 'A gateway outside the cluster checks its alerts by it',
   orderBookL1: STREAMED,
   candles: STREAMED,
   sendNews: 'A vendor sends news with its own key',
