@@ -36,6 +36,11 @@ final class Collateral {
         return available + amount < ExchangeCollateral.minimum(required, shortValue);
     }
 
+    /** Returns what buys may take. The margin of open short sales stays, because it pays for their exits. */
+    long forBuys() {
+        return Math.max(0, amount - ShortPosition.margin(orderValue));
+    }
+
     /** Transfers all but the sums, which follow from the positions. */
     void transfer(Snapshot snapshot) {
         limit = snapshot.number("short limit", limit);

@@ -118,7 +118,7 @@ final class ShortAdmission {
                 : Math.clamp(
                         ShortPositions.credit(position, covered, lots, held) - positions.amount(order),
                         0,
-                        position.collateral.amount);
+                        position.collateral.forBuys());
         return moreHeld <= 0 || moreHeld - ofCollateral <= available(account, instrument.quoteAssetId)
                 ? RejectReason.NULL_VAL
                 : RejectReason.INSUFFICIENT_FUNDS;

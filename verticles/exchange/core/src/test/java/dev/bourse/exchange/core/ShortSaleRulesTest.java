@@ -428,6 +428,24 @@ class ShortSaleRulesTest {
     }
 
     @Test
+    void aBuyLeavesTheCollateralThatAnOpenSaleNeedsForItsExit() {
+        exchange.deposit(SAM, USD, 10_000);
+        sellWithBracket(100, 0, 1300, 1400);
+        exchange.buy(ALICE, 100, 1000);
+        long exit = exchange.lastOrderId;
+        sellShort(15, 1200, order -> order.stopLossPrice(1300).stopLossLimitPrice(1680));
+        closeAt(1100);
+
+        assertThat(reason(exchange.replace(SAM, exit, change -> change.price(1511))))
+                .isEqualTo("INSUFFICIENT_FUNDS");
+        exchange.replace(SAM, exit, change -> change.price(1510));
+        exchange.buy(ALICE, 15, 1200);
+
+        assertThat(exchange.openOrders(SAM)).containsExactly("BUY 100 at 1510 stop 1300", "BUY 15 at 1680 stop 1300");
+        assertThat(balances()).isEqualTo("USD 0+178000, ACME -115+0");
+    }
+
+    @Test
     void theExitFollowsACancelledTrade() {
         sellWithBracket(100, 900, 1100, 1150);
         exchange.buy(ALICE, 60, 1000);
