@@ -43,6 +43,7 @@ final class Backlog {
         due = instruments.isEmpty() ? Long.MAX_VALUE : 0;
         state.settlement.begin(instrument);
         if (instrument.hasTriggers()) {
+            state.exits.deferUncovered(instrument);
             instrument.triggers().repeatLastTrade(instrument.book);
         }
         instrument.book.resume();

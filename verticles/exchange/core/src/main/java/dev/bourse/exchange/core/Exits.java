@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One order can change the positions of many accounts, so their exits only follow while the budget lasts. The others
  * are <em>deferred</em> to later slices. That is safe for a suspended exit, which shrinks before it resumes. Exits that
- * are not suspended and exceed their position are <em>uncovered</em>. They come first, and block the budget of their
- * book until then, so that they cannot trade.
+ * are not suspended and exceed their position, alone or with other orders, are <em>uncovered</em>. They come first, and
+ * block the budget of their book until then, so that they cannot trade.
  */
 final class Exits {
     /** Only this many of the oldest exits of a position give way, and no account can place more itself. */
@@ -117,7 +117,30 @@ final class Exits {
                 state.settlement.begin(instrument);
                 instrument.book.automatic().renewBudget();
                 instrument.book.budget().spend(state.version.since(3) ? spent : 0);
+                coverChanged(instrument, /* hasBudget= */ true);
                 state.contingencies.follow(instrument);
+            }
+        }
+    }
+
+    /** Call it before a book works if an auction may have changed positions, and their exits have not followed yet. */
+    void deferUncovered(CoreInstrument instrument) {
+        coverChanged(instrument, /* hasBudget= */ false);
+    }
+
+    /** Covers or defers the exits that have become uncovered outside their book, before anything can trade there. */
+    private void coverChanged(CoreInstrument instrument, boolean hasBudget) {
+        ArrayDeque<PositionExits> changed = instrument.triggers().changedExits;
+        for (int i = changed.size(); i > 0; i--) {
+            PositionExits exits = changed.remove();
+            changed.add(exits);
+            if (hasBudget && instrument.book.budget().hasLeft() && isUncovered(exits)) {
+                visit(exits);
+                shrink(exits);
+                cover(exits);
+            }
+            if (isUncovered(exits)) {
+                defer(exits);
             }
         }
     }
@@ -139,15 +162,8 @@ final class Exits {
         if (positions == 0 || !instrument.hasTriggers() || !uncrosses) {
             return;
         }
-        PriceTriggers triggers = instrument.triggers();
-        for (int i = triggers.changedExits.size(); i > 0; i--) {
-            PositionExits exits = triggers.changedExits.remove();
-            triggers.changedExits.add(exits);
-            if (isUncovered(exits)) {
-                defer(exits);
-            }
-        }
-        while (triggers.deferredExits.firstKey() == UNCOVERED) {
+        deferUncovered(instrument);
+        while (instrument.triggers().deferredExits.firstKey() == UNCOVERED) {
             coverFirst(instrument);
         }
     }
@@ -322,7 +338,11 @@ final class Exits {
     }
 
     private boolean isUncovered(PositionExits exits) {
-        return excess(exits) > 0;
+        return excess(exits) > 0
+                || (exits.activeLots > 0
+                        && exits.suspended < MAX_ORDERS
+                        && room(exits.account, exits.instrument, exits.buy) < 0
+                        && yielding(exits, NO_ORDER) > 0);
     }
 
     /** Returns by how many lots the exits that are not suspended exceed their position together. */
@@ -354,11 +374,11 @@ final class Exits {
         defer(exits);
     }
 
-    /** Suspends uncovered exits, or else shrinks some of those that cannot be suspended. */
+    /** Suspends uncovered exits. Some of those that cannot be suspended shrink, but never for another order. */
     private void cover(PositionExits exits) {
-        suspend(exits, excess(exits), NO_ORDER);
+        suspend(exits, Math.max(excess(exits), -room(exits.account, exits.instrument, exits.buy)), NO_ORDER);
         ContingentOrder exit = exits.oldest;
-        for (int i = 0; exit != null && i <= MAX_ORDERS && isUncovered(exits); i++) {
+        for (int i = 0; exit != null && i <= MAX_ORDERS && excess(exits) > 0; i++) {
             ContingentOrder next = exit.newerExit;
             if (!exit.suspended) {
                 shrinkTo(exits, exit, Math.max(0, exit.lots - excess(exits)));

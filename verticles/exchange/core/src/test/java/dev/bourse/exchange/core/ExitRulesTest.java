@@ -262,11 +262,62 @@ class ExitRulesTest {
     }
 
     @Test
+    void anExitMakesRoomForAnotherBuyWhenItsPositionShrinksWithoutATrade() {
+        sellShort(SAM, 20);
+        target(BUY, 10, 940);
+        exchange.buy(SAM, 10, 950);
+
+        exchange.deposit(SAM, ACME, 10);
+        restart();
+        exchange.sell(BOB, 30, 940);
+
+        assertThat(position()).isZero();
+    }
+
+    @Test
+    void anExitThatReturnsDoesNotTradeWithOneWhosePositionTheSameOrderHasClosed() {
+        addOtherInstrument();
+        sellShort(SAM, 10);
+        open(10);
+        exchange.deposit(10, ACME, 10);
+        exchange.sell(10, 10, 1050);
+        exchange.placeWith(10, SELL, 10, 990, order -> order.reduceOnly(Flag.YES));
+        target(BUY, 10, 990);
+        exchange.place(10, BUY, 10, 1000, order -> order.instrumentId(OTHER_INSTRUMENT));
+        exchange.place(SAM, BUY, 10, 1000, order -> order.instrumentId(OTHER_INSTRUMENT));
+
+        exchange.place(BOB, SELL, 20, 1000, order -> order.instrumentId(OTHER_INSTRUMENT));
+
+        assertThat(position()).isZero();
+    }
+
+    @Test
+    void aSliceDoesNotTradeWithAnExitWhosePositionAnAuctionHasJustClosed() {
+        addOtherInstrument();
+        exchange.send(w -> w.setPriceBands(0, OTHER_INSTRUMENT, 100, 500, 1000));
+        exchange.send(w -> w.setBounds(0, ACME_USD, new Bounds(0, 100, 20, 10, 4)));
+        sellShort(SAM, 10);
+        target(BUY, 10, 990);
+        for (int i = 0; i < 10; i++) {
+            exchange.buy(ALICE, 1, 995);
+        }
+        exchange.place(BOB, SELL, 10, 1015, order -> order.instrumentId(OTHER_INSTRUMENT));
+        exchange.place(SAM, BUY, 10, 1015, order -> order.instrumentId(OTHER_INSTRUMENT));
+        exchange.sell(BOB, 20, 990);
+        assertThat(position()).isEqualTo(-10);
+
+        exchange.now += 2 * TestExchange.TWO_MINUTES;
+        finishSlices();
+
+        assertThat(position()).isZero();
+        assertThat(exchange.openOrders(BOB)).containsExactly("SELL 10 at 990");
+    }
+
+    @Test
     void nothingTradesWhileExitsInTheBookExceedTheirPositions() {
         for (boolean inAuction : new boolean[] {false, true}) {
             begin(3);
-            exchange.send(w -> w.addInstrument(0, OTHER_INSTRUMENT, ACME, USD, 10, 20, 1, 1, "ACME2/USD"));
-            exchange.send(w -> w.changePhase(0, OTHER_INSTRUMENT, Phase.CONTINUOUS));
+            addOtherInstrument();
             exchange.send(w -> w.setBounds(0, ACME_USD, new Bounds(0, 100, 20, 10, 4)));
             for (int account = 10; account < 20; account++) {
                 open(account);
@@ -308,6 +359,11 @@ class ExitRulesTest {
         finishSlices();
 
         assertThat(position()).isZero();
+    }
+
+    private void addOtherInstrument() {
+        exchange.send(w -> w.addInstrument(0, OTHER_INSTRUMENT, ACME, USD, 10, 20, 1, 1, "ACME2/USD"));
+        exchange.send(w -> w.changePhase(0, OTHER_INSTRUMENT, Phase.CONTINUOUS));
     }
 
     private void finishSlices() {
