@@ -1,6 +1,9 @@
 import type { Answer, Method } from './types.ts';
 
 const TIMEOUT = 15_000;
+/** Reports and queries may take longer. The server ends them itself after 30 s at most, with an error that says why. */
+const QUERY_TIMEOUT = 35_000;
+const QUERY = /\/v1\/(reports|history)\//;
 
 /** The header that asks the gateway to keep the session in a cookie. */
 export const PAGE_HEADER = 'bourse-page';
@@ -57,7 +60,7 @@ export async function request(
   headers: Readonly<Record<string, string>>,
   signal?: AbortSignal,
 ): Promise<unknown> {
-  const timeout = AbortSignal.timeout(TIMEOUT);
+  const timeout = AbortSignal.timeout(QUERY.test(url.pathname) ? QUERY_TIMEOUT : TIMEOUT);
   let response: Response;
   let text: string;
   try {

@@ -100,4 +100,15 @@ describe('another call', () => {
     const read = await calling((bourse) => bourse.positions(), silence, { positions: [] });
     assert.deepEqual(read, { outcome: [], sent: [undefined, undefined] });
   });
+
+  it('waits for a report or a query until the server would have given up itself', async () => {
+    const timeouts = mock.method(AbortSignal, 'timeout');
+    await calling((bourse) => bourse.call('GET', '/v1/reports/journal'), {});
+    await calling((bourse) => bourse.call('POST', '/v1/history/query', { sql: 'SELECT 1' }), {});
+    await calling((bourse) => bourse.positions(), { positions: [] });
+    assert.deepEqual(
+      timeouts.mock.calls.map((call) => call.arguments[0]),
+      [35_000, 35_000, 15_000],
+    );
+  });
 });
