@@ -42,7 +42,8 @@ final class ShortSaleRules {
             buy.credit = Math.min(
                     buy.held() * buy.covered / buy.open, account.shortValueWithMargin() * buy.covered / account.owed);
         }
-        return Math.min(buy.credit, account.collateral());
+        long ofOpenSales = Math.ceilDiv(account.orderValue(), 2);
+        return Math.clamp(account.collateral() - ofOpenSales, 0, buy.credit);
     }
 
     void setLimit(ModelAccount account, long limit) {
