@@ -1,7 +1,5 @@
 package dev.bourse.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
@@ -185,6 +183,10 @@ class CacheIT {
     /** Sends more ticks than fit into all windows, and waits until they are in the live states. */
     private void sendAndAwaitStates() {
         data.send(100);
+        awaitStates();
+    }
+
+    private void awaitStates() {
         for (int partition = 0; partition < node.partitions().count(); partition++) {
             int number = partition;
             Eventually.equal(
@@ -201,9 +203,11 @@ class CacheIT {
         LOG.warn("the cache equals the live state {} ms after {}", (System.nanoTime() - began) / 1_000_000, name);
     }
 
+    /** An empty cache equals an analysis that has not begun, and the signals come later than the states. */
     private void assertSame(CacheReader cache) {
+        awaitStates();
         Eventually.equal(Map.of(), () -> cache.differences(LiveStates.of(node)));
-        assertThat(signals.bySymbol()).hasSizeGreaterThan(INSTRUMENTS / 2);
+        Eventually.equal(true, () -> signals.bySymbol().size() >= INSTRUMENTS);
         Eventually.equal(Map.of(), () -> cache.otherSignals(signals.bySymbol()));
     }
 
