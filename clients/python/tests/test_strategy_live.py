@@ -49,7 +49,36 @@ class RoundTrip(Strategy):
             self.stop()
 
 
+class Bidder(Strategy):
+    """Bids below the market, and cancels when it stops."""
+
+    symbols = [SYMBOL]
+
+    def on_book(self, book):
+        if book.bids:
+            self.buy(SYMBOL, 1, book.bids[0][0] * 0.97)
+
+    def on_stop(self):
+        self.cancel_all()
+
+
 class StrategyTest(unittest.TestCase):
+    def test_on_stop_cancels_an_order_that_was_on_its_way_at_ctrl_c(self):
+        bourse, delayed = Bourse.demo(URL), []
+        call = bourse.call
+
+        def interrupt_the_first_order(method, path, body=None, *more, **options):
+            if path == "/v1/order" and not delayed:
+                delayed.append(body)
+                raise KeyboardInterrupt
+            return call(method, path, body, *more, **options)
+
+        bourse.call = interrupt_the_first_order
+        trade(Bidder(), bourse)
+        call("POST", "/v1/order", delayed[0])
+
+        self.assertEqual([], bourse.orders())
+
     def test_a_strategy_hears_the_market_and_knows_its_account(self):
         strategy = RoundTrip()
         trade(strategy, Bourse.demo(URL))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import http.client
 import queue
 import secrets
@@ -112,7 +113,7 @@ class _LiveMarket:
         self._cancelled.intersection_update(self._desk.orders)
         try:
             if kind == "place":
-                self._bourse.call("POST", "/v1/order", self._short_if_needed(subject), repeatable=True)
+                self._place(self._short_if_needed(subject))
             elif kind == "cancel-all":
                 self._bourse.cancel_all(subject)
                 self._cancelled.update(name for name, order in self._desk.orders.items()
@@ -130,6 +131,15 @@ class _LiveMarket:
                 order = self._desk.orders[subject["clientOrderId"] if kind == "place" else subject]
                 event = "rejected" if kind == "place" else "change-rejected"
                 self._refusals.append(["order", order.id, order.symbol, _now(), event, str(problem)])
+
+    def _place(self, order: Json) -> None:
+        try:
+            self._bourse.call("POST", "/v1/order", order, repeatable=True)
+        except KeyboardInterrupt:
+            # The order may be on its way, and a cancel of on_stop would overtake it. Its id makes a repetition safe.
+            with contextlib.suppress(Problem):
+                self._bourse.call("POST", "/v1/order", order, repeatable=True)
+            raise
 
     def _short_if_needed(self, order: Json) -> Json:
         """An account that may not sell short is refused every order with `sellShort`, even one that it can cover."""
