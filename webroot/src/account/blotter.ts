@@ -46,8 +46,7 @@ export class Blotter {
             ...(trailingDistance && { trailingDistance }),
             ...(trailingBps && { trailingBps }),
           };
-          const stays = suspended && corporateAction !== undefined && { suspended };
-          this.orders.set(order.id, { ...unchanged, ...trail, ...stays, ...changed });
+          this.orders.set(order.id, { ...unchanged, ...trail, ...changed });
         }
         break;
       case 'cancelled':

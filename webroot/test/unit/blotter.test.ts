@@ -92,7 +92,7 @@ describe('the blotter', () => {
   it('keeps an exit suspended over a split, and not over its return', () => {
     const blotter = new Blotter();
     blotter.load([order('7')], false, []);
-    const states = [{ suspended: true }, { corporateAction: '1' }, {}].map((more, index) => {
+    const states = [{ suspended: true }, { corporateAction: '1', suspended: true }, {}].map((more, index) => {
       blotter.apply({ ...replaced(index + 1, '7'), ...more } as AccountEvent);
       return blotter.orders.get('7')?.suspended;
     });

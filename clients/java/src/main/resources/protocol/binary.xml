@@ -261,7 +261,7 @@
         <field name="stopLossLimitPrice" id="14" type="int64" sinceVersion="1" description="Bracket: new limit of the exit order after its stop price in ticks, 0 if it stays"/>
         <field name="tickDivisor" id="90" type="int32" sinceVersion="1" description="Names the ticks of these prices. Twice the divisor means ticks of half the size"/>
         <field name="actionId" id="36" type="int64" sinceVersion="1" description="The split or dividend that has changed the order, otherwise 0"/>
-        <field name="suspended" id="92" type="Flag" sinceVersion="1" description="YES if the order is a suspended exit after the change. A split or dividend leaves that as it was, and has NO"/>
+        <field name="suspended" id="92" type="Flag" sinceVersion="1" description="YES if the order is a suspended exit after the change"/>
     </sbe:message>
     <sbe:message name="OrderCancelled" id="23" description="Event: the open part of an order was cancelled">
         <field name="order" id="1" type="OrderEvent" description="The event and its order"/>

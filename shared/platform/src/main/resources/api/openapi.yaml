@@ -4949,7 +4949,7 @@ components:
         stopLossLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the exit order after the stop-loss price'}
         parentId: {type: string, description: Id of the bracket order whose position this order closes}
         triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
-        suspended: {type: boolean, description: 'True if an exit is suspended after this event. A corporate action leaves that as it was'}
+        suspended: {type: boolean, description: True if an exit is suspended after this event}
         cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}
         minimumQuantity: {$ref: '#/components/schemas/DecimalText', description: Quantity that had to trade at once}
         funds: {$ref: '#/components/schemas/DecimalText', description: 'Highest cost of a market buy, or the budget'}

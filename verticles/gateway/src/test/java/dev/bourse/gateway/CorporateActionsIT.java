@@ -80,6 +80,21 @@ class CorporateActionsIT {
     }
 
     @Test
+    void aSuspendedExitSaysSoInTheEventOfASplit() {
+        String offer = place(ann, order("sell", "10.40", "1001"));
+        String exit = place(ann, order("sell", "10.50", "1").put("reduceOnly", true));
+
+        now(SPLIT);
+        expect(200, gateway.call("DELETE", "/v1/orders/" + offer, ann, null));
+
+        assertThat(get("/v1/events?after=0").getJsonArray("events").stream()
+                        .map(JsonObject.class::cast)
+                        .filter(event -> exit.equals(event.getString("orderId")))
+                        .map(event -> fields(event, "event", "price", "suspended")))
+                .containsExactly("accepted 10.50 true", "replaced 5.25 true", "replaced 5.25 null");
+    }
+
+    @Test
     void aScheduledActionIsListedAndCanBeCancelledButNotRepeated() {
         JsonObject later = json("'symbol':'ACMEUSD','exDate':'2099-01-05'," + SPLIT);
         JsonObject action =

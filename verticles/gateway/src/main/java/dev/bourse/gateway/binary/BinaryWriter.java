@@ -293,7 +293,7 @@ final class BinaryWriter {
                 .remaining(event.remaining())
                 .keptPriority(Flag.YES)
                 .automatic(Flag.YES)
-                .suspended(Flag.NO)
+                .suspended(flag(event.suspended()))
                 .displayQuantity(terms.get(OrderField.DISPLAY_QUANTITY))
                 .trailingDistance(terms.trailingDistance())
                 .takeProfitPrice(terms.takeProfitPrice())

@@ -248,7 +248,7 @@ public final class OrderDocuments {
         NewOrder terms = adjusted.order().inOwnTicks(adjusted.terms(), adjusted.sequence());
         Step lot = adjusted.order().instrument().lot();
         return putFields(
-                        json,
+                        putSuspended(json, adjusted.suspended()),
                         adjusted.order(),
                         terms,
                         terms.price(),

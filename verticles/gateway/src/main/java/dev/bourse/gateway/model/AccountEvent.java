@@ -113,6 +113,7 @@ public sealed interface AccountEvent extends Sequenced {
      * @param action id of the corporate action
      * @param terms the order afterwards
      * @param stopPrice 0 unless the order waits for it
+     * @param suspended whether the order {@link Order#isSuspended is suspended}, which the action does not change
      */
     @Since(3)
     record Adjusted(
@@ -123,7 +124,8 @@ public sealed interface AccountEvent extends Sequenced {
             ActionKind kind,
             NewOrder terms,
             long stopPrice,
-            long remaining)
+            long remaining,
+            boolean suspended)
             implements AccountEvent {}
 
     /** The market reached the stop price of the order. */

@@ -516,7 +516,8 @@ final class OutputApplier implements OutputListener {
                 event.kind(),
                 order.terms(),
                 event.stopPrice(),
-                event.remaining()));
+                event.remaining(),
+                order.isSuspended()));
     }
 
     @Override
