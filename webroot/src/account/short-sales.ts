@@ -1,13 +1,31 @@
 /* What the panels of the account say about its short sales. */
 import { html, nothing } from 'lit';
-import type { Account, NewOrder, Position } from '../../../clients/typescript/src/bourse.ts';
-import { compare, decimal, isZero } from '../format/decimal.ts';
+import type { Account, Instrument, NewOrder, Position } from '../../../clients/typescript/src/bourse.ts';
+import { compare, decimal, isZero, minus, quotient, sum, times, ZERO, type Decimal } from '../format/decimal.ts';
 import { formatDecimal } from '../format/number.ts';
 import type { AccountStore } from './account-store.ts';
 
 /** Whether the account may sell the instruments of a currency short. */
 export function maySellShort(account: Account | undefined, currency: string): boolean {
   return account?.shortSales?.some(({ asset, maxShortValue }) => asset === currency && !isZero(maxShortValue)) ?? false;
+}
+
+/**
+ * The shares that an account can sell beyond its own ones. Their value must fit into the limit, and half of it must be
+ * available as collateral. The exchange values them at the highest of the `prices` of the order and of the market.
+ */
+export function borrowable(account: Account | undefined, instrument: Instrument, prices: readonly Decimal[]): Decimal {
+  const short = account?.shortSales?.find(({ asset }) => asset === instrument.quote);
+  const price = prices.reduce((highest, each) => (compare(each, highest) > 0 ? each : highest), ZERO);
+  if (short === undefined || account?.reduceOnly || price.units === 0n) {
+    return ZERO;
+  }
+  const money = account?.balances.find(({ asset }) => asset === instrument.quote)?.available ?? '0';
+  const byMoney = times(decimal(money), decimal('2'));
+  const byLimit = minus(decimal(short.maxShortValue), sum([short.shortValue, short.orderValue]));
+  const value = compare(byMoney, byLimit) < 0 ? byMoney : byLimit;
+  const lot = decimal(instrument.lotSize);
+  return value.units > 0n ? times(quotient(value, times(price, lot)), lot) : ZERO;
 }
 
 /** Marks a sale of more than the position as a short sale, if the account may make one. For panels without a switch. */

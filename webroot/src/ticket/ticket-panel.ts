@@ -11,10 +11,10 @@ import { algorithmFacts, factsOf, warningsOf, type DryRun } from '../account/ord
 import { formatAverage, sideOf, type EnteredOrder } from '../account/order-text.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { openProfit, profit } from '../account/profit.ts';
-import { mayReverse, maySellShort, reduceOnlyWarning } from '../account/short-sales.ts';
+import { borrowable, mayReverse, maySellShort, reduceOnlyWarning } from '../account/short-sales.ts';
 import { instrumentOf, marketPrice, trading } from '../account/trading.ts';
 import { registrationButton } from '../account/sign-in-dialog.ts';
-import { isZero } from '../format/decimal.ts';
+import { decimal, isZero, parse, plus, text } from '../format/decimal.ts';
 import { fieldText, formatDecimal } from '../format/number.ts';
 import { closeOn, onNextFrame, poll } from '../kit/schedule.ts';
 import { stored } from '../kit/storage.ts';
@@ -30,6 +30,7 @@ import {
   forNewInstrument,
   has,
   isEntered,
+  numberOf,
   reduces,
   sizeOf,
   type Draft,
@@ -372,7 +373,7 @@ class Ticket {
       mayReduce: this.mayReduce,
       maySimulate: configuration.value.simulated === true,
       change: (change) => this.change(change),
-      enter: (field, text) => this.keep({ ...this.typed, values: { ...this.typed.values, [field]: text } }),
+      enter: (field, input) => this.keep({ ...this.typed, values: { ...this.typed.values, [field]: input } }),
     });
     const submit = (event: Event): void => {
       event.preventDefault();
@@ -411,7 +412,8 @@ class Ticket {
   }
 
   /** What the percentages are parts of. */
-  private available({ base, quote }: Instrument): string {
+  private available(instrument: Instrument): string {
+    const { base, quote } = instrument;
     const { draft, symbol } = this;
     if (reduces(draft)) {
       return this.mayReduce ? (account.position(symbol)?.quantity.replace('-', '') ?? '0') : '0';
@@ -419,9 +421,16 @@ class Ticket {
     if (has('risk', draft)) {
       return account.totals.find(({ asset }) => asset === quote)?.equity ?? '0';
     }
-    return draft.side === 'buy'
-      ? (account.balance(quote)?.available ?? '0')
-      : sellable(account.balance(base), account.ordersOf(symbol));
+    if (draft.side === 'buy') {
+      return account.balance(quote)?.available ?? '0';
+    }
+    const own = sellable(account.balance(base), account.ordersOf(symbol));
+    if (!draft.sellShort || !has('sellShort', draft)) {
+      return own;
+    }
+    const ofMarket = [marketPrice(symbol), this.touch('sell')].map((price) => parse(price ?? ''));
+    const prices = [numberOf('price', draft), numberOf('stopPrice', draft), ...ofMarket].flatMap((each) => each ?? []);
+    return text(plus(decimal(own), borrowable(account.details, instrument, prices)));
   }
 
   /** Why no order can be sent. */

@@ -179,6 +179,9 @@ describe('the ticket', () => {
     await ticket.getByRole('radio', { name: 'Buy' }).press('ArrowRight');
     await expect(ticket.getByLabel('Bracket'), 'a plain sell has none').toHaveCount(0);
     await ticket.getByLabel('Sell short').press('Space');
+    await expect(ticket.getByTestId('available')).toHaveText(/of 100\s+shares/);
+    await ticket.getByRole('button', { name: '25%' }).press('Enter');
+    await expect(control(page, 'quantity')).toHaveValue('25');
     await enter(page, { size: 'risk', risk: '2.50', exitUnit: 'ticks', takeProfitPrice: '6', stopLossPrice: '5' });
     await expect(page.getByTestId('derived')).toContainText(
       '50 shares · target 99.94 · stop 100.05 · loss limit 102.06',

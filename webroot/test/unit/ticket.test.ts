@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import type { OpenOrder } from '../../../clients/typescript/src/bourse.ts';
+import type { Account, OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 import { faultOf } from '../../src/account/entered-number.ts';
 import { sellable } from '../../src/account/exits.ts';
+import { borrowable } from '../../src/account/short-sales.ts';
+import { decimal, text } from '../../src/format/decimal.ts';
 import { Value } from '../../src/kit/value.ts';
 import {
   check,
@@ -141,6 +143,21 @@ describe('the order ticket', () => {
     assert.equal(sized(draft({}, { side: 'sell' }), AERO, '7.5', 50).values.quantity, '3.7');
     const market = sized(draft({}, { kind: 'market' }), AERO, '1000.03', 25);
     assert.deepEqual([market.size, market.values.amount], ['amount', '250.00']);
+  });
+
+  it('sizes a short sale by the collateral and the limit, as in the examples of the rule book', () => {
+    const shares = (available: string, prices: string[], shortValue = '0', orderValue = '0', reduceOnly = false) => {
+      const shortSales = [{ asset: 'USD', maxShortValue: '2000.00', shortValue, orderValue }];
+      const sam = { balances: [{ asset: 'USD', available }], shortSales, reduceOnly } as unknown as Account;
+      return text(borrowable(sam, { ...AERO, lotSize: '1' }, prices.map(decimal)));
+    };
+
+    assert.equal(shares('500.00', ['10.00']), '100');
+    assert.equal(shares('55.00', ['0.01', '11.00', '10.00']), '10');
+    assert.equal(shares('9000.00', ['10.00'], '1000.00', '500.00'), '50');
+    assert.equal(shares('9000.00', ['10.00'], '2500.00'), '0');
+    assert.equal(shares('500.00', ['10.00'], '0', '0', true), '0');
+    assert.equal(shares('500.00', []), '0');
   });
 });
 
