@@ -44,9 +44,12 @@ public final class Eventually {
 
     private static <T> void check(T expected, Supplier<T> observation, CompletableFuture<Boolean> reached) {
         try {
-            if (expected.equals(observation.get())) {
+            // An observation can have effects, such as the end of a leader, so none follows the one that succeeds.
+            if (!reached.isDone() && expected.equals(observation.get())) {
                 reached.complete(true);
             }
+        } catch (AssertionError notYet) {
+            // It would end the checks in silence. If it lasts, the last observation reports it.
         } catch (Exception broken) {
             reached.completeExceptionally(broken);
         }
