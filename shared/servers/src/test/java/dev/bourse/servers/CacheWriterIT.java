@@ -11,6 +11,7 @@ import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
@@ -111,9 +112,10 @@ class CacheWriterIT {
     }
 
     private Prices write(int partition, long epoch) {
-        Prices prices = new Prices();
         Vertx vertx = node.node().vertx();
-        vertx.runOnContext(start -> {
+        Context context = vertx.getOrCreateContext();
+        Prices prices = new Prices(context);
+        context.runOnContext(start -> {
             var writer = RedisCache.writer(vertx, "state", partition, epoch, prices);
             assertThat(writer).isPresent();
         });
@@ -130,22 +132,31 @@ class CacheWriterIT {
         return String.valueOf(response);
     }
 
-    /** A partition whose instruments have only a price. */
+    /** A partition whose instruments have only a price. Like a real one, it changes on the context of its writer. */
     private static final class Prices implements CacheSource {
+        private final Context context;
         private final Map<String, Price> prices = new ConcurrentSkipListMap<>();
         private volatile long batch;
         private volatile long removals;
 
         private record Price(long batch, String price) {}
 
+        Prices(Context context) {
+            this.context = context;
+        }
+
         void set(long number, String symbol, String price) {
-            prices.put(symbol, new Price(number, price));
-            batch = number;
+            context.runOnContext(now -> {
+                prices.put(symbol, new Price(number, price));
+                batch = number;
+            });
         }
 
         void remove(String symbol) {
-            prices.remove(symbol);
-            removals = 1;
+            context.runOnContext(now -> {
+                prices.remove(symbol);
+                removals = 1;
+            });
         }
 
         @Override

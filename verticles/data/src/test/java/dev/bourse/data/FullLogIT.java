@@ -27,6 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -46,10 +48,12 @@ final class FullLogIT {
     private final List<Tick> ticks = new ArrayList<>();
 
     private final List<String> answers = new CopyOnWriteArrayList<>();
+    private final ExecutorService writer = Executors.newSingleThreadExecutor();
     private long read;
 
     @AfterEach
     void close() {
+        writer.shutdown();
         test.close();
     }
 
@@ -63,6 +67,7 @@ final class FullLogIT {
                 .vertx()
                 .deployVerticle(new DataVerticle(test.node(), options))
                 .await();
+        Eventually.equal(1, () -> test.node().ownership().held(DataGroup.NAME).size());
         return ((TcpFeed) options.feeds().getFirst()).port();
     }
 
@@ -91,15 +96,13 @@ final class FullLogIT {
         return lines.toString();
     }
 
-    /** Writes on another thread, since the feed may stop reading. */
-    private static void write(Socket socket, String text) {
-        Thread.startVirtualThread(() -> {
-            synchronized (socket) {
-                try {
-                    socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
-                } catch (IOException ended) {
-                    throw new UncheckedIOException(ended);
-                }
+    /** Writes in the order of the calls on another thread, since the feed may stop reading. */
+    private void write(Socket socket, String text) {
+        writer.execute(() -> {
+            try {
+                socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+            } catch (IOException ended) {
+                throw new UncheckedIOException(ended);
             }
         });
     }
@@ -150,29 +153,29 @@ final class FullLogIT {
     @Test
     void withBlockTheVendorWaitsWhileTheLogIsFull() throws Exception {
         Socket socket = send(run("block"));
+        Eventually.equal(true, () -> counted("data.blocked") > 0);
         finish(socket);
 
         assertThat(ticks.stream().map(Tick::price))
                 .containsExactlyElementsOf(
                         LongStream.rangeClosed(1, TICKS).boxed().toList());
-        assertThat(counted("data.blocked")).isPositive();
     }
 
     @Test
     void withShedTicksAreDroppedWhileTheLogIsFull() throws Exception {
         Socket socket = send(run("shed"));
+        Eventually.equal(true, () -> counted("data.shed") > 0);
         finish(socket);
 
-        assertThat(counted("data.shed")).isPositive();
         assertThat(ticks).hasSize((int) (TICKS - counted("data.shed")));
     }
 
     @Test
     void withConflateTicksAreMergedWhileTheLogIsFull() throws Exception {
         Socket socket = send(run("conflate"));
+        Eventually.equal(true, () -> counted("data.conflated") > 0);
         finish(socket);
 
-        assertThat(counted("data.conflated")).isPositive();
         assertThat(ticks).hasSize((int) (TICKS - counted("data.conflated")));
         assertThat(ticks.stream().mapToLong(Tick::size).sum()).isEqualTo(TICKS);
         assertThat(ticks.getLast().price()).isEqualTo(TICKS);
@@ -186,7 +189,6 @@ final class FullLogIT {
                 .await()
                 .id();
         run("block");
-        Eventually.equal(1, () -> test.node().ownership().held(DataGroup.NAME).size());
         JsonArray first = JsonArray.of(id, 119_999L, -5L, 0);
 
         derive(JsonArray.of(first));

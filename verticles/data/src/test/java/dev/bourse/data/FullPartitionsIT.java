@@ -105,7 +105,7 @@ final class FullPartitionsIT {
         assertThat(collector.ticks().stream().map(Tick::sequence))
                 .containsExactlyElementsOf(
                         LongStream.rangeClosed(1, kept).boxed().toList());
-        assertThat(counted("data.ticks")).isEqualTo(kept);
+        Eventually.equal(kept, () -> counted("data.ticks"));
     }
 
     @Test
@@ -128,8 +128,8 @@ final class FullPartitionsIT {
         assertThat(collector.ticks().stream().map(Tick::sequence))
                 .containsExactlyElementsOf(
                         LongStream.rangeClosed(1, TICKS).boxed().toList());
-        assertThat(List.of(counted("data.ticks"), counted("data.shed"), counted("data.conflated")))
-                .containsExactly((long) TICKS, 0L, 0L);
+        Eventually.equal((long) TICKS, () -> counted("data.ticks"));
+        assertThat(List.of(counted("data.shed"), counted("data.conflated"))).containsExactly(0L, 0L);
     }
 
     @Test

@@ -105,6 +105,11 @@ final class LoggedSenderIT {
         return new TickBatch(header, new int[0], new long[0], new long[0], new long[0], new long[0]);
     }
 
+    /** The newest batch is published again if a receiver attaches, and each second while none acknowledges it. */
+    private List<Long> distinctPublished() {
+        return published.stream().distinct().toList();
+    }
+
     private List<Long> epochsInLog() {
         return new LoggedTicks(node)
                 .batches(partition).stream()
@@ -140,7 +145,7 @@ final class LoggedSenderIT {
         assertThat(onContext(sender::ready)).isFalse();
         log.release();
         Eventually.equal(List.of("1 logged 7", "1 drained"), () -> List.copyOf(events));
-        Eventually.equal(List.of(1L), () -> List.copyOf(published));
+        Eventually.equal(List.of(1L), this::distinctPublished);
     }
 
     @Test
@@ -161,9 +166,7 @@ final class LoggedSenderIT {
         Eventually.equal("1 fenced", events::getLast);
         assertThat(onContext(paused::ready)).isFalse();
         assertThat(epochsInLog()).containsExactly(1L, 2L);
-        Eventually.equal(2L, published::getLast);
-        // A receiver that attaches may get the newest batch again.
-        assertThat(published.stream().distinct()).containsExactly(1L, 2L);
+        Eventually.equal(List.of(1L, 2L), this::distinctPublished);
     }
 
     @Test
@@ -190,7 +193,7 @@ final class LoggedSenderIT {
 
         Eventually.equal(List.of("1 logged 7", "1 drained"), () -> List.copyOf(events));
         assertThat(epochsInLog()).containsExactly(1L);
-        Eventually.equal(List.of(1L), () -> List.copyOf(published));
+        Eventually.equal(List.of(1L), this::distinctPublished);
     }
 
     @Test

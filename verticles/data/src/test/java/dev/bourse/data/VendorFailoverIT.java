@@ -53,15 +53,6 @@ final class VendorFailoverIT {
                 true, () -> node.node().hazelcast().getPartitionService().isClusterSafe());
     }
 
-    private static void awaitPartitions(TestNode... nodes) {
-        Eventually.equal(
-                16,
-                () -> List.of(nodes).stream()
-                        .mapToInt(node ->
-                                node.node().ownership().held(DataGroup.NAME).size())
-                        .sum());
-    }
-
     /** A vendor that numbers its ticks and repeats those that were not acknowledged. */
     private static final class Acme {
         private long acknowledged;
@@ -153,7 +144,7 @@ final class VendorFailoverIT {
             awaitSafe(reader);
             int port = tcpPort(run(receiver, "tcp"));
             run(owner, "tcp");
-            awaitPartitions(receiver, owner);
+            TestNode.awaitShares(DataGroup.NAME, receiver, owner);
             LoggedTicks log = new LoggedTicks(reader.node());
             Acme acme = new Acme();
             acme.talk(port, TICKS, () -> {
@@ -174,7 +165,7 @@ final class VendorFailoverIT {
             awaitSafe(reader);
             int port = tcpPort(run(receiver, "tcp"));
             int second = tcpPort(run(other, "tcp"));
-            awaitPartitions(receiver, other);
+            TestNode.awaitShares(DataGroup.NAME, receiver, other);
             LoggedTicks log = new LoggedTicks(reader.node());
             Acme acme = new Acme();
             acme.talk(port, TICKS / 10);
@@ -193,7 +184,7 @@ final class VendorFailoverIT {
                 TestNode second = cluster.start("data")) {
             int port = ((HttpFeed) run(first, "http").feeds().getFirst()).port();
             int other = ((HttpFeed) run(second, "http").feeds().getFirst()).port();
-            awaitPartitions(first, second);
+            TestNode.awaitShares(DataGroup.NAME, first, second);
             LoggedTicks log = new LoggedTicks(first.node());
             StringBuilder numbered = new StringBuilder();
             StringBuilder plain = new StringBuilder();

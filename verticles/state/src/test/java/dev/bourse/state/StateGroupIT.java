@@ -91,9 +91,7 @@ class StateGroupIT {
 
         BlockingQueue<StateBatch> states = new LinkedBlockingQueue<>();
         List<BatchReceiver<StateBatch>> receivers = new ArrayList<>();
-        Promise<Void> drained = Promise.promise();
         onContext(() -> {
-            data.drainHandler(drained::tryComplete);
             receivers.add(new BatchReceiver<>(
                     node.vertx(), Stage.STATES, partition, new InboundSequence(), FlowCounters.NONE, batch -> {
                         states.add(batch);
@@ -102,7 +100,6 @@ class StateGroupIT {
             return receivers;
         });
         StateBatch first = states.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        drained.future().await();
 
         assertThat(first).isNotNull();
         assertThat(List.of(
@@ -111,7 +108,7 @@ class StateGroupIT {
                         first.value(2, StateField.LAST)))
                 .containsExactly(100L, 110L, 105L);
         assertThat(first.value(2, StateField.SESSION_HIGH)).isEqualTo(110);
-        assertThat(inFlight(data)).isZero();
+        Eventually.equal(0, () -> inFlight(data));
         assertQueriesAreAnswered(partition, first);
     }
 

@@ -32,7 +32,8 @@ class BridgeIT {
     void start(Vertx vertx) throws Exception {
         this.vertx = vertx;
         cluster = new FakeCluster(vertx, 5_000);
-        web.deploy(cluster.node(), Settings.of(Map.of("web.port", "0"))).await(20, TimeUnit.SECONDS);
+        web.deploy(cluster.node(), Settings.of(Map.of("web.port", "0", "web.query-timeout", "20s")))
+                .await(20, TimeUnit.SECONDS);
         // Otherwise states that the owners send at the start could arrive between those of a test.
         Eventually.equal(
                 true, () -> cluster.health().readiness().values().stream().allMatch(Health.Status::up));

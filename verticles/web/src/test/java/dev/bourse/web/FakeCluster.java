@@ -150,10 +150,12 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
         await(observed);
         int partition = PARTITIONS.of(instrument);
         long nanos = Clock.SYSTEM.nanos();
-        BatchHeader header = new BatchHeader(partition, 1, ++stateSequences[partition], 0, nanos, nanos);
-        StateBatches states = new StateBatches().state(instrument, sequence, nanos / 1_000_000, last);
-        newest.put(instrument, new long[] {sequence, nanos / 1_000_000, last});
-        owner.runOnContext(now -> observers.get(partition).sent(states.batch(header)));
+        owner.runOnContext(now -> {
+            BatchHeader header = new BatchHeader(partition, 1, ++stateSequences[partition], 0, nanos, nanos);
+            StateBatches states = new StateBatches().state(instrument, sequence, nanos / 1_000_000, last);
+            newest.put(instrument, new long[] {sequence, nanos / 1_000_000, last});
+            observers.get(partition).sent(states.batch(header));
+        });
     }
 
     void publish(Signal signal) {

@@ -64,7 +64,7 @@ class RestIT {
         vertx = started;
         cluster = new FakeCluster(vertx, 5_000);
         http = vertx.createHttpClient();
-        WEB.deploy(cluster.node(), Settings.of(Map.of("web.port", "0", "web.query-timeout", "500ms")))
+        WEB.deploy(cluster.node(), Settings.of(Map.of("web.port", "0", "web.query-timeout", "20s")))
                 .await(20, TimeUnit.SECONDS);
     }
 

@@ -11,7 +11,6 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +34,7 @@ class ClusterMinimumIT {
             TestNode second = cluster.start("state");
             register(first, "first");
             register(second, "second");
-            Eventually.equal(ALL, () -> both(first, second));
+            TestNode.awaitShares("state", first, second);
             Map<Integer, Long> before = first.node().ownership().held("state");
 
             journal.killed("second");
@@ -133,12 +132,6 @@ class ClusterMinimumIT {
                 .ownership()
                 .register("state", new RecordingOwner(name, journal))
                 .await();
-    }
-
-    private static Set<Integer> both(TestNode first, TestNode second) {
-        Set<Integer> both = new HashSet<>(held(first));
-        both.addAll(held(second));
-        return both;
     }
 
     private static Set<Integer> held(TestNode node) {

@@ -30,10 +30,8 @@ class ClusterRegistryIT {
             log.open(3, 5).await();
             log.append(3, 5, List.of(entry(1), entry(2)), Optional.empty()).await();
 
-            Eventually.equal(
-                    true,
-                    () -> owners(view(first)).size() == PARTITIONS
-                            && owners(view(first)).equals(owners(view(second))));
+            Eventually.equal(holders(first, second), () -> owners(view(first)));
+            Eventually.equal(holders(first, second), () -> owners(view(second)));
 
             JsonObject view = view(second);
 
@@ -57,17 +55,17 @@ class ClusterRegistryIT {
             register(first);
             register(second);
             TestNode.awaitShares("state", first, second);
-            Eventually.equal(PARTITIONS, () -> owners(view(first)).size());
+            Eventually.equal(holders(first, second), () -> owners(view(first)));
             int lost = held(second);
             assertThat(lost).isBetween(1, PARTITIONS - 1);
 
             second.kill();
             Eventually.equal(PARTITIONS, () -> held(first));
+            Eventually.equal(lost, () -> failover(first).getInteger("partitions", 0));
 
-            JsonObject failover = view(first).getJsonObject("failovers").getJsonObject("state");
+            JsonObject failover = failover(first);
             assertThat(failover.getString("by")).isEqualTo("one");
             assertThat(failover.getString("from")).isEqualTo("two");
-            assertThat(failover.getInteger("partitions")).isEqualTo(lost);
             assertThat(failover.getLong("durationMicros")).isNotNegative();
         }
     }
@@ -85,6 +83,18 @@ class ClusterRegistryIT {
 
     private static int held(TestNode node) {
         return node.node().ownership().held("state").size();
+    }
+
+    /** What {@link #owners} gives when the events of all leases have arrived. */
+    private static Map<Integer, String> holders(TestNode one, TestNode two) {
+        Map<Integer, String> holders = new TreeMap<>();
+        one.node().ownership().held("state").forEach((partition, epoch) -> holders.put(partition, "one " + epoch));
+        two.node().ownership().held("state").forEach((partition, epoch) -> holders.put(partition, "two " + epoch));
+        return holders;
+    }
+
+    private static JsonObject failover(TestNode node) {
+        return view(node).getJsonObject("failovers").getJsonObject("state", new JsonObject());
     }
 
     private static JsonObject view(TestNode node) {

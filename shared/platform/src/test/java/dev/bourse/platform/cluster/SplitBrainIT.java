@@ -121,13 +121,13 @@ class SplitBrainIT {
                 () -> data(nodes.get(0)).equals(data(nodes.get(1)))
                         && List.of(one, other).contains(data(nodes.get(0))));
         // Each partition has one epoch, and all earlier owners have stopped.
-        Eventually.equal(leases(), () -> {
+        Eventually.equal(true, () -> {
             Map<String, Long> all = new TreeMap<>();
             nodes.forEach(node -> node.node()
                     .ownership()
                     .held("state")
                     .forEach((partition, epoch) -> all.put("state/" + partition, epoch)));
-            return all;
+            return all.size() == PARTITIONS && all.equals(leases());
         });
     }
 

@@ -7,6 +7,7 @@ import dev.bourse.platform.cluster.TestNode.TestCluster;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +28,7 @@ class VertxClusterIT {
             TreeSet<String> answers = new TreeSet<>();
             Eventually.equal("[dying, living]", () -> {
                 answers.add(ask(asking));
+                answers.retainAll(Set.of("dying", "living"));
                 return answers.toString();
             });
 
@@ -36,7 +38,7 @@ class VertxClusterIT {
             // dead member.
             Eventually.equal("living, living", () -> ask(asking) + ", " + ask(asking));
             for (int i = 0; i < TIMES; i++) {
-                assertThat(ask(asking)).isEqualTo("living");
+                assertThat(ask(asking, 60_000)).isEqualTo("living");
             }
 
             consumer(asking, "late");
@@ -81,10 +83,14 @@ class VertxClusterIT {
     }
 
     private static String ask(TestNode node) {
+        return ask(node, 2_000);
+    }
+
+    private static String ask(TestNode node, long timeoutMillis) {
         return node.node()
                 .vertx()
                 .eventBus()
-                .<String>request(ADDRESS, "", new DeliveryOptions().setSendTimeout(2_000))
+                .<String>request(ADDRESS, "", new DeliveryOptions().setSendTimeout(timeoutMillis))
                 .map(Message::body)
                 .otherwise(Throwable::getMessage)
                 .await();

@@ -10,7 +10,9 @@ import dev.bourse.platform.cluster.TestNode;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -103,15 +105,18 @@ final class LiveFeedsIT {
 
     @Test
     void aTcpClientThatIsTooSlowIsDisconnected() throws Exception {
-        int port = run.tcp(Map.of("data.tcp.line-timeout", "200ms"), false);
+        int port = run.tcp(Map.of("data.tcp.line-timeout", "5s"), false);
         try (Socket slow = new Socket(InetAddress.getLoopbackAddress(), port);
                 Socket silent = new Socket(InetAddress.getLoopbackAddress(), port);
                 ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor()) {
             write(slow, "HELLO slow\n");
             // A write fails after the feed has closed the connection. This ends the periodic task.
-            ScheduledFuture<?> trickle = pace.scheduleAtFixedRate(() -> trickle(slow), 0, 20, TimeUnit.MILLISECONDS);
-            assertThat(new String(slow.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
-                    .contains("ERROR line_timeout");
+            ScheduledFuture<?> trickle = pace.scheduleAtFixedRate(() -> trickle(slow), 0, 100, TimeUnit.MILLISECONDS);
+            // Reading to the end would fail with a reset if the feed closes while a byte is unread.
+            BufferedReader answers =
+                    new BufferedReader(new InputStreamReader(slow.getInputStream(), StandardCharsets.US_ASCII));
+            assertThat(answers.lines().anyMatch(line -> line.startsWith("ERROR line_timeout")))
+                    .isTrue();
             assertThat(new String(silent.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
                     .startsWith("ERROR line_timeout");
             assertThatThrownBy(trickle::get).hasCauseInstanceOf(UncheckedIOException.class);
@@ -218,14 +223,8 @@ final class LiveFeedsIT {
     }
 
     @Test
-    void httpRequestsFailWithoutRoomWithoutATokenOrIfTheyAreTooSlow() throws Exception {
-        int port = run.http(Map.of(
-                "data.http.room-timeout",
-                "50ms",
-                "data.http.request-timeout",
-                "200ms",
-                "data.http.tokens",
-                "acme=secret"));
+    void httpRequestsFailWithoutRoomOrWithoutAToken() throws Exception {
+        int port = run.http(Map.of("data.http.room-timeout", "50ms", "data.http.tokens", "acme=secret"));
         String line = "{\"timestamp\":1000,\"symbol\":\"ABC\",\"price\":1.5,\"size\":10}\n";
         room.set(false);
         HttpResponse<String> full = post(port, line, "Bourse-Vendor", "acme", "Authorization", "Bearer secret");
@@ -234,6 +233,11 @@ final class LiveFeedsIT {
         assertThat(full.statusCode()).isEqualTo(503);
         assertThat(new JsonObject(full.body()).getInteger("lines")).isZero();
         assertThat(unauthorized.statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void anHttpClientThatIsTooSlowIsDisconnected() throws Exception {
+        int port = run.http(Map.of("data.http.request-timeout", "200ms"));
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             OutputStream output = socket.getOutputStream();
             output.write("POST /v1/ti".getBytes(StandardCharsets.US_ASCII));

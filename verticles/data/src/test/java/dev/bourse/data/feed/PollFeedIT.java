@@ -42,10 +42,11 @@ final class PollFeedIT {
     }
 
     /**
-     * Polls a vendor that misbehaves in the first two calls. The third response has a tick, later ones have no new
-     * content.
+     * Polls a vendor that misbehaves in the first two calls. Later responses have a tick, until the feed shows by its
+     * ETag that one of them has arrived in time.
      */
     private void poll(Handler<HttpServerRequest> misbehaviour) {
+        AtomicInteger unchanged = new AtomicInteger();
         HttpServer vendor = test.node()
                 .vertx()
                 .createHttpServer()
@@ -54,9 +55,10 @@ final class PollFeedIT {
                     if (call <= 2) {
                         request.connection().closeHandler(closed -> ended.incrementAndGet());
                         misbehaviour.handle(request);
-                    } else if (call == 3) {
-                        request.response().end(TICK);
+                    } else if (request.getHeader("if-none-match") == null) {
+                        request.response().putHeader("etag", "\"v1\"").end(TICK);
                     } else {
+                        unchanged.incrementAndGet();
                         request.response().setStatusCode(304).end();
                     }
                 })
@@ -71,7 +73,7 @@ final class PollFeedIT {
                         "data.poll.timeout", "1s",
                         "data.poll.most-bytes", "1024"),
                 false);
-        Eventually.equal(true, () -> calls.get() >= 4);
+        Eventually.equal(true, () -> unchanged.get() > 0);
         Eventually.equal(2, ended::get);
         assertThat(run.ticks()).containsExactly("ABC 1000000 150 10");
         vendor.close().await();

@@ -3,7 +3,9 @@ package dev.bourse.platform.cluster.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
@@ -16,12 +18,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A call that waits for a dead member is repeated at once. */
 @ExtendWith(VertxExtension.class)
 class IdempotentCallsTest {
+    private Context context;
     private IdempotentCalls calls;
     private final List<CompletableFuture<String>> attempts = new ArrayList<>();
 
     @BeforeEach
     void start(Vertx vertx) {
+        context = vertx.getOrCreateContext();
         calls = new IdempotentCalls(vertx);
+    }
+
+    /** A future is complete before its handlers have run, one of which notes that the call is answered. */
+    private void awaitHandlers() {
+        Promise<Void> done = Promise.promise();
+        context.runOnContext(next -> done.complete());
+        done.future().await();
     }
 
     private Future<String> call() {
@@ -40,6 +51,7 @@ class IdempotentCallsTest {
         assertThat(answer.await()).isEqualTo("second");
 
         attempts.getFirst().complete("first");
+        awaitHandlers();
         calls.repeatUnanswered();
 
         assertThat(answer.await()).isEqualTo("second");
@@ -56,6 +68,7 @@ class IdempotentCallsTest {
         attempts.get(2).completeExceptionally(new IllegalStateException("third"));
 
         assertThatThrownBy(() -> answer.await()).isInstanceOf(IllegalStateException.class);
+        awaitHandlers();
         calls.repeatUnanswered();
         assertThat(attempts).hasSize(3);
     }
