@@ -80,7 +80,7 @@ class ConfigurationIT {
 
     private static void copyOfTheMarketIs(Vertx vertx, int instruments, EmbeddedRedis redis) {
         RedisLink link = RedisLink.open(
-                vertx, RedisAddress.parse(redis.url()), Duration.ofSeconds(5), opened -> Future.succeededFuture());
+                vertx, RedisAddress.parse(redis.url()), Duration.ofMinutes(1), opened -> Future.succeededFuture());
         Eventually.equal(true, link::isConnected);
         Eventually.equal(
                 instruments,

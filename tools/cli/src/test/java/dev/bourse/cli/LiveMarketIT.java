@@ -79,7 +79,10 @@ class LiveMarketIT {
 
     @Test
     void theStartPrintsAtMostTenLines() {
-        Stream<String> beforeTheLastLine = Objects.requireNonNull(market).printed().stream()
+        List<String> printed = Objects.requireNonNull(market).printed();
+        Eventually.equal(true, () -> printed.stream().anyMatch(line -> line.startsWith("Settings, ports and logs")));
+
+        Stream<String> beforeTheLastLine = printed.stream()
                 .dropWhile(line -> !line.startsWith("Bourse is up"))
                 .takeWhile(line -> !line.startsWith("Settings, ports and logs"))
                 .filter(line -> !line.startsWith("A feed does not work"));

@@ -35,6 +35,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
@@ -103,8 +104,8 @@ class OpenPortsIT {
     }
 
     @AfterAll
-    static void end() throws InterruptedException {
-        process().destroyForcibly().waitFor();
+    static void end() {
+        StandaloneProcess.kill(process());
     }
 
     @Test
@@ -298,12 +299,28 @@ class OpenPortsIT {
     void otherUsersCannotReadFiles() throws IOException {
         Path memory = Path.of("/dev/shm", "bourse-" + System.getProperty("user.name"));
         for (Path root : List.of(folder.resolve("data/exchange"), folder.resolve(".bourse/gateway"), memory)) {
-            try (Stream<Path> files = Files.walk(root)) {
-                assertThat(files.filter(Files::isRegularFile).filter(file -> isOpen(root, file)))
-                        .as(root.toString())
-                        .isEmpty();
-            }
+            assertThat(root).isDirectory();
+            assertThat(filesBelow(root).stream().filter(file -> isOpen(root, file)))
+                    .as(root.toString())
+                    .isEmpty();
         }
+    }
+
+    /** Unlike {@link Files#walk}, it passes over what running processes delete meanwhile. */
+    private static List<Path> filesBelow(Path parent) throws IOException {
+        List<Path> files = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(parent)) {
+            for (Path entry : entries.toList()) {
+                if (Files.isDirectory(entry)) {
+                    files.addAll(filesBelow(entry));
+                } else if (Files.isRegularFile(entry)) {
+                    files.add(entry);
+                }
+            }
+        } catch (NoSuchFileException deleted) {
+            return List.of();
+        }
+        return files;
     }
 
     /** Returns whether other users can access all folders from the root, and read the file. */

@@ -53,9 +53,8 @@ class RestartIT {
         }
 
         /** Waits until the analysis has every trade of the exchange, which does not trade any more. */
-        Map<String, JsonObject> finalAnswers() {
+        void awaitAllTrades() {
             Eventually.equalSlowly(true, () -> symbols().size() >= STOCKS && hasAllTrades());
-            return answers();
         }
 
         private boolean hasAllTrades() {
@@ -163,7 +162,10 @@ class RestartIT {
         }
         Map<String, JsonObject> stopped;
         try (Running quiet = start(0)) {
-            stopped = quiet.finalAnswers();
+            quiet.awaitAllTrades();
+            // The candles come from the state group, and say nothing about classification.
+            quiet.awaitSignals();
+            stopped = quiet.answers();
             quiet.kill();
         }
         for (String symbol : first.keySet()) {
@@ -173,7 +175,8 @@ class RestartIT {
         }
         Path archive = folder.resolve("backup");
         try (Running restarted = start(0, "--exchange.archive=" + archive, "--exchange.archive-interval=2s")) {
-            assertThat(restarted.finalAnswers()).isEqualTo(stopped);
+            restarted.awaitAllTrades();
+            Eventually.equalSlowly(stopped, restarted::answers);
             // The index is archived last.
             Eventually.equal(true, () -> Files.exists(archive.resolve("index")));
             restarted.stop();
@@ -190,7 +193,7 @@ class RestartIT {
             Eventually.equalSlowly(
                     true, () -> restored.trades(stock).stream().anyMatch(trade -> trade.getLong("sequence") >= last));
             assertThat(restored.trades(stock)).endsWith(past.toArray(JsonObject[]::new));
-            restored.kill();
+            StandaloneProcess.kill(restored.process());
         }
     }
 

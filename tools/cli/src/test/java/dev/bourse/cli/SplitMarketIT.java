@@ -64,6 +64,9 @@ class SplitMarketIT {
     /** A price in other shares would be off by a factor of at least 3. */
     private void assertAllNear(double price, long actionTime, String symbol) {
         assertThat(priceAfter(actionTime, symbol)).isBetween(price / 2, price * 2);
+        // Market data follows the exchange on its own, and can be behind the analysis.
+        String later = "/v1/marketdata/trades?symbol=" + symbol + "&startTime=" + (actionTime + 1);
+        Eventually.equalSlowly(false, () -> rows(later, "trades").isEmpty());
         for (String service : List.of("marketdata", "analysis")) {
             List<JsonObject> candles =
                     rows("/v1/" + service + "/candles?resolution=60&limit=30&symbol=" + symbol, "candles");

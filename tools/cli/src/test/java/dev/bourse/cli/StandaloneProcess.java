@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The process of {@code ./bourse run}, at free ports. It never outlives the tests.
@@ -49,8 +50,17 @@ record StandaloneProcess(Process process, String page, List<String> printed) {
 
     /** Ends the process. Returns when its Redis and PostgreSQL have ended, too, so its folder can be deleted. */
     void stop() {
+        end(process, ProcessHandle::destroy);
+    }
+
+    /** As {@link #stop}, by SIGKILL. */
+    static void kill(Process process) {
+        end(process, ProcessHandle::destroyForcibly);
+    }
+
+    private static void end(Process process, Consumer<ProcessHandle> signal) {
         List<ProcessHandle> servers = process.descendants().toList();
-        process.toHandle().destroy();
+        signal.accept(process.toHandle());
         process.onExit().orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES).join();
         CompletableFuture.allOf(servers.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
                 .completeOnTimeout(null, 10, TimeUnit.SECONDS)

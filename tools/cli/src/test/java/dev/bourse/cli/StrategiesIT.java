@@ -95,11 +95,12 @@ class StrategiesIT {
     void aStrategyThatHangsEndsTheRunWithItsOwnTraceback() throws Exception {
         write("def on_bar(self, bar):", "    while self.equity: pass");
 
-        Command.Result result = shell(BACKTEST + "--timeout 4s 2>&1");
+        // The limit is also that for the start of Python.
+        Command.Result result = shell(BACKTEST + "--timeout 15s 2>&1");
 
         assertThat(result.code()).isOne();
         assertThat(String.join("\n", result.out()))
-                .containsSubsequence("own.py\", line 5 in on_bar", "own.py has not answered within 4 s");
+                .containsSubsequence("own.py\", line 5 in on_bar", "own.py has not answered within 15 s");
     }
 
     private static void write(String... body) throws IOException {

@@ -96,6 +96,8 @@ public final class TestVenue implements AutoCloseable {
                 "1000000"));
         settings.putAll(database.settings());
         settings.putAll(Map.of("fix.cancel-timeout", "10m", "fix.request-lifetime", "10m"));
+        // The operator's one token must outlast all tests of this JVM.
+        settings.put("gateway.access-lifetime", "1h");
         settings.put("market.simulated", "true");
         settings.putAll(Map.of("gateway.binary", "true", "gateway.binary-port", "0"));
         gateway = new GatewayGroup(timeout -> node.connect(timeout, error -> {}));

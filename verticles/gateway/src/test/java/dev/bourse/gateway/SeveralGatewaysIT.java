@@ -103,8 +103,7 @@ class SeveralGatewaysIT {
 
     @Test
     void aRefreshTokenIsValidOnceAtAllGateways() {
-        first.user(operator, "once", "trader");
-        Eventually.equal(201, () -> logIn(second, "once", PASSWORD).status());
+        userOfBoth("once", "trader");
         JsonObject tokens = expect(201, logIn(first, "once", PASSWORD)).json();
         JsonObject refresh = new JsonObject().put("refreshToken", tokens.getString("refreshToken"));
         JsonObject next = expect(200, second.call("PUT", "/v1/session", (String) null, refresh))
@@ -125,16 +124,14 @@ class SeveralGatewaysIT {
         expect(200, first.call("GET", "/v1/keys", signed, ""));
         Eventually.equal(true, () -> sharedSignatures() > before);
         // Gateways read changes in their order, so one that knows this user knows the signature.
-        first.user(operator, "later", "trader");
-        Eventually.equal(201, () -> logIn(second, "later", PASSWORD).status());
+        userOfBoth("later", "trader");
 
         assertThat(second.call("GET", "/v1/keys", signed, "").field()).isEqualTo("Bourse-Nonce");
     }
 
     @Test
     void twoGatewaysWriteOneChainOfTheAuditLog() {
-        String auditor = first.user(operator, "auditor", "auditor");
-        Eventually.equal(201, () -> logIn(second, "auditor", PASSWORD).status());
+        String auditor = userOfBoth("auditor", "auditor");
         for (int i = 0; i < 20; i++) {
             logIn(i % 2 == 0 ? first : second, "nobody-" + i, "a wrong password");
         }
@@ -159,6 +156,14 @@ class SeveralGatewaysIT {
         assertThatThrownBy(() -> TestGateway.start(folder.resolve("stranger"), settings))
                 .hasMessageContaining("another secret")
                 .hasMessageContaining("gateway.secret-file");
+    }
+
+    /** Waits by the token, because three logins that come too early lock the name while the clock stands still. */
+    private static String userOfBoth(String name, String role) {
+        String token = first.user(operator, name, role);
+        Eventually.equal(200, () -> second.call("GET", "/v1/keys", token, null).status());
+        expect(201, logIn(second, name, PASSWORD));
+        return token;
     }
 
     private static long sharedSignatures() {
