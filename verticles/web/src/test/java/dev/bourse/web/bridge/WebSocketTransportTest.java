@@ -13,7 +13,6 @@ import io.vertx.core.http.WebSocketClientOptions;
 import io.vertx.junit5.ProvidedBy;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.junit5.VertxProvider;
-import java.lang.ref.Reference;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
@@ -47,8 +46,8 @@ class WebSocketTransportTest {
 
         Eventually.equal(true, () -> received.contains("end"));
         assertThat(received).isEqualTo(sent);
-        // Vert.x closes the sockets of a client without references.
-        Reference.reachabilityFence(client);
+        // Without this use, the collector could take the client early, and Vert.x would close its socket.
+        client.close();
     }
 
     private void overfill(Transport transport) {
