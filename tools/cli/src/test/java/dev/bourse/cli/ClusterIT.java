@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A cluster of four processes, one for each group, gives the same results for a file as {@code analyse}. This includes
  * all signals, all retained bars and the last state of each symbol.
  */
+@Tag("long")
 class ClusterIT {
     private static final List<String> DATA_FIRST = List.of("data", "state", "classification", "web");
     private static final List<String> WEB_FIRST = DATA_FIRST.reversed();
@@ -38,7 +39,6 @@ class ClusterIT {
     }
 
     @Test
-    @Tag("long")
     void theUsTradesGiveTheSameResultsAsAnalyseIfDataStartsFirst() throws Exception {
         assertSameResults(UsTrades.file(), DATA_FIRST);
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class StartAllIT {
     private final int port = FreePorts.firstOf(1) + 1;
 
     @Test
+    @Tag("long")
     void processesAreRestartedAndEndWithTheSupervisor() throws Exception {
         Process supervisor = start();
         try (BufferedReader out = supervisor.inputReader(StandardCharsets.UTF_8)) {

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real API server of Kubernetes accepts each overlay. {@link PodsIT} runs the pods. */
+@Tag("long")
 class ApiServerIT {
     @Test
     void itAcceptsEachOverlayUnderTheStrictestStandardForPods(@TempDir Path folder)

@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Customers fill an exchange up to its capacity. The process has the smallest heap for these capacities. */
+@Tag("long")
 class FullExchangeIT {
     /** Distance between the prices of two orders. It is so large that each order could need its own memory page. */
     private static final int FAR = 64;
