@@ -12,9 +12,16 @@ export function maySellShort(account: Account | undefined, currency: string): bo
 
 /**
  * The shares that an account can sell beyond its own ones. Their value must fit into the limit, and half of it must be
- * available as collateral. The exchange values them at the highest of the `prices` of the order and of the market.
+ * available as collateral. The exchange values them at the highest of the prices of `orders` and of the `market`. The
+ * latter count with 1 % more, since they move until the order is sent.
  */
-export function borrowable(account: Account | undefined, instrument: Instrument, prices: readonly Decimal[]): Decimal {
+export function borrowable(
+  account: Account | undefined,
+  instrument: Instrument,
+  orders: readonly Decimal[],
+  market: readonly Decimal[],
+): Decimal {
+  const prices = [...orders, ...market.map((each) => times(each, decimal('1.01')))];
   const short = account?.shortSales?.find(({ asset }) => asset === instrument.quote);
   const price = prices.reduce((highest, each) => (compare(each, highest) > 0 ? each : highest), ZERO);
   if (short === undefined || account?.reduceOnly || price.units === 0n) {

@@ -14,7 +14,7 @@ import { openProfit, profit } from '../account/profit.ts';
 import { borrowable, mayReverse, maySellShort, reduceOnlyWarning } from '../account/short-sales.ts';
 import { instrumentOf, marketPrice, trading } from '../account/trading.ts';
 import { registrationButton } from '../account/sign-in-dialog.ts';
-import { decimal, isZero, parse, plus, text } from '../format/decimal.ts';
+import { decimal, isZero, parse, plus, text, ZERO, type Decimal } from '../format/decimal.ts';
 import { fieldText, formatDecimal } from '../format/number.ts';
 import { closeOn, onNextFrame, poll } from '../kit/schedule.ts';
 import { stored } from '../kit/storage.ts';
@@ -428,9 +428,15 @@ class Ticket {
     if (!draft.sellShort || !has('sellShort', draft)) {
       return own;
     }
-    const ofMarket = [marketPrice(symbol), this.touch('sell')].map((price) => parse(price ?? ''));
-    const prices = [numberOf('price', draft), numberOf('stopPrice', draft), ...ofMarket].flatMap((each) => each ?? []);
-    return text(plus(decimal(own), borrowable(account.details, instrument, prices)));
+    // The exchange spreads the own shares over all open short sales, so their prices count too.
+    const others = account.ordersOf(symbol).filter(({ sellShort }) => sellShort && this.mayReduce);
+    const known = (...prices: (string | undefined)[]): Decimal[] => prices.flatMap((price) => parse(price ?? '') ?? []);
+    const ofOrders = (['price', 'stopPrice'] as const).flatMap((field) => [
+      numberOf(field, draft) ?? ZERO,
+      ...known(...others.map((order) => order[field])),
+    ]);
+    const ofMarket = known(marketPrice(symbol), this.touch('sell'));
+    return text(plus(decimal(own), borrowable(account.details, instrument, ofOrders, ofMarket)));
   }
 
   /** Why no order can be sent. */

@@ -167,6 +167,24 @@ describe('the ticket', () => {
       .toMatchObject([{ status: 'new' }, { cancelReason: 'disconnected' }]);
   });
 
+  it('sizes a short sale that the exchange takes, beside own shares and a dearer short sale', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    await operate('PUT', `/v1/accounts/${user.account}/shortLimit`, { asset: 'USD', maxShortValue: '10000' });
+    await stock.offer('100.00', 100);
+    await user.api.buy(stock.symbol, 100, { price: '100.00' });
+    await user.api.sell(stock.symbol, 100, { price: '104.00', sellShort: true });
+    const { page } = await open({ path: `?panels=ticket#${stock.symbol}`, user });
+    const ticket = page.locator(TICKET);
+    await expect(control(page, 'price')).toHaveValue('104.00');
+
+    await ticket.getByRole('radio', { name: 'Buy' }).press('ArrowRight');
+    await ticket.getByLabel('Sell short').press('Space');
+    await enter(page, { price: '100.00' });
+
+    await expect(ticket.getByTestId('available')).toHaveText(/of 96\s+shares/);
+    await user.api.sell(stock.symbol, 96, { price: '100.00', sellShort: true });
+  });
+
   it('sells short with a bracket and a size from the risk, and chart and ladder show the exit', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     await operate('PUT', `/v1/accounts/${user.account}/shortLimit`, { asset: 'USD', maxShortValue: '10000' });
@@ -179,9 +197,9 @@ describe('the ticket', () => {
     await ticket.getByRole('radio', { name: 'Buy' }).press('ArrowRight');
     await expect(ticket.getByLabel('Bracket'), 'a plain sell has none').toHaveCount(0);
     await ticket.getByLabel('Sell short').press('Space');
-    await expect(ticket.getByTestId('available')).toHaveText(/of 100\s+shares/);
+    await expect(ticket.getByTestId('available')).toHaveText(/of 99\s+shares/);
     await ticket.getByRole('button', { name: '25%' }).press('Enter');
-    await expect(control(page, 'quantity')).toHaveValue('25');
+    await expect(control(page, 'quantity')).toHaveValue('24');
     await enter(page, { size: 'risk', risk: '2.50', exitUnit: 'ticks', takeProfitPrice: '6', stopLossPrice: '5' });
     await expect(page.getByTestId('derived')).toContainText(
       '50 shares · target 99.94 · stop 100.05 · loss limit 102.06',

@@ -149,11 +149,14 @@ describe('the order ticket', () => {
     const shares = (available: string, prices: string[], shortValue = '0', orderValue = '0', reduceOnly = false) => {
       const shortSales = [{ asset: 'USD', maxShortValue: '2000.00', shortValue, orderValue }];
       const sam = { balances: [{ asset: 'USD', available }], shortSales, reduceOnly } as unknown as Account;
-      return text(borrowable(sam, { ...AERO, lotSize: '1' }, prices.map(decimal)));
+      return text(
+        borrowable(sam, { ...AERO, lotSize: '1' }, prices.slice(0, 1).map(decimal), prices.slice(1).map(decimal)),
+      );
     };
 
     assert.equal(shares('500.00', ['10.00']), '100');
-    assert.equal(shares('55.00', ['0.01', '11.00', '10.00']), '10');
+    assert.equal(shares('55.00', ['0.01', '11.00', '10.00']), '9', 'the bid may rise');
+    assert.equal(shares('60.00', ['12.00', '11.00', '10.00']), '10');
     assert.equal(shares('9000.00', ['10.00'], '1000.00', '500.00'), '50');
     assert.equal(shares('9000.00', ['10.00'], '2500.00'), '0');
     assert.equal(shares('500.00', ['10.00'], '0', '0', true), '0');
