@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import http.client
 import queue
 import secrets
@@ -137,8 +136,10 @@ class _LiveMarket:
             self._bourse.call("POST", "/v1/order", order, repeatable=True)
         except KeyboardInterrupt:
             # The order may be on its way, and a cancel of on_stop would overtake it. Its id makes a repetition safe.
-            with contextlib.suppress(Problem):
+            try:
                 self._bourse.call("POST", "/v1/order", order, repeatable=True)
+            except Problem as problem:
+                print(f"The interrupted order {order['clientOrderId']} is not confirmed: {problem}", file=sys.stderr)
             raise
 
     def _short_if_needed(self, order: Json) -> Json:
