@@ -38,7 +38,7 @@ final class TestCommand implements Callable<Integer> {
 
     @Option(
             names = "--long",
-            description = "Runs the tests with clusters of many processes, which the suite leaves out.")
+            description = "Runs the costly tests, such as those of clusters, which the suite leaves out.")
     boolean onlyLong;
 
     @Option(names = "--coverage", description = "Runs all tests, and reports which code they reach.")
