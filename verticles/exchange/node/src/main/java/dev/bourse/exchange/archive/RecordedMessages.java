@@ -9,7 +9,6 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -22,7 +21,8 @@ final class RecordedMessages implements AutoCloseable {
     private final List<NodeFiles.Segment> segments;
     private final ExpandableArrayBuffer message = new ExpandableArrayBuffer(1 << 16);
     private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
-    private final CRC32C checksum = new CRC32C();
+    private final DataHeaderFlyweight header = new DataHeaderFlyweight();
+    private final FrameCheck check = new FrameCheck(false);
     private int next;
     private int length;
     private int offset;
@@ -39,6 +39,10 @@ final class RecordedMessages implements AutoCloseable {
 
     private int mtu;
     private int initialTerm;
+    private int stream;
+    private int term;
+    /** The offset in its term at which the previous frame ends, or 0 before the first frame. */
+    private int termOffset;
 
     /** Opens a recording. A message must begin at the given position. */
     RecordedMessages(List<NodeFiles.Segment> segments, long from) throws IOException {
@@ -84,8 +88,10 @@ final class RecordedMessages implements AutoCloseable {
             int at = offset;
             int frameLength = frame.getInt(at, ByteOrder.LITTLE_ENDIAN);
             int aligned = BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
-            if (!isIntact(at, aligned)) {
-                if (isLast(at + Math.clamp(aligned, 0, bytes.limit() - at))) {
+            boolean fits = aligned >= DataHeaderFlyweight.HEADER_LENGTH && aligned <= bytes.limit() - at;
+            if (!fits || !isIntact(at, aligned)) {
+                boolean complete = fits && check.hasChecksum(bytes, at, aligned);
+                if (!complete && isLast(at + Math.clamp(aligned, 0, bytes.limit() - at))) {
                     return false;
                 }
                 throw damagedAt(at);
@@ -95,10 +101,7 @@ final class RecordedMessages implements AutoCloseable {
             if (FrameDescriptor.isPaddingFrame(frame, at)) {
                 continue;
             }
-            if (length > 0 && (FrameDescriptor.frameFlags(frame, at) & FrameDescriptor.BEGIN_FRAG_FLAG) != 0) {
-                if (!TermEvent.isAt(frame, at)) {
-                    throw damagedAt(at);
-                }
+            if ((FrameDescriptor.frameFlags(frame, at) & FrameDescriptor.BEGIN_FRAG_FLAG) != 0) {
                 length = 0;
             }
             int payload = frameLength - DataHeaderFlyweight.HEADER_LENGTH;
@@ -155,9 +158,12 @@ final class RecordedMessages implements AutoCloseable {
 
     private void observe(int at, int aligned) {
         long where = segment.base() + at;
+        stream = header.streamId();
+        term = header.termId();
+        termOffset = header.termOffset() + aligned;
         if (where == 0) {
-            initialTerm = frame.getInt(at + DataHeaderFlyweight.TERM_ID_FIELD_OFFSET);
-        } else if (termLength == 0 && frame.getInt(at + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET) == 0) {
+            initialTerm = term;
+        } else if (termLength == 0 && header.termOffset() == 0) {
             termLength = (int) where;
         }
         if (!FrameDescriptor.isPaddingFrame(frame, at)) {
@@ -165,18 +171,26 @@ final class RecordedMessages implements AutoCloseable {
         }
     }
 
-    /** Verifies a fragment. The archive stores the checksum of its payload in the field of the session id. */
     private boolean isIntact(int at, int aligned) {
-        if (aligned < DataHeaderFlyweight.HEADER_LENGTH || aligned > bytes.limit() - at) {
-            return false;
-        }
-        if (FrameDescriptor.isPaddingFrame(frame, at)) {
-            return (segment.base() + at + aligned) % LogBufferDescriptor.TERM_MIN_LENGTH == 0;
-        }
-        checksum.reset();
-        checksum.update(
-                bytes.slice(at + DataHeaderFlyweight.HEADER_LENGTH, aligned - DataHeaderFlyweight.HEADER_LENGTH));
-        return (int) checksum.getValue() == frame.getInt(at + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
+        header.wrap(frame, at, DataHeaderFlyweight.HEADER_LENGTH);
+        long where = segment.base() + at;
+        return canBeginTerm(where - header.termOffset())
+                && (termOffset == 0 || followsPreviousFrame())
+                && check.accept(bytes, at, canBeginTerm(where + aligned));
+    }
+
+    /**
+     * An archive has no catalog with the stream and the terms of each recording, so the frames vouch for each other.
+     */
+    private boolean followsPreviousFrame() {
+        return header.streamId() == stream
+                && (header.termOffset() == 0
+                        ? header.termId() == term + 1 && BitUtil.isPowerOfTwo(termOffset)
+                        : header.termId() == term && header.termOffset() == termOffset);
+    }
+
+    private static boolean canBeginTerm(long position) {
+        return position % LogBufferDescriptor.TERM_MIN_LENGTH == 0;
     }
 
     /** Returns whether nothing follows. The last fragment is incomplete if the file was copied while it was written. */

@@ -1,13 +1,12 @@
 package dev.bourse.exchange.repair;
 
 import static io.aeron.logbuffer.FrameDescriptor.BEGIN_FRAG_FLAG;
-import static io.aeron.logbuffer.FrameDescriptor.END_FRAG_FLAG;
 import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
 import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 
 import dev.bourse.exchange.archive.CatalogEntry;
 import dev.bourse.exchange.archive.Damage;
-import dev.bourse.exchange.archive.TermEvent;
+import dev.bourse.exchange.archive.FrameCheck;
 import dev.bourse.exchange.envelope.MessageHeaderDecoder;
 import dev.bourse.exchange.envelope.OutputBatchDecoder;
 import io.aeron.protocol.DataHeaderFlyweight;
@@ -16,41 +15,32 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Follows the frames of a recording and verifies each. Aeron's checksum covers only the payload, and a changed flag in
- * a header would drop a command in silence, so each field of the header is compared with what it must be. Not
- * thread-safe.
- */
+/** Follows the frames of a node's recording, and verifies that each is intact and in its place. Not thread-safe. */
 final class Frames {
     /** The most bytes that are read at once. Aeron writes no more in one step either. */
     static final int CHUNK = 1 << 20;
 
-    private static final int MAX_FRAME = 1 << 16;
-    private static final int BOTH_FLAGS = (BEGIN_FRAG_FLAG | END_FRAG_FLAG) & 0xFF;
     private static final int TIME =
             HEADER_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH + OutputBatchDecoder.timestampEncodingOffset();
 
     private final NodeFolder folder;
     private final CatalogEntry recording;
     private final DataHeaderFlyweight header = new DataHeaderFlyweight();
-    private final CRC32C checksum = new CRC32C();
+    private final FrameCheck check;
     private byte[] bytes = new byte[0];
     private long position;
     private long message;
     private long time;
     private long timeBefore;
-    private boolean begun;
-    private boolean inMessage;
 
     /** Begins at a frame. */
     Frames(NodeFolder folder, CatalogEntry recording, long from) {
         this.folder = folder;
         this.recording = recording;
+        check = new FrameCheck(from == recording.start());
         position = from;
         message = from;
     }
@@ -129,21 +119,17 @@ final class Frames {
     }
 
     private void advance(byte[] frames, int at, int size) {
-        if (header.headerType() == HeaderFlyweight.HDR_TYPE_DATA) {
-            if ((header.flags() & BEGIN_FRAG_FLAG & 0xFF) != 0) {
-                message = position;
-                timeBefore = time;
-                if (recording.isOutputs() && size >= TIME + Long.BYTES) {
-                    time = Long.reverseBytes(ByteBuffer.wrap(frames).getLong(at + TIME));
-                }
+        if (header.headerType() == HeaderFlyweight.HDR_TYPE_DATA && (header.flags() & BEGIN_FRAG_FLAG & 0xFF) != 0) {
+            message = position;
+            timeBefore = time;
+            if (recording.isOutputs() && size >= TIME + Long.BYTES) {
+                time = Long.reverseBytes(ByteBuffer.wrap(frames).getLong(at + TIME));
             }
-            inMessage = (header.flags() & END_FRAG_FLAG) == 0;
-            begun = true;
         }
         position += size;
     }
 
-    /** Returns the length of the frame with its alignment, or 0 if it is invalid or incomplete. */
+    /** Checks the next frame. Returns its length with its alignment, or 0 if it is invalid or incomplete. */
     private int sizeAt(byte[] frames, int at, int end) {
         if (end - at < HEADER_LENGTH) {
             return 0;
@@ -163,37 +149,7 @@ final class Frames {
         if (size > CHUNK || size > end - at) {
             return padding && size > CHUNK && size == restOfTerm() ? size : 0;
         }
-        // The archive keeps the checksum in the field of the session id.
-        checksum.reset();
-        checksum.update(frames, at + HEADER_LENGTH, size - HEADER_LENGTH);
-        boolean hasChecksum = (int) checksum.getValue() == header.sessionId();
-        boolean valid = padding
-                ? (size == HEADER_LENGTH || !hasChecksum)
-                        && (size == restOfTerm() || isZero(frames, at + HEADER_LENGTH, at + size))
-                : hasChecksum
-                        && isData(length, size)
-                        && isInOrder(frames, at)
-                        && isZero(frames, at + length, at + size);
-        return valid ? size : 0;
-    }
-
-    private boolean isData(int length, int size) {
-        int flags = header.flags();
-        return header.headerType() == HeaderFlyweight.HDR_TYPE_DATA
-                && size <= MAX_FRAME
-                && (flags & ~BOTH_FLAGS) == 0
-                && ((flags & END_FRAG_FLAG) != 0 || length == size);
-    }
-
-    private boolean isInOrder(byte[] frames, int at) {
-        return (header.flags() & BEGIN_FRAG_FLAG & 0xFF) != 0
-                ? !inMessage || TermEvent.isAt(new UnsafeBuffer(frames), at)
-                : inMessage || mayBeInMessage();
-    }
-
-    /** The first frame that is read may continue a message, unless a term or the recording begins with it. */
-    private boolean mayBeInMessage() {
-        return !begun && position != recording.start() && restOfTerm() != recording.termLength();
+        return check.accept(ByteBuffer.wrap(frames), at, size == restOfTerm()) ? size : 0;
     }
 
     private int restOfTerm() {

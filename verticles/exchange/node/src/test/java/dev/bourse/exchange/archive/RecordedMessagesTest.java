@@ -2,12 +2,16 @@ package dev.bourse.exchange.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import dev.bourse.exchange.repair.TestFolder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEventDecoder;
+import io.aeron.protocol.DataHeaderFlyweight;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +40,35 @@ class RecordedMessagesTest {
         try (RecordedMessages messages = open(node)) {
             assertThatThrownBy(messages::next).hasMessageEndingWith("is damaged at byte 1408");
         }
+    }
+
+    @Test
+    void findsEachFlippedBitThatANodeWouldRefuse() throws IOException {
+        TestFolder node = new TestFolder(directory).commands(8).write();
+        Path file = node.journalFile(0);
+        List<NodeFiles.Segment> journal = List.of(new NodeFiles.Segment(file, 0).between(0, node.end()));
+
+        assertThat(TestFolder.missedFlips(
+                        Files.readAllBytes(file),
+                        bytes -> catchIOException(() -> {
+                                    Files.write(file, bytes, StandardOpenOption.WRITE);
+                                    RecordedMessages.check(journal);
+                                })
+                                == null))
+                .isEmpty();
+    }
+
+    @Test
+    void theFirstFrameOfATermMustFollowThePreviousTerm() throws IOException {
+        TestFolder node = new TestFolder(directory).commands(80).write();
+        Path second = node.journalFile(TestFolder.FILE);
+        List<NodeFiles.Segment> journal =
+                List.of(new NodeFiles.Segment(node.journalFile(0), 0), new NodeFiles.Segment(second, TestFolder.FILE));
+        assertThat(RecordedMessages.check(journal).termLength()).isEqualTo(TestFolder.FILE);
+
+        TestFolder.flip(second, DataHeaderFlyweight.TERM_ID_FIELD_OFFSET, 1);
+
+        assertThatThrownBy(() -> RecordedMessages.check(journal)).hasMessage(second + " is damaged at byte 0");
     }
 
     private static RecordedMessages open(TestFolder node) throws IOException {

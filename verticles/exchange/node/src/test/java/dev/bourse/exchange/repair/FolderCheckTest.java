@@ -6,15 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.exchange.archive.CatalogEntry;
 import dev.bourse.exchange.archive.Damage;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import org.agrona.BitUtil;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -37,24 +33,9 @@ class FolderCheckTest {
     void findsFlipsInFrames() throws IOException {
         CatalogEntry journal = node.write().inventory().journal();
         byte[] file = Files.readAllBytes(node.journalFile(0));
-        ByteBuffer frames = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
-        List<String> missed = new ArrayList<>();
 
-        for (int frame = 0; frames.getShort(frame + 6) != 0; frame += BitUtil.align(frames.getInt(frame), 32)) {
-            int length = frames.getInt(frame);
-            // Nothing reads the last 8 bytes of a header.
-            for (int bit = 0; bit < 36 * 8; bit = bit == 24 * 8 - 1 ? 32 * 8 : bit + 1) {
-                file[frame + bit / 8] ^= (byte) (1 << bit % 8);
-                boolean longer = frames.getInt(frame) > length && frames.getInt(frame) <= BitUtil.align(length, 32);
-                if (!longer && accepts(journal, file)) {
-                    missed.add("bit " + bit + " of the frame at " + frame);
-                }
-                file[frame + bit / 8] ^= (byte) (1 << bit % 8);
-            }
-        }
-
-        assertThat(accepts(journal, file)).isTrue();
-        assertThat(missed).isEmpty();
+        assertThat(TestFolder.missedFlips(file, bytes -> accepts(journal, bytes)))
+                .isEmpty();
     }
 
     @Test

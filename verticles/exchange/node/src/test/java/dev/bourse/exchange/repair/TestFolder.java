@@ -1,5 +1,7 @@
 package dev.bourse.exchange.repair;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.bourse.exchange.archive.Catalog;
 import dev.bourse.exchange.archive.CatalogEntry;
 import dev.bourse.exchange.output.OutputRecording;
@@ -11,6 +13,8 @@ import io.aeron.cluster.codecs.SnapshotMarkerEncoder;
 import io.aeron.protocol.DataHeaderFlyweight;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.agrona.BitUtil;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -28,7 +33,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * journal. Files have 64 kB.
  */
 public final class TestFolder {
-    static final int FILE = 1 << 16;
+    public static final int FILE = 1 << 16;
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
     private static final int PAYLOAD = 1_376;
 
@@ -141,7 +146,7 @@ public final class TestFolder {
         return Objects.requireNonNull(check().inventory());
     }
 
-    long end() {
+    public long end() {
         return journal.position;
     }
 
@@ -158,7 +163,30 @@ public final class TestFolder {
         return folder.segment(streams.get(streams.size() - 2).recording(), 0);
     }
 
-    static void flip(Path file, long offset, int bits) throws IOException {
+    /**
+     * Flips each bit at the start of each frame, one at a time, and returns those that a check accepts. A length that
+     * grows within its alignment is left out, because nothing can tell.
+     */
+    public static List<String> missedFlips(byte[] file, Predicate<byte[]> accepts) {
+        ByteBuffer frames = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
+        List<String> missed = new ArrayList<>();
+        for (int frame = 0; frames.getShort(frame + 6) != 0; frame += BitUtil.align(frames.getInt(frame), HEADER)) {
+            int length = frames.getInt(frame);
+            // Nothing reads the last 8 bytes of a header.
+            for (int bit = 0; bit < 36 * 8; bit = bit == 24 * 8 - 1 ? HEADER * 8 : bit + 1) {
+                file[frame + bit / 8] ^= (byte) (1 << bit % 8);
+                boolean longer = frames.getInt(frame) > length && frames.getInt(frame) <= BitUtil.align(length, HEADER);
+                if (!longer && accepts.test(file)) {
+                    missed.add("bit " + bit + " of the frame at " + frame);
+                }
+                file[frame + bit / 8] ^= (byte) (1 << bit % 8);
+            }
+        }
+        assertThat(accepts.test(file)).as("the intact file is accepted").isTrue();
+        return missed;
+    }
+
+    public static void flip(Path file, long offset, int bits) throws IOException {
         try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
             bytes.seek(offset);
             int before = bytes.read();

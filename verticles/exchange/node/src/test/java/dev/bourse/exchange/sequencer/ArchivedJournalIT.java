@@ -12,10 +12,12 @@ import dev.bourse.exchange.archive.RestoredNode;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.message.MessageText;
+import dev.bourse.exchange.repair.TestFolder;
 import dev.bourse.exchange.replay.ReplayTool;
 import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.process.FreePorts;
 import io.aeron.cluster.RecordingLog;
+import io.aeron.protocol.DataHeaderFlyweight;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -172,9 +174,7 @@ class ArchivedJournalIT {
 
     private void namesADamagedSnapshot(ArchiveContents second) throws IOException {
         Path damaged = second.snapshots().getFirst().files().getFirst().file();
-        byte[] bytes = Files.readAllBytes(damaged);
-        bytes[bytes.length / 2] ^= 1;
-        Files.write(damaged, bytes);
+        TestFolder.flip(damaged, DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, 1);
         assertThat(ArchiveReplay.prove(second, ends::add)).isEmpty();
         assertThat(ends).singleElement().asString().contains(damaged + " is damaged");
     }

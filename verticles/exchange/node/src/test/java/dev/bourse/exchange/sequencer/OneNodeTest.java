@@ -360,7 +360,8 @@ class OneNodeTest {
         }
         Path file = options.archiveDirectory().resolve(journal() + "-0.rec");
         byte[] intact = Arrays.copyOf(Files.readAllBytes(file), 110_000);
-        flip(file, 100_000);
+        // A multiple of 32 could be the length of a frame, which no checksum covers.
+        flip(file, 100_008);
 
         assertThatThrownBy(() -> SequencerNode.start(plain, ends::add))
                 .isInstanceOf(StartFailure.class)
