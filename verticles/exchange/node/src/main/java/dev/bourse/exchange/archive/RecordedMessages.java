@@ -80,6 +80,10 @@ final class RecordedMessages implements AutoCloseable {
         while (true) {
             if (offset + DataHeaderFlyweight.HEADER_LENGTH > bytes.limit()) {
                 if (next == segments.size()) {
+                    // A part ends with a message or with a term. In the next term, a new leader may begin.
+                    if (length > 0 && segment.end() != NodeFiles.Segment.OPEN && !canBeginTerm(end)) {
+                        throw damagedAt(offset);
+                    }
                     return false;
                 }
                 open(end);
@@ -91,7 +95,7 @@ final class RecordedMessages implements AutoCloseable {
             boolean fits = aligned >= DataHeaderFlyweight.HEADER_LENGTH && aligned <= bytes.limit() - at;
             if (!fits || !isIntact(at, aligned)) {
                 boolean complete = fits && check.hasChecksum(bytes, at, aligned);
-                if (!complete && isLast(at + Math.clamp(aligned, 0, bytes.limit() - at))) {
+                if (!complete && isLast(at, at + Math.clamp(aligned, 0, bytes.limit() - at))) {
                     return false;
                 }
                 throw damagedAt(at);
@@ -194,9 +198,26 @@ final class RecordedMessages implements AutoCloseable {
     }
 
     /** Returns whether nothing follows. The last fragment is incomplete if the file was copied while it was written. */
-    private boolean isLast(int behind) {
+    private boolean isLast(int at, int behind) {
         return next == segments.size()
                 && segment.end() == NodeFiles.Segment.OPEN
-                && (behind + DataHeaderFlyweight.HEADER_LENGTH > bytes.limit() || frame.getInt(behind) == 0);
+                && (behind + DataHeaderFlyweight.HEADER_LENGTH > bytes.limit() || frame.getInt(behind) == 0)
+                && !coversAnotherFrame(at, behind);
+    }
+
+    /** A damaged length can reach beyond all later frames, which must not be taken for an incomplete payload. */
+    private boolean coversAnotherFrame(int at, int behind) {
+        int step = DataHeaderFlyweight.HEADER_LENGTH;
+        header.wrap(frame, at, step);
+        int ownStream = header.streamId();
+        for (int other = at + step; other + step <= behind; other += step) {
+            header.wrap(frame, other, step);
+            if (header.frameLength() > 0
+                    && header.streamId() == ownStream
+                    && canBeginTerm(segment.base() + other - header.termOffset())) {
+                return true;
+            }
+        }
+        return false;
     }
 }

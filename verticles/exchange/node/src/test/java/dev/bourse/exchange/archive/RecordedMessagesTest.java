@@ -71,6 +71,26 @@ class RecordedMessagesTest {
         assertThatThrownBy(() -> RecordedMessages.check(journal)).hasMessage(second + " is damaged at byte 0");
     }
 
+    @Test
+    void aLengthThatSwallowsLaterFramesIsNoIncompleteWrite() throws IOException {
+        Path file = new TestFolder(directory).commands(3).write().journalFile(0);
+        for (int bit = 13; bit < Integer.SIZE; bit++) {
+            TestFolder.flip(file, bit / 8, 1 << bit % 8);
+            assertThatThrownBy(() -> RecordedMessages.check(List.of(new NodeFiles.Segment(file, 0))))
+                    .hasMessage(file + " is damaged at byte 0");
+            TestFolder.flip(file, bit / 8, 1 << bit % 8);
+        }
+    }
+
+    @Test
+    void onlyAnOpenRecordingMayEndWithinAMessage() throws IOException {
+        TestFolder node = new TestFolder(directory).firstFragment().write();
+        NodeFiles.Segment open = new NodeFiles.Segment(node.journalFile(0), 0);
+
+        open.check();
+        assertThatThrownBy(open.between(0, node.end())::check).hasMessageEndingWith("is damaged at byte 1408");
+    }
+
     private static RecordedMessages open(TestFolder node) throws IOException {
         return new RecordedMessages(List.of(new NodeFiles.Segment(node.write().journalFile(0), 0)), 0);
     }
