@@ -197,7 +197,8 @@ final class ContingentModel implements OutputListener {
         last.computeIfPresent(event.instrumentId(), (id, before) -> event.lastPrice());
         for (Order order : orders.values()) {
             if (order.instrument == event.instrumentId() && order.seen != Long.MIN_VALUE) {
-                order.seen = order.sign * Math.max(1, adjustment.price(Math.abs(order.seen)));
+                long step = steps.getOrDefault(order.instrument, 1L);
+                order.seen = order.sign * Math.max(1, adjustment.price(Math.abs(order.seen)) / step) * step;
                 order.followed = order.seen;
                 order.prices.clear();
             }

@@ -103,6 +103,12 @@ class CorePropertiesTest {
     }
 
     @Example
+    @Label("A split rounds the best price of a trailing stop to the grid, like the last price")
+    void aSplitRoundsTheBestPriceToTheGrid() {
+        contingentOrdersEqualANaiveModel(3398);
+    }
+
+    @Example
     @Label("The random commands cause the important outputs and rejections, and every reason for a cancellation")
     void randomCommandsCoverTheReasons() {
         Set<String> seen = new TreeSet<>();
