@@ -29,6 +29,7 @@ final class RepairScenarios {
             "exchange.output-term-bytes", "262144",
             "exchange.retained-snapshots", "2",
             "exchange.scrub-interval", "1s",
+            "exchange.scrub-bytes-per-second", "67108864",
             "exchange.heartbeat-timeout", "2s",
             "exchange.election-timeout", "500ms");
     private static final Duration PROBE = Duration.ofSeconds(5);
