@@ -191,7 +191,7 @@ final class RepairScenarios {
         GroupProcess process = run.process(node);
         run.await("the node with a wrong secret ends", () -> process.ended().isDone());
         run.require(
-                String.join("\n", process.lastLines()).contains(secret + " is damaged"),
+                String.join("\n", process.lastLines()).contains("secrets/gateway is damaged"),
                 "the node did not name its damaged secret: " + process.lastLines());
         flip(secret, 7);
     }
