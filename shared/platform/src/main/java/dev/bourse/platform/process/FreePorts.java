@@ -1,79 +1,99 @@
 package dev.bourse.platform.process;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.SocketException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Finds free ports. Another program may take them at any moment. */
+/**
+ * Hands out ports for servers that cannot bind port 0 and report the result, such as PostgreSQL, Redis and Aeron.
+ *
+ * <p>A port that is merely free now can be taken before its server binds it. So a process reserves a block of ports for
+ * as long as it lives, by listening at the block's first TCP port, and other processes that use this class pass that
+ * block over. The blocks lie below the ports that the system gives to clients and to servers that bind port 0.
+ */
 public final class FreePorts {
-    /** Below the ports that the system gives to clients. */
-    private static final int FIRST = 20_000;
-
-    private static final int BLOCKS = 375;
+    private static final int FIRST = 12_000;
+    private static final int BLOCKS = 625;
     private static final int BLOCK = 32;
-    private static final int TRIES = 1_000;
 
-    /** The TCP port of a block's first number is held, so that no other process that calls this takes the block. */
-    private static final List<ServerSocket> HELD = new CopyOnWriteArrayList<>();
+    private static final List<ServerSocket> RESERVATIONS = new ArrayList<>();
+
+    /** The port that {@link #tcp} has returned last, at first the end of a block. */
+    private static int lastTcp = FIRST - 1;
 
     private FreePorts() {}
 
-    /** A free TCP port of the loopback address. */
-    public static int tcp() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException none) {
-            throw new UncheckedIOException("cannot find a free TCP port", none);
-        }
+    /**
+     * A TCP port of the loopback address that nobody else gets, even while its server is down.
+     *
+     * @throws IllegalStateException if all blocks are in use
+     */
+    public static synchronized int tcp() {
+        boolean isBlockUsedUp = (lastTcp + 1 - FIRST) % BLOCK == 0;
+        lastTcp = (isBlockUsedUp ? firstOf(BLOCK) : lastTcp) + 1;
+        return lastTcp;
     }
 
     /**
-     * The first of {@code count} consecutive free UDP ports, which this process has to itself.
+     * The first of {@code count} consecutive UDP ports that nobody else gets. The caller also has the 31 TCP ports that
+     * follow the first number.
      *
      * @param count 1 to 32
+     * @throws IllegalStateException if all blocks are in use
      */
-    public static int firstOf(int count) {
+    public static synchronized int firstOf(int count) {
         if (count < 1 || count > BLOCK) {
-            throw new IllegalArgumentException("count: " + count + " is not allowed, allowed is 1 to " + BLOCK);
+            throw new IllegalArgumentException("count must be 1 to " + BLOCK + ", but is " + count);
         }
-        for (int i = 0; i < TRIES; i++) {
-            int first = FIRST + ThreadLocalRandom.current().nextInt(BLOCKS) * BLOCK;
-            if (hold(first, count)) {
+        // A random start, so that a new process does not get the ports of one that has just ended.
+        int start = ThreadLocalRandom.current().nextInt(BLOCKS);
+        for (int i = 0; i < BLOCKS; i++) {
+            int first = FIRST + (start + i) % BLOCKS * BLOCK;
+            if (reserve(first, count)) {
                 return first;
             }
         }
-        throw new IllegalStateException("cannot find " + count + " consecutive free UDP ports");
+        throw new IllegalStateException(
+                "no block of " + BLOCK + " ports is free between " + FIRST + " and " + (FIRST + BLOCKS * BLOCK));
     }
 
-    private static boolean hold(int first, int count) {
+    private static boolean reserve(int first, int count) {
         try {
-            ServerSocket held = new ServerSocket(first, 1, InetAddress.getLoopbackAddress());
+            ServerSocket reservation = listen(first);
             if (areFree(first, count)) {
-                return HELD.add(held);
+                return RESERVATIONS.add(reservation);
             }
-            held.close();
+            reservation.close();
             return false;
         } catch (IOException taken) {
             return false;
         }
     }
 
+    /** Other programs, and servers that have outlived their reservation, can be anywhere in a block. */
     private static boolean areFree(int first, int count) {
-        for (int port = first; port < first + count; port++) {
-            try (DatagramSocket socket = new DatagramSocket(null)) {
-                socket.setReuseAddress(false);
-                socket.bind(new InetSocketAddress(port));
-            } catch (SocketException taken) {
-                return false;
+        try {
+            for (int port = first + 1; port < first + BLOCK; port++) {
+                listen(port).close();
             }
+            for (int port = first; port < first + count; port++) {
+                try (DatagramSocket socket = new DatagramSocket(null)) {
+                    socket.setReuseAddress(false);
+                    socket.bind(new InetSocketAddress(port));
+                }
+            }
+            return true;
+        } catch (IOException taken) {
+            return false;
         }
-        return true;
+    }
+
+    private static ServerSocket listen(int port) throws IOException {
+        return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
     }
 }
