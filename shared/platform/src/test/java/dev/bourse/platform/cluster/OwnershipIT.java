@@ -6,6 +6,7 @@ import com.hazelcast.map.IMap;
 import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.partition.Rendezvous;
 import dev.bourse.platform.telemetry.Health;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ class OwnershipIT {
 
                 Map<Integer, Long> kept = first.node().ownership().held("state");
                 assertThat(before).containsAllEntriesOf(kept);
-                assertThat(kept).hasSizeBetween(16, 48);
+                assertThat(kept).hasSize(Collections.frequency(planned.values(), "first"));
                 assertThat(journal.violations()).isEmpty();
             }
         }
