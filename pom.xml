@@ -119,15 +119,14 @@
 
     <!-- What the running system needs of the JDK's internals; the fat jars' manifests say the same. -->
     <jvm.opens>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.opens>
-    <!-- As JavaCommand.QUICK_START. Most tests end before the second compiler of the JVM would have paid off. -->
-    <jvm.tests>-Xmx2g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn32m -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</jvm.tests>
-    <!-- JVMs for the tests of a module. Modules that others wait for have more. -->
+    <!--
+      The flags of a JVM with tests, for './bourse test' and for Maven. They begin as JavaCommand.QUICK_START does, because
+      most tests end before the second compiler would have paid off. The timeout ends a test that waits for ever. One
+      test checks cluster.xml, so each member need not. jqwik must not remember the failures of earlier runs.
+    -->
+    <jvm.tests>-ea -Xmx2g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn32m -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true -Dhazelcast.config.schema.validation.enabled=false -Djqwik.database= -Djqwik.reporting.onlyfailures=true -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory</jvm.tests>
+    <!-- The number of JVMs among which the test classes of a module are divided. -->
     <forkCount>1</forkCount>
-    <!-- The tests of gateway, fix, chaos and checks would wait for most others. So './bourse test' runs them with a second Maven. -->
-    <side-tests.skip>false</side-tests.skip>
-    <other-tests.skip>false</other-tests.skip>
-    <skipTests>${other-tests.skip}</skipTests>
-    <jacoco.line></jacoco.line>
     <!-- The class that a module's jar runs. -->
     <main.class></main.class>
     <!-- Whether the jar finds its libraries in the folder lib beside it, into which the dependency plugin copies them. -->
@@ -233,6 +232,7 @@
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>io.vertx</groupId>
@@ -386,16 +386,14 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${surefire.version}</version>
         <configuration>
-          <!-- No class named *Test may start a process, as './bourse test' promises for its option quick. ChildProcess asserts it. -->
-          <argLine>@{jacoco.line} ${jvm.opens} ${jvm.tests} -Dbourse.unit-test=true</argLine>
+          <!-- No class named *Test may start a process. ChildProcess asserts it. -->
+          <argLine>${jvm.opens} ${jvm.tests} -Dbourse.unit-test=true</argLine>
           <excludes>
             <exclude>**/*IT.java</exclude>
           </excludes>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <bourse.root>${maven.multiModuleProjectDirectory}</bourse.root>
-            <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
-            <vertx.logger-delegate-factory-class-name>io.vertx.core.logging.SLF4JLogDelegateFactory</vertx.logger-delegate-factory-class-name>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -403,14 +401,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>@{jacoco.line} ${jvm.opens} ${jvm.tests}</argLine>
+          <argLine>${jvm.opens} ${jvm.tests}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <bourse.root>${maven.multiModuleProjectDirectory}</bourse.root>
-            <!-- Ends a test that waits for ever, for example in Future.await(). -->
-            <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
-            <!-- Unit tests check cluster.xml. Each member of a test need not do it again. -->
-            <hazelcast.config.schema.validation.enabled>false</hazelcast.config.schema.validation.enabled>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -490,30 +484,18 @@
         </plugins>
       </build>
     </profile>
-    <!-- './bourse test' with coverage. The report is in the module checks. -->
+    <!-- './bourse test' with coverage finds the agent among the libraries. The report is in the module checks. -->
     <profile>
       <id>coverage</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <version>${jacoco.version}</version>
-            <configuration>
-              <propertyName>jacoco.line</propertyName>
-            </configuration>
-            <executions>
-              <execution>
-                <id>agent</id>
-                <goals><goal>prepare-agent</goal></goals>
-                <configuration>
-                  <includes><include>dev.bourse.*</include></includes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <dependencies>
+        <dependency>
+          <groupId>org.jacoco</groupId>
+          <artifactId>org.jacoco.agent</artifactId>
+          <version>${jacoco.version}</version>
+          <classifier>runtime</classifier>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <!-- The checks of the sources of all modules: format, Checkstyle, Error Prone and NullAway. -->
     <profile>

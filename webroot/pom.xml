@@ -16,7 +16,6 @@
 
   <properties>
     <skipTests>false</skipTests>
-    <page-tests.skip>${skipTests}</page-tests.skip>
   </properties>
 
   <build>
@@ -43,7 +42,7 @@
             <phase>test</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <skip>${page-tests.skip}</skip>
+              <skip>${skipTests}</skip>
               <arguments><argument>test</argument></arguments>
             </configuration>
           </execution>

@@ -1,4 +1,4 @@
-# What takes too long for each change. Both commands also run on a laptop.
+# What takes too long for each change. Each command also runs on a laptop.
 name: night
 
 on:
@@ -10,13 +10,24 @@ permissions:
   contents: read
 
 jobs:
-  long:
+  night:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [test --all, chaos --short, chaos --seeds 10000]
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: ./.github/actions/set-up
-      - run: ./bourse test --long
-      - run: ./bourse chaos --seeds 10000
+      - run: ./bourse ${{ matrix.command }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs of ${{ matrix.command }}
+          path: |
+            target/test-logs
+            target/chaos
+            webroot/target/screenshots

@@ -12,13 +12,13 @@ permissions:
 jobs:
   release:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: ./.github/actions/set-up
-      - run: bash .ci/run
+      - run: ./bourse test --all
       - run: ./bourse release
       - uses: actions/upload-artifact@v4
         with:

@@ -28,5 +28,5 @@ jobs:
         with:
           name: logs
           path: |
-            target/test.log
-            **/target/*-reports/*.txt
+            target/test-logs
+            webroot/target/screenshots

@@ -13,10 +13,6 @@
   <artifactId>bourse-platform</artifactId>
   <name>Bourse platform</name>
 
-  <properties>
-    <forkCount>2</forkCount>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>

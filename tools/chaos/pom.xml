@@ -16,7 +16,6 @@
   <properties>
     <main.class>dev.bourse.chaos.ChaosCommand</main.class>
     <runs-in-place>true</runs-in-place>
-    <skipTests>${side-tests.skip}</skipTests>
   </properties>
 
   <dependencies>

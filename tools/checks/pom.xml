@@ -13,10 +13,6 @@
   <artifactId>bourse-checks</artifactId>
   <name>Bourse checks</name>
 
-  <properties>
-    <skipTests>${side-tests.skip}</skipTests>
-  </properties>
-
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -189,6 +185,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
             <executions>
               <execution>
                 <id>report-of-all</id>

@@ -16,9 +16,7 @@
   <properties>
     <main.class>dev.bourse.cli.Bourse</main.class>
     <runs-in-place>true</runs-in-place>
-    <forkCount>2</forkCount>
-    <!-- In this order, both JVMs end at about the same time. -->
-    <failsafe.runOrder>alphabetical</failsafe.runOrder>
+    <forkCount>3</forkCount>
   </properties>
 
   <dependencies>

@@ -13,10 +13,6 @@
   <artifactId>bourse-crashtest</artifactId>
   <name>Bourse crash test</name>
 
-  <properties>
-    <skipTests>${side-tests.skip}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>

@@ -13,10 +13,6 @@
   <artifactId>bourse-binance</artifactId>
   <name>Bourse Binance API</name>
 
-  <properties>
-    <skipTests>${side-tests.skip}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>

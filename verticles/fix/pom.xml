@@ -15,7 +15,6 @@
 
   <properties>
     <main.class>dev.bourse.fix.FixApplication</main.class>
-    <skipTests>${side-tests.skip}</skipTests>
   </properties>
 
   <dependencies>

@@ -15,7 +15,6 @@
 
   <properties>
     <main.class>dev.bourse.gateway.GatewayApplication</main.class>
-    <skipTests>${side-tests.skip}</skipTests>
   </properties>
 
   <dependencies>

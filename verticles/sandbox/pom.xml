@@ -13,10 +13,6 @@
   <artifactId>bourse-sandbox</artifactId>
   <name>Bourse sandbox</name>
 
-  <properties>
-    <skipTests>${side-tests.skip}</skipTests>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>

@@ -15,7 +15,6 @@
 
   <properties>
     <main.class>dev.bourse.exchange.ExchangeApplication</main.class>
-    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -8,15 +8,28 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A changed cluster.xml is checked against the schema")
 class ClusterXmlTest {
+    private static final String VALIDATES = "hazelcast.config.schema.validation.enabled";
 
     @TempDir
     Path folder;
+
+    @BeforeEach
+    void checkAsInProduction() {
+        System.clearProperty(VALIDATES);
+    }
+
+    @AfterEach
+    void spareOtherTestsTheCheck() {
+        System.setProperty(VALIDATES, "false");
+    }
 
     @Test
     @DisplayName("and the original passes")

@@ -161,7 +161,7 @@ final class Packages {
 
     /** Types that may block, because they do so on a thread of their own. */
     static final String[] MAY_BLOCK = {
-        // The main thread of the commands for developers, while Maven runs.
+        // The threads of the commands for developers, while Maven or tests run.
         "dev.bourse.cli.develop.Workspace",
         "dev.bourse.cli.develop.TestCommand",
         // The thread of a model that starts from the market's state.

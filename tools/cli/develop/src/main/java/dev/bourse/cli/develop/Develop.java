@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,7 +46,8 @@ public final class Develop {
     }
 
     private static int fail(Exception failure) {
-        tell(String.valueOf(failure.getMessage()));
+        Throwable cause = failure instanceof ExecutionException ? failure.getCause() : null;
+        tell(String.valueOf((cause == null ? failure : cause).getMessage()));
         return 1;
     }
 
@@ -57,7 +59,7 @@ public final class Develop {
     static final class Build implements Callable<Integer> {
         @Override
         public Integer call() throws IOException {
-            return new Workspace().buildAll("-q -Plint");
+            return new Workspace().buildAll("lint");
         }
     }
 
@@ -70,7 +72,8 @@ public final class Develop {
         public Integer call() throws IOException {
             Workspace tree = new Workspace();
             int page = tree.run("webroot", List.of("node", "build/maven.mjs", check ? "format-check" : "format"));
-            return page | tree.maven("-q -N -Plint spotless:" + (check ? "check" : "apply") + " checkstyle:check");
+            String goals = "spotless:" + (check ? "check" : "apply") + " checkstyle:check";
+            return page | tree.run(".", Workspace.maven("-q -N -Plint " + goals));
         }
     }
 
@@ -82,7 +85,7 @@ public final class Develop {
         @Override
         public Integer call() throws IOException {
             Workspace tree = new Workspace();
-            int code = tree.buildSite();
+            int code = tree.run("docs", Workspace.BUILD_SITE);
             if (code == 0) {
                 tell("the site is in " + tree.root().resolve("docs/target/site"));
             }
@@ -97,7 +100,7 @@ public final class Develop {
         @Override
         public Integer call() throws IOException {
             Workspace tree = new Workspace();
-            int code = tree.buildAll("-q -Prelease");
+            int code = tree.buildAll("release");
             if (code == 0) {
                 tell("the release is in " + tree.root().resolve("target/release"));
             }

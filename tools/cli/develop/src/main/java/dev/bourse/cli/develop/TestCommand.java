@@ -5,27 +5,33 @@ import dev.bourse.programs.Installer;
 import dev.bourse.programs.MissingProgramException;
 import dev.bourse.programs.Programs;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs all tests and checks, or a selection of the tests. */
+/** Runs one of the two tiers of tests, or the named tests. */
 @Command(
         name = "test",
-        description = "Runs all tests and checks, or only the named tests, and installs the programs that they need.")
+        description = "Runs the tests that each commit must pass, or only the named ones, and installs the programs"
+                + " that they need.")
 final class TestCommand implements Callable<Integer> {
-    /** The jars are up to date by then. Their goals only tell Maven where they are. */
-    private static final String TEST_GOALS =
-            " --fail-at-end jar:jar jar:test-jar surefire:test failsafe:integration-test failsafe:verify";
+    private static final String SEED = "bourse.seed";
+    private static final int PROCESSORS = Math.min(Runtime.getRuntime().availableProcessors(), 4);
 
     @Parameters(
             paramLabel = "TEST",
@@ -33,115 +39,109 @@ final class TestCommand implements Callable<Integer> {
                     + " verticles/state.")
     List<String> names = new ArrayList<>();
 
-    @Option(names = "--quick", description = "Runs only the unit tests, which start no process.")
-    boolean quick;
-
     @Option(
-            names = "--long",
-            description = "Runs the costly tests, such as those of clusters, which the suite leaves out.")
-    boolean onlyLong;
+            names = "--all",
+            description = "Adds the long tests, larger sizes and a new random seed. Without names, it also runs Error"
+                    + " Prone and Checkstyle, and builds the site and the release.")
+    boolean all;
 
-    @Option(names = "--coverage", description = "Runs all tests, and reports which code they reach.")
+    @Option(names = "--coverage", description = "Also reports which code the tests reach.")
     boolean coverage;
 
-    @Option(names = "-D", paramLabel = "KEY=VALUE", description = "Sets a system property for the named tests.")
-    List<String> properties = new ArrayList<>();
+    @Option(
+            names = "-D",
+            paramLabel = "KEY=VALUE",
+            description = "Sets a system property of the tests, such as the seed of an earlier run in bourse.seed.")
+    Map<String, String> properties = new LinkedHashMap<>();
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
-        if (coverage && (quick || !names.isEmpty())) {
-            throw new IllegalArgumentException("--coverage measures all tests, so it takes no names and no --quick");
+        Workspace tree = new Workspace();
+        TestSelection selection = new TestSelection(tree.root(), all);
+        (names.isEmpty() ? List.of(".") : names).forEach(selection::add);
+        if (coverage && !names.isEmpty()) {
+            throw new IllegalArgumentException("--coverage measures a whole tier, so it takes no names of tests");
         }
-        if (onlyLong && (coverage || quick || !names.isEmpty())) {
-            throw new IllegalArgumentException("--long takes no other option, and a named test runs without it");
+        if (all) {
+            properties.putIfAbsent(
+                    SEED, String.valueOf(ThreadLocalRandom.current().nextInt(2, 1_000_000_000)));
+            System.out.println("The seed of this run is " + properties.get(SEED));
         }
-        if (names.isEmpty() && !properties.isEmpty()) {
-            throw new IllegalArgumentException("-D needs the names of the tests that it is for");
+        TestReport report = newReport(tree);
+        List<String> ofTests = new ArrayList<>(List.of("bourse.all=" + all));
+        properties.forEach((key, value) -> ofTests.add(key + "=" + value));
+        run(tree, new TestPlan(tree.root(), selection, ofTests, coverage), report);
+        if (report.isEmpty() && names.stream().anyMatch(name -> name.contains("#"))) {
+            throw new IllegalArgumentException("no test has the name " + String.join(" or ", names));
         }
-        Path root = new Workspace().root();
-        Path file = Files.createDirectories(root.resolve("target")).resolve("test.log");
-        TestCounts counts = new TestCounts();
-        try (PrintWriter log = new PrintWriter(Files.newBufferedWriter(file), true)) {
-            int code = run(new Workspace(line -> {
-                System.out.println(line);
-                log.println(line);
-                counts.read(line);
-            }));
-            if (code == 0 && counts.isEmpty() && names.stream().anyMatch(name -> name.contains("#"))) {
-                throw new IllegalArgumentException("no test has the name " + String.join(" or ", names));
-            }
-            System.out.printf("%nLog: %s%nBuild: %s%n%s%n", file, code == 0 ? "SUCCESS" : "FAILURE", counts);
-            return code;
-        }
+        report.finish();
+        return report.isGreen() ? 0 : 1;
     }
 
-    private int run(Workspace tree) throws IOException, InterruptedException, ExecutionException {
-        if (!names.isEmpty()) {
-            TestSelection selection = new TestSelection(tree.root());
-            names.forEach(selection::add);
-            if (quick) {
-                selection.withoutIntegrationTests();
+    private TestReport newReport(Workspace tree) throws IOException {
+        Path logs = Files.createDirectories(tree.root().resolve("target/test-logs"));
+        try (Stream<Path> earlier = Files.list(logs)) {
+            for (Path log : earlier.toList()) {
+                Files.delete(log);
             }
-            if (selection.hasIntegrationTests()) {
-                providePrograms(tree);
-            }
-            return tree.maven(
-                    "-T 2 " + selection.mavenArguments(),
-                    properties.stream().map(property -> "-D" + property).toArray(String[]::new));
         }
-        if (quick) {
-            return tree.maven("-T 3 --fail-at-end test");
-        }
-        providePrograms(tree);
-        if (coverage) {
-            int code = tree.maven("-T 3 -Pcoverage verify");
-            Develop.tell("the coverage is in " + tree.root().resolve("tools/checks/target/site/jacoco-aggregate"));
-            return code;
-        }
-        return onlyLong ? runLong(tree) : runAll(tree);
-    }
-
-    /** One at a time, because each of them keeps a small machine busy. */
-    private static int runLong(Workspace tree) throws IOException {
-        int built = tree.buildAll("-Prelease jar:test-jar");
-        return built != 0
-                ? built
-                : tree.maven("-Prelease -Dgroups=long -DforkCount=1" + TEST_GOALS.replace(" surefire:test", ""));
+        StringBuilder options = new StringBuilder(all ? " --all" : "");
+        properties.forEach((key, value) -> options.append(" '-D%s=%s'".formatted(key, value)));
+        long began = System.nanoTime();
+        return new TestReport(
+                logs, options.toString(), System.out::println, () -> Duration.ofNanos(System.nanoTime() - began));
     }
 
     /**
-     * Many tests wait for other processes. So four modules are tested at a time, and the sources are checked with the
-     * processor time that the tests leave.
+     * Many tests wait for other processes, so two jobs share each processor. A long test can keep a small machine busy
+     * by itself, so those run afterwards, and fewer at a time.
      */
-    private static int runAll(Workspace tree) throws IOException, InterruptedException, ExecutionException {
-        Workspace idle = tree.withLowestPriority();
-        FutureTask<Integer> style = beside(() -> idle.maven("-q -N -Plint spotless:check checkstyle:check"));
-        int built = tree.buildAll("-Prelease -Dpage-tests.skip=false jar:test-jar");
-        if (built != 0) {
-            return built | style.get();
+    private void run(Workspace tree, TestPlan plan, TestReport report)
+            throws IOException, InterruptedException, ExecutionException {
+        boolean isTier = names.isEmpty();
+        try (ExecutorService slots = Executors.newFixedThreadPool(2 * PROCESSORS)) {
+            System.out.println("Building what the tests need" + (isTier ? ", which takes minutes in a new clone" : ""));
+            List<Future<?>> started = start(isTier ? List.of(TestPlan.FORMAT) : List.of(), slots, tree, report);
+            Future<?> programs = slots.submit(() -> {
+                if (plan.selection().hasIntegrationTests()) {
+                    providePrograms(tree);
+                }
+            });
+            report.expect(1);
+            Workspace.Build build = () -> run(plan.build(isTier), tree, report);
+            if (!(isTier ? tree.buildAll(build) : build.run())) {
+                return;
+            }
+            programs.get();
+            started.addAll(start(isTier && all ? TestPlan.FURTHER_CHECKS : List.of(), slots, tree, report));
+            started.addAll(start(plan.quickJobs(), slots, tree, report));
+            await(started);
         }
-        String goals = " -DexcludedGroups=long" + TEST_GOALS;
-        FutureTask<Integer> sideTests =
-                beside(() -> tree.maven("-Dother-tests.skip -pl tools/chaos,tools/checks -am" + goals));
-        FutureTask<Integer> site = beside(idle::buildSite);
-        FutureTask<Integer> faults = beside(() -> runErrorProne(idle));
-        int code = tree.maven("-T 4 -Prelease -Dside-tests.skip" + goals);
-        for (FutureTask<Integer> other : List.of(sideTests, style, site, faults)) {
-            code |= other.get();
+        try (ExecutorService slots = Executors.newFixedThreadPool(PROCESSORS)) {
+            await(start(plan.longJobs(), slots, tree, report));
+            await(start(coverage ? List.of(TestPlan.COVERAGE) : List.of(), slots, tree, report));
         }
-        Develop.tell("the tests with the tag long have not run, './bourse test --long' runs them");
-        return code;
+        if (coverage) {
+            Develop.tell("the coverage is in " + tree.root().resolve("tools/checks/target/site/jacoco-aggregate"));
+        }
     }
 
-    private static FutureTask<Integer> beside(Callable<Integer> work) {
-        FutureTask<Integer> task = new FutureTask<>(work);
-        Thread.ofPlatform().start(task);
-        return task;
+    private static List<Future<?>> start(List<TestJob> jobs, ExecutorService slots, Workspace tree, TestReport report) {
+        report.expect(jobs.size());
+        List<Future<?>> started = new ArrayList<>();
+        jobs.forEach(job -> started.add(slots.submit(() -> run(job, tree, report))));
+        return started;
     }
 
-    private static int runErrorProne(Workspace tree) throws IOException {
-        return tree.maven("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Plint -Prelease -pl tools/checks/lint -am"
-                + " -Dmaven.test.skip jar:jar jar:test-jar compiler:testCompile@error-prone");
+    private static void await(List<Future<?>> jobs) throws InterruptedException, ExecutionException {
+        for (Future<?> job : jobs) {
+            job.get();
+        }
+    }
+
+    private static boolean run(TestJob job, Workspace tree, TestReport report) throws IOException {
+        TestReport.JobOutput output = report.start(job);
+        return output.end(tree.run(job.folder(), job.command(), output));
     }
 
     /** Without the servers, nothing can be tested. The tests that need one of the others skip themselves. */

@@ -1,7 +1,6 @@
 package dev.bourse.cli.develop;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,113 +11,108 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Turns the names of tests and folders into the call of Maven that builds what they need and runs only them. */
+/** The tests that one run consists of: a whole tier, or the classes, methods and folders that the user has named. */
 final class TestSelection {
-    /** The groups are the module, the class below {@code java}, and its kind. */
-    private static final Pattern TEST = Pattern.compile("(.+)/src/test/java/(.+(Test|IT))\\.java");
+    /** The groups are the module, and the class below {@code java}. */
+    private static final Pattern TEST = Pattern.compile("(.+)/src/test/java/(.+(?:Test|IT))\\.java");
+
+    /** The tag {@code long} in any spelling. A class that merely seems to have it costs the start of a JVM. */
+    private static final Pattern LONG = Pattern.compile("Tag\\([^)]*\"long\"");
 
     private static final Set<String> NO_SOURCES = Set.of("target", "node_modules", ".git", ".bourse");
     /** The folders whose tests Node.js runs, in the module webroot. */
-    private static final List<String> PAGE = List.of("webroot", "clients/typescript");
+    private static final List<Path> PAGE = List.of(Path.of("webroot"), Path.of("clients/typescript"));
 
     private final Path root;
-    private final List<Path> files;
-    private final Set<String> modules = new TreeSet<>();
-    private final Set<String> unitTests = new TreeSet<>();
-    private final Set<String> integrationTests = new TreeSet<>();
+    private final boolean all;
+    private final List<Source> sources;
+    private final List<Chosen> quick = new ArrayList<>();
+    private final List<Chosen> slow = new ArrayList<>();
+    private boolean hasPage;
 
-    TestSelection(Path root) throws IOException {
+    /**
+     * Tests of one class.
+     *
+     * @param selector the class's full name, with {@code #} and a method if only that is chosen
+     * @param bytes the size of the source, as a guess of how long its tests take
+     */
+    record Chosen(String module, String selector, int bytes) {}
+
+    private record Source(Path file, String module, String type, String text) {}
+
+    /** @param all whether a folder includes its tests with the tag {@code long}, as a named class always does */
+    TestSelection(Path root, boolean all) throws IOException {
         this.root = root;
-        this.files = testFiles(root);
+        this.all = all;
+        this.sources = sources(root);
     }
 
     /**
      * Adds a class such as {@code OrderBookTest}, one of its methods after a {@code #}, or all tests below a path.
      *
-     * @param name a path counts from the root of the tree
+     * @param name a path counts from the root of the tree, which is {@code .}
      * @throws IllegalArgumentException if no test has this name or lies there
      */
     TestSelection add(String name) {
         String type = name.replaceFirst("#.*", "");
-        Path place = root.relativize(root.resolve(type).normalize());
-        boolean isPage = Files.exists(root.resolve(place))
-                && PAGE.stream().map(Path::of).anyMatch(page -> page.startsWith(place) || place.startsWith(page));
-        Predicate<Path> isMeant = file -> file.startsWith(place) || file.endsWith(type + ".java");
-        List<Path> found = files.stream().filter(isMeant).toList();
+        Path place = root.resolve(type).normalize();
+        boolean isFolder = Files.isDirectory(place);
+        boolean isPage = Files.exists(place)
+                && PAGE.stream().map(root::resolve).anyMatch(page -> page.startsWith(place) || place.startsWith(page));
+        List<Source> found = sources.stream()
+                .filter(source ->
+                        source.file().startsWith(place) || source.file().endsWith(type + ".java"))
+                .toList();
         if (found.isEmpty() && !isPage) {
             throw new IllegalArgumentException(
                     "'" + type + "' is neither a class of tests nor a folder with tests" + similarTo(type));
         }
         String method = name.substring(type.length()).replace("#", "");
-        if (method.matches("\\w+") && found.stream().noneMatch(file -> declares(file, method))) {
+        if (method.matches("\\w+")
+                && found.stream().noneMatch(source -> source.text().contains(" " + method + "("))) {
             throw new IllegalArgumentException(type + " has no method '" + method + "'");
         }
-        found.forEach(file -> add(file, name.substring(type.length())));
-        if (isPage) {
-            modules.add("webroot");
+        for (Source source : found) {
+            Chosen chosen = new Chosen(
+                    source.module(),
+                    source.type() + name.substring(type.length()),
+                    source.text().length());
+            quick.add(chosen);
+            if ((all || !isFolder) && LONG.matcher(source.text()).find()) {
+                slow.add(chosen);
+            }
         }
+        hasPage |= isPage;
         return this;
     }
 
-    private boolean declares(Path file, String method) {
-        try {
-            return Files.readString(root.resolve(file)).contains(" " + method + "(");
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+    /** The classes whose tests without the tag {@code long} are chosen. */
+    List<Chosen> quickTests() {
+        return quick.stream().distinct().toList();
     }
 
-    private void add(Path file, String method) {
-        Matcher test = TEST.matcher(file.toString());
-        if (test.matches()) {
-            modules.add(test.group(1));
-            (test.group(3).equals("IT") ? integrationTests : unitTests).add(test.group(2) + ".java" + method);
-        }
+    /** The classes whose tests with that tag are chosen, too. */
+    List<Chosen> longTests() {
+        return slow.stream().distinct().toList();
     }
 
-    /** Leaves out the classes named {@code *IT}, which alone may start processes. */
-    TestSelection withoutIntegrationTests() {
-        if (unitTests.isEmpty() && !modules.contains("webroot")) {
-            throw new IllegalArgumentException("--quick runs only unit tests, and the named ones are none");
-        }
-        integrationTests.clear();
-        return this;
+    /** Whether the unit tests of the page and of the TypeScript client are chosen. */
+    boolean hasPage() {
+        return hasPage;
     }
 
+    /** Whether a test may start other programs, as only the classes named {@code *IT} do. */
     boolean hasIntegrationTests() {
-        return !integrationTests.isEmpty();
-    }
-
-    String mavenArguments() {
-        boolean releases = hasIntegrationTests() && modules.contains("tools/release");
-        // The browser tests, which an IT of tools/cli starts, are compiled with the page's own tests.
-        boolean page = modules.contains("webroot") || selects("LiveMarketIT") || selects("SandboxBrowserIT");
-        return "-pl %s -am -Dtest=%s -Dsurefire.failIfNoSpecifiedTests=false -Dpage-tests.skip=%s %s %s"
-                .formatted(
-                        String.join(",", modules),
-                        unitTests.isEmpty() ? "none" : String.join(",", unitTests),
-                        !page,
-                        modules.contains("tools/release") ? "-Prelease" : "",
-                        hasIntegrationTests()
-                                ? "-Dit.test=%s -Dfailsafe.failIfNoSpecifiedTests=false -Dfat-jars.skip=%s verify"
-                                        .formatted(
-                                                String.join(",", integrationTests), !releases && !selects("FatJarIT"))
-                                : "test");
-    }
-
-    private boolean selects(String integrationTest) {
-        return integrationTests.stream().anyMatch(name -> name.contains("/" + integrationTest + "."));
+        return quick.stream().anyMatch(chosen -> chosen.selector().matches(".*IT(#.*)?"));
     }
 
     private String similarTo(String name) {
         String stem = name.toLowerCase(Locale.ROOT).replaceFirst("(tests?|it)$", "");
-        List<String> similar = files.stream()
-                .map(file -> String.valueOf(file.getFileName()).replace(".java", ""))
+        List<String> similar = sources.stream()
+                .map(source -> source.type().replaceFirst(".*\\.", ""))
                 .filter(type -> type.toLowerCase(Locale.ROOT).contains(stem))
                 .sorted(Comparator.comparingInt(String::length))
                 .limit(3)
@@ -126,8 +120,8 @@ final class TestSelection {
         return similar.isEmpty() ? "" : ", did you mean " + String.join(" or ", similar) + "?";
     }
 
-    private static List<Path> testFiles(Path root) throws IOException {
-        List<Path> files = new ArrayList<>();
+    private static List<Source> sources(Path root) throws IOException {
+        List<Source> sources = new ArrayList<>();
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
@@ -137,9 +131,11 @@ final class TestSelection {
             }
 
             @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (TEST.matcher(root.relativize(file).toString()).matches()) {
-                    files.add(root.relativize(file));
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                Matcher test = TEST.matcher(root.relativize(file).toString());
+                if (test.matches()) {
+                    sources.add(
+                            new Source(file, test.group(1), test.group(2).replace('/', '.'), Files.readString(file)));
                 }
                 return FileVisitResult.CONTINUE;
             }
@@ -150,6 +146,6 @@ final class TestSelection {
                 return FileVisitResult.CONTINUE;
             }
         });
-        return files.stream().sorted().toList();
+        return sources.stream().sorted(Comparator.comparing(Source::file)).toList();
     }
 }

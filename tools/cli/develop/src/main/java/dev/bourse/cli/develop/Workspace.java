@@ -5,32 +5,32 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** The source tree, in which Maven and npm run. Each call blocks, and returns the exit code of the program. */
 final class Workspace {
     /** The modules that the script starts. It builds one again unless its stamp is newer than all sources. */
     private static final List<String> STARTED = List.of("cli", "bench", "chaos");
 
-    private final Path root = Path.of(System.getProperty("bourse.root", ".")).toAbsolutePath();
-    private final Map<String, String> environment = new HashMap<>(Map.of("JAVA_HOME", System.getProperty("java.home")));
-    private final Consumer<String> output;
-    /** The words before each command. */
-    private final List<String> prefix;
+    /** Builds the site of the documents, in the folder {@code docs}. It fails on a dead link. */
+    static final List<String> BUILD_SITE =
+            List.of("sh", "-c", "npm ci --no-audit --no-fund --loglevel=error && npm run --silent build");
 
-    Workspace() throws IOException {
-        this(System.out::println);
+    private final Path root =
+            Path.of(System.getProperty("bourse.root", ".")).toAbsolutePath().normalize();
+    private final Map<String, String> environment =
+            new ConcurrentHashMap<>(Map.of("JAVA_HOME", System.getProperty("java.home")));
+
+    /** A call of Maven that builds all modules. */
+    interface Build {
+        /** Returns whether it has succeeded. */
+        boolean run() throws IOException;
     }
 
-    /** @param output receives each line that a program prints */
-    Workspace(Consumer<String> output) throws IOException {
-        this.output = output;
-        this.prefix = List.of();
+    Workspace() throws IOException {
         if (!Files.exists(root.resolve("pom.xml"))) {
             throw new IOException("this command needs the source tree of Bourse, and " + root + " is none");
         }
@@ -40,15 +40,9 @@ final class Workspace {
                         new Thread(() -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy)));
     }
 
-    private Workspace(Workspace same, List<String> prefix) {
-        this.output = same.output;
-        this.prefix = prefix;
-        environment.putAll(same.environment);
-    }
-
-    /** The same tree, whose programs get only the processor time that all others leave. */
-    Workspace withLowestPriority() {
-        return new Workspace(this, List.of("nice", "-n", "19"));
+    /** The command line of Maven, for arguments with spaces between them. */
+    static List<String> maven(String arguments) {
+        return List.of(("mvn -B " + arguments).strip().split(" +"));
     }
 
     Path root() {
@@ -60,8 +54,13 @@ final class Workspace {
         environment.put(variable, program.toString());
     }
 
-    /** Builds all modules without running their tests, and tells the script that it need not build them again. */
-    int buildAll(String arguments) throws IOException {
+    /** Builds all modules in a profile of Maven, without running their tests. */
+    int buildAll(String profile) throws IOException {
+        return buildAll(() -> run(".", maven("-q -T 3 -DskipTests package -P" + profile)) == 0) ? 0 : 1;
+    }
+
+    /** Runs a build, and tells the script that it need not build again. Returns whether the build has succeeded. */
+    boolean buildAll(Build build) throws IOException {
         Path began = Files.writeString(
                 Files.createDirectories(root.resolve("target")).resolve("built.began"), "began\n");
         FileTime time = Files.getLastModifiedTime(began);
@@ -69,33 +68,20 @@ final class Workspace {
             // A jar names its libraries, and Maven would keep it if only their versions have changed.
             Files.deleteIfExists(root.resolve("tools/" + name + "/target/bourse-" + name + ".jar"));
         }
-        int code = maven("-T 3 -DskipTests package " + arguments);
-        for (String name : code == 0 ? STARTED : List.<String>of()) {
+        boolean isBuilt = build.run();
+        for (String name : isBuilt ? STARTED : List.<String>of()) {
             Files.setLastModifiedTime(Files.writeString(began.resolveSibling("built-" + name), ""), time);
         }
-        return code;
-    }
-
-    /** Builds the site of the documents. It fails on a dead link. */
-    int buildSite() throws IOException {
-        int code = run("docs", List.of("npm", "ci", "--no-audit", "--no-fund", "--loglevel=error"));
-        return code == 0 ? run("docs", List.of("npm", "run", "--silent", "build")) : code;
-    }
-
-    /**
-     * @param arguments with spaces between them
-     * @param words further arguments, which may contain spaces
-     */
-    int maven(String arguments, String... words) throws IOException {
-        List<String> command = new ArrayList<>(List.of("mvn", "-B"));
-        command.addAll(List.of(arguments.strip().split(" +")));
-        command.addAll(List.of(words));
-        return run(".", command);
+        return isBuilt;
     }
 
     int run(String folder, List<String> command) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                        Stream.concat(prefix.stream(), command.stream()).toList())
+        return run(folder, command, System.out::println);
+    }
+
+    /** @param output receives each line that the program prints */
+    int run(String folder, List<String> command, Consumer<String> output) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(root.resolve(folder).toFile())
                 .redirectErrorStream(true);
         builder.environment().putAll(environment);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** From the names that a user gives to the jobs that run. */
 class TestSelectionTest {
     @TempDir
     Path root;
@@ -24,74 +25,95 @@ class TestSelectionTest {
                 "verticles/state/src/test/java/b/WindowTest.java",
                 "verticles/state/src/test/java/b/Fixture.java",
                 "clients/typescript/package.json",
-                "tools/cli/src/test/java/c/FatJarIT.java")) {
-            Files.createDirectories(root.resolve(file).getParent());
-            Files.writeString(root.resolve(file), "void matches() {}");
+                "tools/cli/src/test/java/c/HelpTest.java",
+                "tools/cli/src/test/java/c/RunIT.java")) {
+            write(file, "void matches() {}");
         }
+        write("tools/cli/src/test/java/c/FatJarIT.java", "@Tag(\"long\")\nclass FatJarIT {}");
+        for (String module : List.of("verticles/exchange/core", "verticles/state", "tools/cli")) {
+            write(module + "/pom.xml", module.equals("tools/cli") ? "<forkCount>2</forkCount>" : "");
+            write(module + "/target/test.classpath", "library.jar");
+        }
+        write("pom.xml", "<jvm.opens>--opens</jvm.opens><jvm.tests>-ea -Xmx2g</jvm.tests>");
     }
 
     @Test
-    void aClassBuildsItsModuleWithoutJars() throws IOException {
-        assertThat(select("OrderBookTest#matches"))
-                .contains("-pl verticles/exchange/core -am -Dtest=a/OrderBookTest.java#matches ")
-                .contains("-Dpage-tests.skip=true")
-                .endsWith(" test");
+    void aMethodBuildsItsModuleAndRunsAloneWithTheFlagsOfThePom() throws IOException {
+        TestPlan plan = plan("OrderBookTest#matches", false);
+
+        assertThat(plan.build(false).command())
+                .contains("-Dfat-jars.skip")
+                .endsWith("-am", "-pl", "verticles/exchange/core,tools/cli/develop");
+        assertThat(tests(plan.quickJobs())).containsExactly("verticles/exchange/core: !long a.OrderBookTest#matches");
+        assertThat(plan.quickJobs().getFirst().command()).contains("--opens", "-ea", "-Xmx2g", "-Dkey=a value");
+        assertThat(plan.selection().hasIntegrationTests()).isFalse();
     }
 
     @Test
-    void aFolderRunsItsOwnTestsOfBothKinds() throws IOException {
-        assertThat(select("./verticles/state/"))
-                .contains("-pl verticles/state -am -Dtest=b/WindowTest.java ", "-Dit.test=b/StateIT.java ")
-                .endsWith("-Dfat-jars.skip=true verify");
+    void theDefaultTierHasEachClassOnceAndNoLongTest() throws IOException {
+        TestPlan plan = plan(".", false);
+
+        assertThat(tests(plan.quickJobs()))
+                .containsExactly(
+                        "tools/cli 1: !long c.FatJarIT c.RunIT",
+                        "tools/cli 2: !long c.HelpTest",
+                        "webroot: test",
+                        "verticles/state: !long b.StateIT b.WindowTest",
+                        "verticles/exchange/core: !long a.OrderBookTest");
+        assertThat(plan.longJobs()).isEmpty();
+        assertThat(plan.build(true).command()).contains("-Dfat-jars.skip").doesNotContain("-Prelease", "-pl");
     }
 
     @Test
-    void quickLeavesOutWhatMayStartAProcess() throws IOException {
-        assertThat(new TestSelection(root)
-                        .add("verticles")
-                        .withoutIntegrationTests()
-                        .mavenArguments())
-                .contains("-Dtest=a/OrderBookTest.java,b/WindowTest.java ")
-                .doesNotContain("StateIT");
+    void allAddsTheLongTestsAndWhatTheyNeed() throws IOException {
+        TestPlan plan = plan(".", true);
+
+        assertThat(tests(plan.quickJobs())).isEqualTo(tests(plan(".", false).quickJobs()));
+        assertThat(tests(plan.longJobs())).containsExactly("tools/cli long: long c.FatJarIT");
+        assertThat(plan.build(true).command()).contains("-Prelease").doesNotContain("-Dfat-jars.skip");
     }
 
     @Test
-    void theTestOfTheFatJarsGetsThem() throws IOException {
-        assertThat(select("FatJarIT")).contains("-Dtest=none ", "-Dfat-jars.skip=false");
+    void aLongClassRunsIfItIsNamedButNotIfItsFolderIs() throws IOException {
+        assertThat(tests(plan("FatJarIT", false).longJobs())).containsExactly("tools/cli long: long c.FatJarIT");
+        assertThat(plan("./tools/cli/", false).longJobs()).isEmpty();
     }
 
     @Test
     void thePageHasItsTestsToo() throws IOException {
-        assertThat(select("clients/typescript")).contains("-pl webroot ", "-Dpage-tests.skip=false");
+        TestPlan plan = plan("clients/typescript", false);
+
+        assertThat(plan.build(false).command()).endsWith("tools/cli/develop,webroot");
+        assertThat(tests(plan.quickJobs())).containsExactly("webroot: test");
     }
 
     @Test
     void aSelectionThatWouldRunNothingIsRefused() {
-        assertThatThrownBy(() -> select("OrderBookTest#nope")).hasMessage("OrderBookTest has no method 'nope'");
-        assertThatThrownBy(() -> select("webroot/nonsense")).hasMessageContaining("is neither");
-        assertThatThrownBy(() -> new TestSelection(root).add("StateIT").withoutIntegrationTests())
-                .hasMessageStartingWith("--quick runs only unit tests");
+        assertThatThrownBy(() -> plan("OrderBookTest#nope", false)).hasMessage("OrderBookTest has no method 'nope'");
+        assertThatThrownBy(() -> plan("webroot/nonsense", false)).hasMessageContaining("is neither");
     }
 
     @Test
     void anUnknownNameIsRefusedWithSimilarOnes() {
-        assertThatThrownBy(() -> select("OrderBook"))
+        assertThatThrownBy(() -> plan("OrderBook", false))
                 .hasMessage("'OrderBook' is neither a class of tests nor a folder with tests, did you mean"
                         + " OrderBookTest?");
     }
 
-    @Test
-    void theCountsOfModulesAreAddedAndThoseOfClassesAreNot() {
-        TestCounts counts = new TestCounts();
-
-        counts.read("[INFO] Tests run: 5, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 0.1 s -- in a.BTest");
-        counts.read("[INFO] Tests run: 5, Failures: 0, Errors: 0, Skipped: 1");
-        counts.read("[ERROR] Tests run: 7, Failures: 2, Errors: 3, Skipped: 0");
-
-        assertThat(counts).hasToString("Tests run: 12, Failures: 2, Errors: 3, Skipped: 1");
+    private TestPlan plan(String name, boolean all) throws IOException {
+        return new TestPlan(root, new TestSelection(root, all).add(name), List.of("key=a value"), false);
     }
 
-    private String select(String name) throws IOException {
-        return new TestSelection(root).add(name).mavenArguments();
+    /** The name of each job, and the arguments of its program. */
+    private static List<String> tests(List<TestJob> jobs) {
+        return jobs.stream()
+                .map(job -> job.name() + ": "
+                        + String.join(" ", job.command()).replaceFirst(".*(TestLauncher|maven.sh) ", ""))
+                .toList();
+    }
+
+    private void write(String file, String text) throws IOException {
+        Files.createDirectories(root.resolve(file).getParent());
+        Files.writeString(root.resolve(file), text);
     }
 }

@@ -1,0 +1,147 @@
+package dev.bourse.cli.develop;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+
+import dev.bourse.cli.develop.TestSelection.Chosen;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Turns a selection of tests into jobs. Maven only builds, since it would test a module after all those that it depends
+ * on. The tests run in JVMs of their own, which start with {@code TestLauncher} of this module's test classes.
+ *
+ * @param properties system properties of the tests, each as {@code KEY=VALUE}
+ * @param coverage whether JaCoCo records the code that the tests reach
+ */
+record TestPlan(Path root, TestSelection selection, List<String> properties, boolean coverage) {
+    static final TestJob FORMAT = new TestJob("format", ".", Workspace.maven("-q -N -Plint spotless:check"), "format");
+
+    /** What {@code --all} checks beside the tests. The goals of the jars only tell Maven where these are. */
+    static final List<TestJob> FURTHER_CHECKS = List.of(
+            new TestJob(
+                    "Error Prone",
+                    ".",
+                    Workspace.maven("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Plint -pl tools/checks/lint -am"
+                            + " -Dmaven.test.skip jar:jar jar:test-jar compiler:testCompile@error-prone"),
+                    "build"),
+            new TestJob("Checkstyle", ".", Workspace.maven("-q -N -Plint checkstyle:check"), "format"),
+            new TestJob("site", "docs", Workspace.BUILD_SITE, "docs"));
+
+    static final TestJob COVERAGE = new TestJob(
+            "coverage", ".", Workspace.maven("-q -Pcoverage -DskipTests -Dfat-jars.skip verify"), "test --coverage");
+
+    private static final TestJob PAGE =
+            new TestJob("webroot", "webroot", List.of("build/maven.sh", "test"), "test webroot");
+    private static final String LAUNCHER_MODULE = "tools/cli/develop";
+    private static final String CLASS_PATH = "target/test.classpath";
+
+    /** Builds all modules, or those of the chosen tests. Only long tests get the fat jars and the release. */
+    TestJob build(boolean everything) {
+        Stream<String> modules = Stream.concat(
+                selection.quickTests().stream().map(Chosen::module),
+                selection.hasPage() ? Stream.of(LAUNCHER_MODULE, "webroot") : Stream.of(LAUNCHER_MODULE));
+        String arguments = String.join(
+                " ",
+                "-q -T 1C -DskipTests package dependency:build-classpath -Dmdep.outputFile=" + CLASS_PATH,
+                selection.longTests().isEmpty() ? "-Dfat-jars.skip" : "-Prelease",
+                coverage ? "-Pcoverage" : "",
+                everything ? "" : modules.distinct().collect(joining(",", "-am -pl ", "")));
+        return new TestJob("build", ".", Workspace.maven(arguments), "test");
+    }
+
+    /** The jobs of the tests without the tag {@code long}. They read what {@link #build} has written. */
+    List<TestJob> quickJobs() throws IOException {
+        List<TestJob> jobs = jobs(selection.quickTests(), false);
+        if (selection.hasPage()) {
+            jobs.add(jobs.size() / 2, PAGE);
+        }
+        return jobs;
+    }
+
+    /** The same for the tests with that tag. */
+    List<TestJob> longJobs() throws IOException {
+        return jobs(selection.longTests(), true);
+    }
+
+    /** The modules that take longest come first, so that no processor is idle at the end. */
+    private List<TestJob> jobs(List<Chosen> tests, boolean isLong) throws IOException {
+        record Part(TestJob job, int forks, int bytes) {}
+        List<Part> parts = new ArrayList<>();
+        Map<String, List<Chosen>> modules = tests.stream().collect(groupingBy(Chosen::module, TreeMap::new, toList()));
+        for (Map.Entry<String, List<Chosen>> module : modules.entrySet()) {
+            List<Chosen> classes = module.getValue();
+            int forkCount = property(module.getKey(), "forkCount")
+                    .map(Integer::parseInt)
+                    .orElse(1);
+            int forks = Math.min(forkCount, classes.size());
+            for (int fork = 0; fork < forks; fork++) {
+                List<Chosen> own = IntStream.iterate(fork, i -> i < classes.size(), i -> i + forks)
+                        .mapToObj(classes::get)
+                        .toList();
+                String name = module.getKey() + (isLong ? " long" : "") + (forks > 1 ? " " + (fork + 1) : "");
+                int bytes = own.stream().mapToInt(Chosen::bytes).sum();
+                parts.add(new Part(job(name, module.getKey(), own, isLong), forks, bytes));
+            }
+        }
+        parts.sort(Comparator.comparingInt(Part::forks)
+                .thenComparingInt(Part::bytes)
+                .reversed());
+        return new ArrayList<>(parts.stream().map(Part::job).toList());
+    }
+
+    private TestJob job(String name, String module, List<Chosen> classes, boolean isLong) throws IOException {
+        Path target = root.resolve(module).resolve("target");
+        String libraries = Files.readString(root.resolve(module).resolve(CLASS_PATH));
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        for (String flags : List.of("jvm.opens", "jvm.tests")) {
+            command.addAll(List.of(property(".", flags).orElseThrow().strip().split("\\s+")));
+        }
+        if (coverage) {
+            command.add(agent(libraries, target.resolve(TestReport.fileName(name) + ".exec")));
+        }
+        command.add("-Dbourse.root=" + root);
+        properties.forEach(property -> command.add("-D" + property));
+        command.add("-cp");
+        command.add(String.join(
+                File.pathSeparator,
+                target.resolve("test-classes").toString(),
+                target.resolve("classes").toString(),
+                libraries,
+                root.resolve(LAUNCHER_MODULE).resolve("target/test-classes").toString()));
+        command.add(TestPlan.class.getPackageName() + ".TestLauncher");
+        command.add(isLong ? "long" : "!long");
+        classes.forEach(chosen -> command.add(chosen.selector()));
+        return new TestJob(name, module, command, "test " + module);
+    }
+
+    /** The profile {@code coverage} puts the agent among the libraries. */
+    private static String agent(String libraries, Path file) {
+        String jar = Stream.of(libraries.split(File.pathSeparator))
+                .filter(library -> library.contains("org.jacoco.agent"))
+                .findFirst()
+                .orElseThrow();
+        return "-javaagent:" + jar + "=includes=dev.bourse.*,append=false,destfile=" + file;
+    }
+
+    /** A property of a module's own pom, so that the tests run here as they do with Maven. */
+    private Optional<String> property(String module, String name) throws IOException {
+        Matcher element = Pattern.compile("<" + Pattern.quote(name) + ">([^<]*)<")
+                .matcher(Files.readString(root.resolve(module).resolve("pom.xml")));
+        return element.find() ? Optional.of(element.group(1)) : Optional.empty();
+    }
+}
