@@ -1,7 +1,6 @@
 package dev.bourse.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.follow.RestorableExchange;
@@ -460,8 +459,8 @@ class HistoryIT {
     @Test
     @DisplayName("answers a user while another one, and then a whole address, sends endless queries")
     void sharesOfQueries() throws Exception {
+        ConfiningKernel.assumePresent();
         HistoryGroup group = start();
-        assumeTrue(post(group, "{\"sql\": \"SELECT 1\"}", token("bob")).statusCode() != 403, "no confinement here");
         List<CompletableFuture<HttpResponse<String>>> endless = new ArrayList<>();
         HttpClient client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

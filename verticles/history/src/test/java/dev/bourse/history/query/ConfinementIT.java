@@ -2,8 +2,8 @@ package dev.bourse.history.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.bourse.history.ConfiningKernel;
 import dev.bourse.history.confine.Confinement;
 import dev.bourse.history.confine.LauncherApplication;
 import dev.bourse.history.query.QueryProcess.User;
@@ -47,7 +47,6 @@ class ConfinementIT {
     private static final QueryLimits LIMITS = new QueryLimits(Duration.ofMinutes(5), 64, 1, 100);
     private static final User EVE = new User("eve", false);
     private static final User BOB = new User("bob", false);
-    private static final String NO_LANDLOCK = "Landlock is not available";
 
     @TempDir
     private Path folder;
@@ -71,13 +70,14 @@ class ConfinementIT {
     @Test
     @DisplayName("changes no file and reads no secret, even if DuckDB would allow it")
     void withoutTheParser() throws Exception {
+        ConfiningKernel.assumePresent();
         try (QueryProcess process = new QueryProcess(
                 history(),
                 0,
                 command -> command.stream()
                         .map(word -> word.equals(QueryApplication.class.getName()) ? Unchecked.class.getName() : word)
                         .toList())) {
-            requireConfinement(process);
+            process.query(EVE, "SELECT 1", LIMITS);
             Map<Path, String> before = files();
             Path journal = history().journal("trades");
 
@@ -167,6 +167,7 @@ class ConfinementIT {
     @Test
     @DisplayName("can only read the tables, even with code of an attacker in an older thread")
     void withForeignCode() throws Exception {
+        ConfiningKernel.assumePresent();
         Path scratch = Files.createDirectory(folder.resolve("scratch"));
         try (ServerSocket database = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             List<String> program = JavaCommand.of(Intruder.class, JavaCommand.quick("-XX:-UsePerfData"));
@@ -176,9 +177,6 @@ class ConfinementIT {
             Process intruder = ChildProcess.withoutLog(new ProcessBuilder(command).redirectErrorStream(true));
             List<String> succeeded = intruder.inputReader().lines().toList();
 
-            if (command.equals(program) || succeeded.getFirst().startsWith(NO_LANDLOCK)) {
-                abort("this system has no Landlock");
-            }
             assertThat(succeeded).containsExactly("read the table");
             assertThat(intruder.waitFor()).isZero();
         }
@@ -187,8 +185,9 @@ class ConfinementIT {
     @Test
     @DisplayName("sees the rows that are imported while it runs")
     void imported() throws Exception {
+        ConfiningKernel.assumePresent();
         try (QueryProcess process = new QueryProcess(history(), 0, command -> command)) {
-            requireConfinement(process);
+            process.query(EVE, "SELECT 1", LIMITS);
 
             try (HistoryImport target = new HistoryImport(history())) {
                 target.add(
@@ -198,15 +197,6 @@ class ConfinementIT {
 
             assertThat(rows(process, EVE, "SELECT count(*) FROM ticks JOIN bars USING (symbol)"))
                     .isEqualTo("[[1]]");
-        }
-    }
-
-    private static void requireConfinement(QueryProcess process) throws Exception {
-        try {
-            process.query(EVE, "SELECT 1", LIMITS);
-        } catch (QueryException refused) {
-            assertThat(refused.reason()).isEqualTo(QueryException.Reason.UNCONFINED);
-            abort("this system cannot confine a process");
         }
     }
 
