@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.ClosingServer;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.Strangers;
 import dev.bourse.platform.launch.StartStep;
@@ -192,10 +193,35 @@ class ProxyIT {
         Answer down = call(WEB, HttpMethod.GET, "/v1/reports/live/accounts", Map.of(), "");
         assertThat(down.status()).isEqualTo(503);
         assertThat(down.body().getString("code")).isEqualTo("unavailable");
+        assertThat(call(WEB, HttpMethod.POST, "/v1/history/query", Map.of(), "{}")
+                        .status())
+                .as("a request that was never sent")
+                .isEqualTo(503);
         assertThatThrownBy(() -> connect("/v1/reports/stream"))
                 .isInstanceOfSatisfying(
                         UpgradeRejectedException.class,
                         refused -> assertThat(refused.getStatus()).isEqualTo(503));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GET, '', 200, 2", "POST, {}, 504, 1", "PUT, {}, 504, 1", "DELETE, '', 504, 1"})
+    @DisplayName("If a group closes the connection, a read is repeated, and the outcome of a command is unknown")
+    void closedConnection(String method, String body, int status, int requests) throws Exception {
+        WebGroup web = new WebGroup();
+        try (ClosingServer gateway = new ClosingServer(vertx, "{}")) {
+            Map<String, String> settings =
+                    Map.of("web.port", "0", "web.gateway", gateway.origin().text());
+            web.deploy(cluster.node(), Settings.of(settings)).await();
+
+            Answer answer = call(web, HttpMethod.valueOf(method), "/v1/order", Map.of(), body);
+
+            assertThat(answer.status()).isEqualTo(status);
+            assertThat(gateway.received())
+                    .filteredOn((method + " /v1/order")::equals)
+                    .hasSize(requests);
+        } finally {
+            web.stop().await();
+        }
     }
 
     @Test

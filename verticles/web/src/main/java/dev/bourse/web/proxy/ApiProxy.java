@@ -4,6 +4,7 @@ import dev.bourse.platform.http.CommonHeaders;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.Responses;
+import dev.bourse.platform.http.SafeRequests;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -55,6 +56,9 @@ public final class ApiProxy {
     /** Headers by which a client could claim a false address, host name or protocol. */
     private static final Pattern FORWARDED = Pattern.compile("(?i)forwarded|x-forwarded-.*|x-real-ip");
 
+    /** In the context of a call, once it has a connection to its group. */
+    private static final String SENT = "sent";
+
     private final Upstreams upstreams;
 
     private final HttpClient calls;
@@ -102,7 +106,7 @@ public final class ApiProxy {
     public void forward(RoutingContext context, String group, Origin origin) {
         HttpProxy.reverseProxy(calls)
                 .origin(proxied -> request(origin, proxied))
-                .addInterceptor(new Interceptor(group, ConnectionGuard.of(context)), true)
+                .addInterceptor(new Interceptor(context.vertx(), group, ConnectionGuard.of(context)), true)
                 .handle(context.request());
     }
 
@@ -117,12 +121,16 @@ public final class ApiProxy {
         Future<HttpClientRequest> request = proxied.isWebSocket()
                 ? sockets.request(options)
                 : calls.request(options.setIdleTimeout(RESPONSE_TIMEOUT_MILLIS));
-        // A client that leaves is no error, and must not be able to fill the log.
-        return request.onSuccess(opened -> opened.exceptionHandler(ended -> {}));
+        return request.map(opened -> {
+            proxied.set(SENT, true);
+            // A client that leaves is no error, and must not be able to fill the log.
+            return opened.exceptionHandler(ended -> {});
+        });
     }
 
     /** Adjusts each request and its response. */
-    private record Interceptor(String group, ConnectionGuard.Guarded connection) implements ProxyInterceptor {
+    private record Interceptor(Vertx vertx, String group, ConnectionGuard.Guarded connection)
+            implements ProxyInterceptor {
         @Override
         public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
             MultiMap headers = context.request().headers();
@@ -138,14 +146,20 @@ public final class ApiProxy {
             // The security checks have accepted the origin of the request. The group behind cannot check it.
             headers.remove(HttpHeaders.ORIGIN);
             long length = context.request().getBody().length();
-            boolean collects = length < 0
-                    ? headers.contains(HttpHeaders.TRANSFER_ENCODING)
-                    : length > 0 && length <= COLLECTED_BYTES;
+            boolean hasBody = length < 0 ? headers.contains(HttpHeaders.TRANSFER_ENCODING) : length > 0;
+            boolean collects = length <= COLLECTED_BYTES && (hasBody || isSafe(context));
             return collects && !context.isWebSocket() ? sendWhole(context) : context.sendRequest();
         }
 
-        /** Waits for the whole body, so that a client who never finishes it takes nothing of the group. */
-        private static Future<ProxyResponse> sendWhole(ProxyContext context) {
+        private static boolean isSafe(ProxyContext context) {
+            return SafeRequests.isSafe(context.request().getMethod());
+        }
+
+        /**
+         * Waits for the whole body, so that a client who never finishes it takes nothing of the group, and so that a
+         * safe request can be repeated.
+         */
+        private Future<ProxyResponse> sendWhole(ProxyContext context) {
             ProxyRequest request = context.request();
             HttpServerRequest client = request.proxiedRequest();
             if (request.headers().contains(HttpHeaders.EXPECT)) {
@@ -172,8 +186,14 @@ public final class ApiProxy {
                                     "A body without Content-Length can have " + COLLECTED_BYTES + " bytes")));
                 }
                 request.headers().remove(HttpHeaders.TRANSFER_ENCODING);
-                request.setBody(Body.body(body));
-                return context.sendRequest();
+                if (!isSafe(context)) {
+                    request.setBody(Body.body(body));
+                    return context.sendRequest();
+                }
+                return SafeRequests.send(vertx, () -> {
+                    request.setBody(body.length() == 0 ? null : Body.body(body));
+                    return context.sendRequest();
+                });
             });
         }
 
@@ -194,9 +214,18 @@ public final class ApiProxy {
                 response.headers().remove(ConnectionGuard.USER);
             }
             if (response.proxiedResponse() == null && response.getStatusCode() != ErrorCode.BODY_TOO_LARGE.status()) {
-                refuse(response, Problem.of(ErrorCode.UNAVAILABLE, "The group " + group + " does not answer"));
+                refuse(response, unanswered(context));
             }
             return context.isWebSocket() && response.getStatusCode() == 101 ? join(context) : response.send();
+        }
+
+        /** Status 503 tells a client that nothing was done, so it would place an order that has arrived again. */
+        private Problem unanswered(ProxyContext context) {
+            return isSafe(context) || context.get(SENT, Boolean.class) == null
+                    ? Problem.of(ErrorCode.UNAVAILABLE, "The group " + group + " does not answer")
+                    : Problem.of(
+                            ErrorCode.UNKNOWN_OUTCOME,
+                            "The group " + group + " has not answered, and may have executed the call");
         }
 
         /** Connects both sockets with back-pressure, which the proxy library does not support. */
