@@ -4,6 +4,7 @@ import dev.bourse.gateway.routing.venue.VenueQuotes;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.SafeRequests;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -44,10 +45,13 @@ interface AnalysisBooks {
         return symbol -> {
             String url = "%s/v1/analysis/books/%s?depth=%s"
                     .formatted(web, URLEncoder.encode(symbol, StandardCharsets.UTF_8), VenueQuotes.DEPTH);
-            return http.request(new RequestOptions().setAbsoluteURI(url).setTimeout(timeout.toMillis()))
-                    .compose(request -> request.send()
-                            .expecting(HttpResponseExpectation.SC_OK)
-                            .compose(HttpClientResponse::body))
+            RequestOptions get = new RequestOptions().setAbsoluteURI(url).setTimeout(timeout.toMillis());
+            return SafeRequests.send(
+                            vertx,
+                            () -> http.request(get)
+                                    .compose(request -> request.send()
+                                            .expecting(HttpResponseExpectation.SC_OK)
+                                            .compose(HttpClientResponse::body)))
                     .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .map(body -> body.toJsonObject().getJsonArray("books"));
         };

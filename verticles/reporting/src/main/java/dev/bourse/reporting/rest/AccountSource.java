@@ -1,6 +1,7 @@
 package dev.bourse.reporting.rest;
 
 import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.SafeRequests;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
@@ -41,15 +42,18 @@ public interface AccountSource {
             if (origin.isEmpty()) {
                 return Future.failedFuture(Problem.of(ErrorCode.SESSIONS_UNKNOWN));
             }
-            return http.request(new RequestOptions()
-                            .setMethod(HttpMethod.GET)
-                            .setAbsoluteURI(origin.get().text() + "/v1/account" + query)
-                            .setSslOptions(origin.get().clientTls())
-                            .setTimeout(timeoutMillis)
-                            .putHeader(HttpHeaders.AUTHORIZATION, authorization))
-                    .compose(request -> request.send())
-                    .compose(response ->
-                            response.body().map(body -> checked(response.statusCode(), body.toJsonObject())))
+            RequestOptions get = new RequestOptions()
+                    .setMethod(HttpMethod.GET)
+                    .setAbsoluteURI(origin.get().text() + "/v1/account" + query)
+                    .setSslOptions(origin.get().clientTls())
+                    .setTimeout(timeoutMillis)
+                    .putHeader(HttpHeaders.AUTHORIZATION, authorization);
+            return SafeRequests.send(
+                            vertx,
+                            () -> http.request(get)
+                                    .compose(request -> request.send()
+                                            .compose(response -> response.body()
+                                                    .map(body -> checked(response.statusCode(), body.toJsonObject())))))
                     .recover(failure -> Future.failedFuture(
                             failure instanceof Problem ? failure : Problem.of(ErrorCode.SESSIONS_UNKNOWN)));
         };

@@ -2,6 +2,7 @@ package dev.bourse.sandbox.front;
 
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Responses;
+import dev.bourse.platform.http.SafeRequests;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.sandbox.fault.VenueAnswer;
@@ -102,6 +103,12 @@ final class RestRelay implements ClientCall {
                 .setMethod(context.request().method())
                 .setURI(context.request().uri())
                 .setHeaders(forwardedHeaders(context));
+        return SafeRequests.isSafe(options.getMethod())
+                ? SafeRequests.send(context.vertx(), () -> send(options))
+                : send(options);
+    }
+
+    private Future<VenueAnswer> send(RequestOptions options) {
         return doors.request(options)
                 .compose(request -> (body.length() == 0 ? request.send() : request.send(body)).compose(response -> {
                     status = response.statusCode();

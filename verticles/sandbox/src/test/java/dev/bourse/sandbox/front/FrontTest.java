@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.ClosingServer;
 import dev.bourse.platform.http.HttpOptions;
 import dev.bourse.sandbox.fault.FaultScript;
 import io.vertx.core.Future;
@@ -26,7 +27,8 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,10 +45,10 @@ class FrontTest {
     private static NetClient tcp;
     private static final Map<Door, Future<Integer>> DOORS = new EnumMap<>(Door.class);
 
-    private record Stubs(UnaryOperator<Door> serving) implements Backends {
+    private record Stubs(Function<Door, @Nullable Future<Integer>> ports) implements Backends {
         @Override
         public Future<Integer> port(Door door) {
-            return Objects.requireNonNull(DOORS.get(serving.apply(door)));
+            return Objects.requireNonNull(ports.apply(door));
         }
 
         @Override
@@ -99,7 +101,7 @@ class FrontTest {
 
     @BeforeEach
     void attach() throws TimeoutException {
-        await(front.attach(new Stubs(door -> door)));
+        await(front.attach(new Stubs(DOORS::get)));
     }
 
     @AfterAll
@@ -137,6 +139,19 @@ class FrontTest {
     }
 
     @Test
+    void onlyAReadIsRepeatedIfADoorClosesTheConnection() throws TimeoutException {
+        try (ClosingServer read = new ClosingServer(vertx, "{}");
+                ClosingServer written = new ClosingServer(vertx, "{}")) {
+            await(front.attach(
+                    new Stubs(door -> Future.succeededFuture((door == Door.BINANCE ? read : written).port()))));
+
+            assertThat(await(send(to("bob", "/api/v3/depth"), ""))).isEqualTo("200 {}");
+            assertThatThrownBy(() -> await(send(to("bob", "/v1/order").setMethod(HttpMethod.POST), "{}")));
+            assertThat(written.received()).containsExactly("POST /v1/order");
+        }
+    }
+
+    @Test
     void aDoorCanRefuseAWebSocket() {
         assertThatThrownBy(() -> await(sockets.connect(front.port(), Backends.HOST, "/ws/refused")))
                 .isInstanceOfSatisfying(
@@ -166,7 +181,7 @@ class FrontTest {
         await(closed);
         Future<String> waiting = send(to("alice", "/v1/time"), "");
         assertThat(await(send(to("alice", "/v1/sandbox"), ""))).isEqualTo("200 control");
-        await(front.attach(new Stubs(door -> Door.PAGE)));
+        await(front.attach(new Stubs(door -> DOORS.get(Door.PAGE))));
 
         assertThat(await(waiting)).startsWith("200 PAGE");
     }
