@@ -323,11 +323,9 @@ class HistoryIT {
         HistoryGroup running = start(exchange, 0);
         awaitTrades(exchange.trades());
 
-        // A query can fail while the files that it reads are replaced, so it waits for the recorder.
-        exchange.restore(fork).trade(400);
+        awaitTrades(exchange.restore(fork).trade(400).trades());
         Eventually.equal(
                 true, () -> running.firstNeededOutput() > exchange.trades().getLast() - 1);
-        awaitTrades(exchange.trades());
         running.stop().await();
         assertThat(query("SELECT count(*) - count(DISTINCT number) FROM books")).containsExactly("0");
         try (Connection duck = DuckDb.open(64, 1);

@@ -3,6 +3,7 @@ package dev.bourse.history.query;
 import dev.bourse.history.query.QueryException.Reason;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.table.HistorySql;
+import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -24,8 +25,11 @@ import org.jspecify.annotations.Nullable;
  * kept for the next query, because a new one takes as long as most queries. Methods block. Safe for all threads.
  */
 public final class HistoryDatabase implements AutoCloseable {
-    /** A file may be converted or merged between its listing and the query. */
+    /** A file may be deleted or replaced between its listing and the end of the query. */
     private static final int ATTEMPTS = 5;
+
+    /** Some file systems keep times in whole seconds. */
+    private static final long FILE_TIME_MILLIS = 1_000;
 
     private final HistoryFolder history;
     private final boolean checked;
@@ -95,12 +99,17 @@ public final class HistoryDatabase implements AutoCloseable {
 
     private void run(String sql, QueryLimits limits, List<String> writable, Action action) throws IOException {
         for (int attempt = 1; ; attempt++) {
+            long began = Clock.SYSTEM.millis() - FILE_TIME_MILLIS;
             try {
                 attempt(sql, limits, writable, action);
                 return;
             } catch (SQLException failure) {
-                if (attempt == ATTEMPTS || !isMissingFile(failure)) {
-                    throw explain(failure, limits);
+                QueryException explained = explain(failure, limits);
+                // DuckDB reads a replaced file by the index of the old one, which can give any error.
+                boolean overtaken = isMissingFile(failure)
+                        || (explained.reason() == Reason.INVALID && history.hasChangedSince(began));
+                if (attempt == ATTEMPTS || !overtaken) {
+                    throw explained;
                 }
             }
         }

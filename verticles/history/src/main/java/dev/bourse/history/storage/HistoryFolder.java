@@ -82,6 +82,15 @@ public record HistoryFolder(Path path) {
                 .toList();
     }
 
+    /** Whether a file of a table was added, replaced or deleted since a time of day. Appended rows do not count. */
+    public boolean hasChangedSince(long millis) {
+        return tableFolders().stream()
+                .flatMap(table ->
+                        Stream.concat(Stream.of(table), list(table).stream().map(table::resolve)))
+                .map(Path::toFile)
+                .anyMatch(folder -> folder.lastModified() >= millis && folder.isDirectory());
+    }
+
     /** The folder of all that a {@link HistoryImport} writes. The recorder neither writes nor deletes there. */
     public Path imported() {
         return path.resolve("imported");
