@@ -4,10 +4,12 @@ import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * Compares answers with the contract, fast enough for each call of a test. A generated client fails on a field that is
@@ -15,18 +17,23 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ContractAnswers {
     private final JsonObject document;
+    private final Map<String, Pattern> templates = new LinkedHashMap<>();
     private final Map<JsonObject, Schema> schemas = new ConcurrentHashMap<>();
 
     public ContractAnswers(Contract contract) {
         document = contract.document();
+        for (String template : document.getJsonObject("paths").fieldNames()) {
+            templates.put(template, Pattern.compile(template.replaceAll("\\{\\w+}", "[^/]+")));
+        }
     }
 
     /** Fails if the successful answer to a call is not as the contract says. */
     public void check(String method, String target, int status, Buffer body) {
         String path = target.replaceFirst("\\?.*", "");
         JsonObject paths = document.getJsonObject("paths");
-        Optional<JsonObject> operation = paths.fieldNames().stream()
-                .filter(template -> path.matches(template.replaceAll("\\{\\w+}", "[^/]+")))
+        Optional<JsonObject> operation = templates.entrySet().stream()
+                .filter(template -> template.getValue().matcher(path).matches())
+                .map(Map.Entry::getKey)
                 .min(Comparator.comparing(template -> template.contains("{")))
                 .map(template -> paths.getJsonObject(template).getJsonObject(method.toLowerCase(Locale.ROOT)));
         if (status / 100 != 2 || !path.startsWith("/v1/") || operation.isEmpty()) {

@@ -8,17 +8,27 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.openapi.contract.OpenAPIContract;
 import io.vertx.openapi.validation.ResponseValidator;
 import io.vertx.openapi.validation.ValidatableResponse;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks contracts and responses with the OpenAPI library of Vert.x, independently of {@link Contract}. */
 public final class OpenApiLibrary {
+    /** The library needs up to several seconds to read a contract. */
+    private static final Map<String, OpenAPIContract> READ = new ConcurrentHashMap<>();
+
     private OpenApiLibrary() {}
 
     /** Reads a contract from the class path. Fails if it is not valid OpenAPI. */
     public static Future<OpenAPIContract> read(Vertx vertx, String group) {
+        OpenAPIContract known = READ.get(group);
+        if (known != null) {
+            return Future.succeededFuture(known);
+        }
         return Contract.read(vertx, group)
-                .compose(contract -> OpenAPIContract.from(vertx, readable(contract.document())));
+                .compose(contract -> OpenAPIContract.from(vertx, readable(contract.document())))
+                .map(contract -> READ.computeIfAbsent(group, first -> contract));
     }
 
     /** Fails if a response does not match the contract. */

@@ -3,6 +3,7 @@ package dev.bourse.platform.http;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -18,6 +19,7 @@ public final class Strangers implements AutoCloseable {
             + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13";
 
     private static final int PATIENCE_MILLIS = 60_000;
+    private static final int CLOSE_FRAME = 0x88;
 
     private final int port;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
@@ -80,6 +82,23 @@ public final class Strangers implements AutoCloseable {
         } catch (IOException reset) {
             return "";
         }
+    }
+
+    /** As {@link #untilClosed}, and answers the close frame of a WebSocket, for which a server would wait 10 s. */
+    public static String untilSocketClosed(Socket socket) {
+        StringBuilder received = new StringBuilder();
+        try {
+            InputStream in = socket.getInputStream();
+            for (int read = in.read(); read >= 0 && read != CLOSE_FRAME; read = in.read()) {
+                received.append((char) read);
+            }
+            socket.getOutputStream().write(new byte[] {(byte) CLOSE_FRAME, (byte) 0x80, 0, 0, 0, 0});
+        } catch (SocketTimeoutException open) {
+            throw new AssertionError("the WebSocket is still open", open);
+        } catch (IOException reset) {
+            // The server has not waited for the answer.
+        }
+        return received + untilClosed(socket);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.bourse.platform.access.EndedSessions;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.access.SigningKey;
+import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
@@ -27,6 +28,37 @@ public final class TestSessions implements SessionSource {
 
     public TestSessions(Clock clock) {
         this.clock = clock;
+    }
+
+    /** A gateway whose time of day stands still, so that no stall of the machine makes its list too old. */
+    public static TestSessions standingStill() {
+        long now = Clock.SYSTEM.nanos();
+        return new TestSessions(new Clock() {
+            @Override
+            public long nanos() {
+                return now;
+            }
+
+            @Override
+            public long monotonicNanos() {
+                return Clock.SYSTEM.monotonicNanos();
+            }
+        });
+    }
+
+    /** The node with the clock of this gateway, for the service that reads its tokens. */
+    public Node withClock(Node node) {
+        return new Node(
+                node.name(),
+                node.vertx(),
+                node.member(),
+                node.ownership(),
+                node.logs(),
+                node.news(),
+                node.chat(),
+                node.instruments(),
+                node.telemetry(),
+                clock);
     }
 
     /** A valid token of a session. */
