@@ -47,7 +47,12 @@ public final class AlertsFeature implements Feature {
                 .or(() -> node.map(own -> AnalysisChecks.ofCluster(own, gateway.context())))
                 .orElse(conditions -> Future.failedFuture("the setting routing.web is missing"));
         WebhookClient client = new WebhookClient(
-                gateway.context(), targets, WebhookClient.Resolver.SYSTEM, new HttpClientOptions(), gateway.clock());
+                gateway.context(),
+                targets,
+                WebhookClient.Resolver.SYSTEM,
+                new HttpClientOptions(),
+                WebhookClient.Timeouts.DEFAULT,
+                gateway.clock());
         books = new AlertBooks(store, new AlertJson(secret, random), gateway.users());
         watch = new AlertWatch(gateway, books, analysis, () -> RandomIds.next(random));
         deliveries = new Deliveries(gateway, books, client);

@@ -35,13 +35,12 @@ import javax.net.ssl.SSLException;
  * body. Runs on the gateway's context.
  */
 final class WebhookClient {
-    private static final int STEP_MILLIS = 3_000;
-    private static final int ANSWER_MILLIS = 5_000;
     private static final int MAX_CONNECTIONS = 64;
 
     private final Context context;
     private final WebhookTargets targets;
     private final Resolver resolver;
+    private final Timeouts timeouts;
     private final Clock clock;
     private final HttpClientAgent http;
     /** A lookup cannot be cancelled, and a hostile name server keeps it waiting. So they have threads of their own. */
@@ -59,16 +58,28 @@ final class WebhookClient {
         List<Address> resolve(String host) throws IOException;
     }
 
-    WebhookClient(Context context, WebhookTargets targets, Resolver resolver, HttpClientOptions options, Clock clock) {
+    /** @param stepMillis for each of the lookup, the connection and the handshake */
+    record Timeouts(int stepMillis, int answerMillis) {
+        static final Timeouts DEFAULT = new Timeouts(3_000, 5_000);
+    }
+
+    WebhookClient(
+            Context context,
+            WebhookTargets targets,
+            Resolver resolver,
+            HttpClientOptions options,
+            Timeouts timeouts,
+            Clock clock) {
         this.context = context;
         this.targets = targets;
         this.resolver = resolver;
+        this.timeouts = timeouts;
         this.clock = clock;
         options.setKeepAlive(false)
-                .setConnectTimeout(STEP_MILLIS)
-                .setSslHandshakeTimeout(STEP_MILLIS)
+                .setConnectTimeout(timeouts.stepMillis())
+                .setSslHandshakeTimeout(timeouts.stepMillis())
                 .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
-                .setIdleTimeout(2 * ANSWER_MILLIS)
+                .setIdleTimeout(2 * timeouts.answerMillis())
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
         http = context.owner().createHttpClient(options, new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS));
     }
@@ -80,7 +91,7 @@ final class WebhookClient {
             return Future.failedFuture(new TimeoutException());
         }
         Promise<Address> located = Promise.promise();
-        long timer = context.owner().setTimer(STEP_MILLIS, late -> located.tryFail(new TimeoutException()));
+        long timer = context.owner().setTimer(timeouts.stepMillis(), late -> located.tryFail(new TimeoutException()));
         Thread.ofPlatform().name("webhook-lookup").daemon().start(() -> {
             Future<Address> found = lookUp(url);
             lookups.release();
@@ -135,7 +146,7 @@ final class WebhookClient {
     }
 
     /** The host goes into the header and the check of the certificate, and only the address into the connection. */
-    private static RequestOptions request(URI url, Address address) {
+    private RequestOptions request(URI url, Address address) {
         int port = WebhookTargets.port(url);
         String path = url.getRawPath().isEmpty() ? "/" : url.getRawPath();
         return new RequestOptions()
@@ -144,16 +155,16 @@ final class WebhookClient {
                 .setPort(port)
                 .setSsl(WebhookTargets.isSecure(url))
                 .setURI(url.getRawQuery() == null ? path : path + "?" + url.getRawQuery())
-                .setConnectTimeout(2 * STEP_MILLIS);
+                .setConnectTimeout(2L * timeouts.stepMillis());
     }
 
-    private static Future<Integer> status(HttpClientRequest request, String body) {
+    private Future<Integer> status(HttpClientRequest request, String body) {
         // Without handlers, Vert.x would log what a receiver has sent.
         request.exceptionHandler(ignored -> {}).connection().exceptionHandler(ignored -> {});
         return request.send(body)
                 .map(response -> response.exceptionHandler(ignored -> {}))
                 .map(HttpClientResponse::statusCode)
-                .timeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
+                .timeout(timeouts.answerMillis(), TimeUnit.MILLISECONDS)
                 .onComplete(ended -> request.reset());
     }
 

@@ -11,10 +11,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpClientRequest;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.PemKeyCertOptions;
@@ -53,20 +50,6 @@ class WebhookClientIT {
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();
-        warmUp();
-    }
-
-    /** The first handshake of a JVM loads so much that it can exceed the 3 s of a webhook on a busy machine. */
-    private static void warmUp() {
-        HttpClientAgent patient = VERTX.createHttpClient(new HttpClientOptions()
-                .setSsl(true)
-                .setSslHandshakeTimeout(60)
-                .setVerifyHost(false)
-                .setTrustOptions(new PemTrustOptions().addCertPath(certificate)));
-        patient.request(HttpMethod.GET, port, "127.0.0.1", "/")
-                .compose(HttpClientRequest::send)
-                .eventually(patient::close)
-                .await();
     }
 
     @AfterAll
@@ -135,6 +118,7 @@ class WebhookClientIT {
                 new WebhookTargets(List.of(Network.parse("127.0.0.1")), List.of()),
                 resolver,
                 new HttpClientOptions().setTrustOptions(new PemTrustOptions().addCertPath(certificate)),
+                new WebhookClient.Timeouts(60_000, 60_000),
                 Clock.SYSTEM);
         AlertBook.Outcome outcome = Future.<AlertBook.Outcome>future(done ->
                         context.runOnContext(own -> client.post(webhook, new SignedMessage("id", "{}"), true)
