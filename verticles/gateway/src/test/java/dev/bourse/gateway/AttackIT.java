@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Attacks on a gateway in a process of its own, from other loopback addresses, while a trader places orders.
  * {@code ./bourse bench gateway attack} measures how much slower the trader is served.
  */
+@Tag("long")
 class AttackIT {
     private static final int IDLE = 10_000;
     private static final int CONNECTIONS_OF_ADDRESS = 900;
@@ -84,9 +86,9 @@ class AttackIT {
     }
 
     @Test
-    void clientsThatSendHeadersTooSlowlyAreDisconnectedAndOthersAreServed(@TempDir Path other) throws Exception {
+    void clientsThatSendHeadersTooSlowlyAreDisconnectedAndOthersAreServed() throws Exception {
         List<RawClient> slow = new ArrayList<>();
-        try (TestGateway gateway = TestGateway.start(other, Map.of("gateway.head-timeout", "10s"))) {
+        try (TestGateway gateway = TestGateway.inMemory(Map.of("gateway.head-timeout", "10s"))) {
             for (int i = 0; i < SLOW; i++) {
                 RawClient connection = new RawClient("127.0.2.1", gateway.port());
                 connection.send("GET /v1/instruments HTTP/1.1\r\nHost: localhost\r\n");

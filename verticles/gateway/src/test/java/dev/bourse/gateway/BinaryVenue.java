@@ -11,7 +11,6 @@ import dev.bourse.client.protocol.PlaceOrderEncoder;
 import dev.bourse.client.protocol.Side;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A gateway with a binary port, and a new member for each test. A tick is 0.05, and a lot is 0.1. */
 @Timeout(120)
@@ -30,9 +28,6 @@ abstract class BinaryVenue {
 
     /** The clock stands still during a test, so a key has this many calls. */
     static final int BURST = 1_000;
-
-    @TempDir
-    static Path folder;
 
     static TestGateway gateway;
     static String operator;
@@ -46,9 +41,7 @@ abstract class BinaryVenue {
 
     @BeforeAll
     static void start() throws Exception {
-        gateway = TestGateway.start(
-                folder,
-                Map.of("gateway.binary", "true", "gateway.binary-port", "0", "gateway.address-rate", "1000000"));
+        gateway = TestGateway.inMemory(Map.of("gateway.address-rate", "1000000"));
         operator = gateway.operator();
         gateway.openMarket(operator);
         seller = gateway.user(operator, "seller", "trader");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,22 +13,18 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Paging, times and rate limits as a client sees them. The clock stands still, so that no limit refills. */
 class ConventionsIT {
-    @TempDir
-    static Path folder;
-
     private static TestGateway gateway;
     private static String operator;
     private static String ann;
 
     @BeforeAll
     static void start() throws Exception {
-        gateway = TestGateway.start(folder, Map.of("gateway.address-rate", "1000", "gateway.caller-rate", "50"));
+        gateway = TestGateway.inMemory(Map.of("gateway.address-rate", "1000", "gateway.caller-rate", "50"));
         operator = gateway.operator();
         gateway.openMarket(operator);
         ann = trader("ann");

@@ -7,22 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.gateway.TestGateway.ApiKey;
 import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Corporate actions by REST. Ann has bought a share of ACMEUSD at 10.00. Its tick is 0.05. */
 class CorporateActionsIT {
     private static final String ACTIONS = "/v1/corporateActions";
     private static final String SPLIT = "'type':'split','newShares':2,'oldShares':1";
-
-    @TempDir
-    Path folder;
 
     private TestGateway gateway;
     private String operator;
@@ -31,7 +26,7 @@ class CorporateActionsIT {
 
     @BeforeEach
     void start() throws Exception {
-        gateway = TestGateway.start(folder, TestGateway.UNLIMITED);
+        gateway = TestGateway.inMemory(TestGateway.UNLIMITED);
         operator = gateway.operator();
         gateway.openMarket(operator);
         ann = gateway.user(operator, "ann", "trader");

@@ -45,6 +45,7 @@ final class GatewayProcess implements AutoCloseable {
                 "--gateway.port=0",
                 "--gateway.folder=" + folder,
                 "--database.url=" + TestDatabase.of(folder),
+                "--gateway.command-timeout=1m",
                 "--gateway.password-memory=64",
                 "--gateway.password-passes=1",
                 "--gateway.snapshot-interval=50ms"));

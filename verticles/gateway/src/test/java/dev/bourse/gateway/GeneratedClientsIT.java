@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Generates clients from the whole contract with OpenAPI Generator, and trades with them at a real gateway. Maven
  * copies the generator to {@code target/generator}, because its own libraries must stay off the class path of tests.
  */
+@Tag("long")
 class GeneratedClientsIT {
     private static final Path LIBRARIES = Path.of("target/generator").toAbsolutePath();
     private static final Path TRADERS =
@@ -45,16 +47,13 @@ class GeneratedClientsIT {
         """;
 
     @TempDir
-    Path data;
-
-    @TempDir
     Path client;
 
     private TestGateway gateway;
 
     @BeforeEach
     void offerFourShares() throws Exception {
-        gateway = TestGateway.start(data, Map.of());
+        gateway = TestGateway.inMemory(Map.of());
         String operator = gateway.operator();
         gateway.openMarket(operator);
         gateway.openAccount(operator, gateway.user(operator, "ann", "trader"));

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,20 +14,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code docs/concepts/orders.md} describes, by REST and WebSocket with the real core. */
 class OrderOptionsIT {
-    @TempDir
-    static Path folder;
-
     private static TestGateway gateway;
     private static String ann;
     private static String bob;
 
     @BeforeAll
     static void start() throws Exception {
-        gateway = TestGateway.start(folder, TestGateway.UNLIMITED);
+        gateway = TestGateway.inMemory(TestGateway.UNLIMITED);
         String operator = gateway.operator();
         gateway.openMarket(operator);
         ann = gateway.user(operator, "ann", "trader");

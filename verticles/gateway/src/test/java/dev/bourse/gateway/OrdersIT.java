@@ -7,21 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.gateway.TestGateway.Answer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Orders by REST, with the real core. */
 class OrdersIT {
-    @TempDir
-    static Path folder;
-
     private static TestGateway gateway;
     private static String operator;
     private static String ann;
@@ -29,7 +24,7 @@ class OrdersIT {
 
     @BeforeAll
     static void start() throws Exception {
-        gateway = TestGateway.start(folder, Map.of());
+        gateway = TestGateway.inMemory(Map.of());
         operator = gateway.operator();
         gateway.openMarket(operator);
         // The tests use different prices, so there is no price band.

@@ -9,7 +9,6 @@ import io.vertx.core.http.UpgradeRejectedException;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,6 @@ import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,14 +25,11 @@ class OriginsIT {
     private static final String PAGE = "https://bourse.example.org";
     private static final String ALLOW = "access-control-allow-origin";
 
-    @TempDir
-    static Path folder;
-
     private static TestGateway gateway;
 
     @BeforeAll
     static void start() throws Exception {
-        gateway = TestGateway.start(folder, Map.of("gateway.allowed-origins", PAGE + ", http://127.0.0.1:8080"));
+        gateway = TestGateway.inMemory(Map.of("gateway.allowed-origins", PAGE + ", http://127.0.0.1:8080"));
     }
 
     @AfterAll
@@ -97,8 +92,8 @@ class OriginsIT {
     }
 
     @Test
-    void withoutTheSettingOnlyPagesOfTheSameOriginAndProgramsAreAllowed(@TempDir Path other) throws Exception {
-        try (TestGateway closed = TestGateway.start(other, Map.of())) {
+    void withoutTheSettingOnlyPagesOfTheSameOriginAndProgramsAreAllowed() throws Exception {
+        try (TestGateway closed = TestGateway.inMemory(Map.of())) {
             assertThat(closed.call("OPTIONS", "/v1/order", preflight(PAGE), "").status())
                     .isEqualTo(403);
             Map<String, String> own = Map.of("Origin", "http://127.0.0.1:" + closed.port());

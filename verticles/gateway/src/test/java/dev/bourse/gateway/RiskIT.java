@@ -7,20 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Operators set limits, fees and price bands while the exchange runs. They apply from the next order on. */
 class RiskIT {
     private static final String MARKET = "/v1/instruments/ACMEUSD";
-
-    @TempDir
-    Path folder;
 
     private TestGateway gateway;
     private String operator;
@@ -30,7 +25,7 @@ class RiskIT {
 
     @BeforeEach
     void start() throws Exception {
-        gateway = TestGateway.start(folder, Map.of());
+        gateway = TestGateway.inMemory(Map.of());
         operator = gateway.operator();
         gateway.openMarket(operator);
         ann = gateway.user(operator, "ann", "trader");

@@ -8,6 +8,7 @@ import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.ContractCalls.Made;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,8 @@ class RolesIT {
 
     private static TestGateway gateway;
     private static String operator;
+    /** The token of a user of each role that has changed nothing so far. */
+    private static final Map<Role, String> UNUSED = new EnumMap<>(Role.class);
 
     @BeforeAll
     static void start() throws Exception {
@@ -69,9 +72,8 @@ class RolesIT {
                 expected.put(role.word(), made.roles().contains(role.word()) ? "may" : "403 not-allowed");
                 continue;
             }
-            // Some calls end the session that makes them.
-            Answer byRest = gateway.call(made, user(made, role, "r"));
-            Answer bySocket = bySocket(made, user(made, role, "s"));
+            Answer byRest = used(made, role, gateway.call(made, user(made, role, "r")));
+            Answer bySocket = used(made, role, bySocket(made, user(made, role, "s")));
             seen.put(role.word() + " by REST", outcome(byRest));
             seen.put(role.word() + " by WebSocket", outcome(bySocket));
             String denied = role == Role.PUBLIC ? "401 not-authenticated" : "403 not-allowed";
@@ -87,15 +89,16 @@ class RolesIT {
         String auditor = gateway.user(operator, "log-reader", "auditor");
         Map<String, List<String>> logged = new TreeMap<>();
         Map<String, List<String>> expected = new TreeMap<>();
+        String name = "logged";
+        String token = gateway.user(operator, name, "operator");
         for (Made made : calls()) {
             boolean personal = made.operation().toLowerCase(Locale.ROOT).contains("preference");
             personal |= made.path().startsWith("/v1/alerts") || made.path().startsWith("/v1/firings");
             // Its entry is that of the read.
             personal |= made.operation().equals("recordRead");
             if (!personal && made.roles().contains("operator") && !made.roles().contains("public")) {
-                String name = "log-" + made.operation().toLowerCase(Locale.ROOT);
-                gateway.call(made, gateway.user(operator, name, "operator"));
-                bySocket(made, gateway.logIn(name, TestGateway.PASSWORD));
+                token = changes(made, gateway.call(made, token)) ? gateway.logIn(name, TestGateway.PASSWORD) : token;
+                token = changes(made, bySocket(made, token)) ? gateway.logIn(name, TestGateway.PASSWORD) : token;
                 logged.put(made.operation(), logged(auditor, name, made.operation()));
                 boolean monitoring =
                         made.method().equals("GET") && made.path().matches("/v1/(system|overview|routing/book).*");
@@ -118,7 +121,21 @@ class RolesIT {
 
     private static String user(Made made, Role role, String way) {
         String name = (made.operation() + "-" + role.word().charAt(0) + way).toLowerCase(Locale.ROOT);
-        return role == Role.PUBLIC ? "" : gateway.user(operator, name, role.word());
+        return role == Role.PUBLIC
+                ? ""
+                : UNUSED.computeIfAbsent(role, next -> gateway.user(operator, name, role.word()));
+    }
+
+    /** Some calls end the session that makes them, or change what its user may do. */
+    private static Answer used(Made made, Role role, Answer answer) {
+        if (changes(made, answer)) {
+            UNUSED.remove(role);
+        }
+        return answer;
+    }
+
+    private static boolean changes(Made made, Answer answer) {
+        return !made.method().equals("GET") && answer.status() < 300;
     }
 
     private static Answer bySocket(Made made, String token) throws Exception {

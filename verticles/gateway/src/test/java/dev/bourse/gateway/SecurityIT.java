@@ -52,7 +52,7 @@ class SecurityIT {
 
     @Test
     void largeAndMalformedRequestsAreRejectedAndOthersAreServed() throws Exception {
-        try (TestGateway gateway = TestGateway.start(folder, Map.of("gateway.max-body", "1024"))) {
+        try (TestGateway gateway = TestGateway.inMemory(Map.of("gateway.max-body", "1024"))) {
             Answer large = gateway.call("POST", "/v1/session", Map.of(), "x".repeat(2_000));
             assertThat(large.status()).isEqualTo(413);
             assertThat(large.code()).isEqualTo("body-too-large");
@@ -83,7 +83,7 @@ class SecurityIT {
 
     @Test
     void aConnectionThatSendsItsHeadersTooSlowlyIsClosed() throws Exception {
-        try (TestGateway gateway = TestGateway.start(folder, Map.of("gateway.head-timeout", "10s"))) {
+        try (TestGateway gateway = TestGateway.inMemory(Map.of("gateway.head-timeout", "10s"))) {
             try (Socket slow = connect(gateway)) {
                 slow.getOutputStream().write("GET / HTTP/1.1\r\n".getBytes(StandardCharsets.US_ASCII));
                 expect(200, gateway.call("GET", "/v1/instruments", Map.of(), ""));
@@ -99,7 +99,7 @@ class SecurityIT {
 
     @Test
     void aFloodOfOneKeyIsRejectedWithATimeToWaitWhileAnotherKeyIsServed() throws Exception {
-        try (TestGateway gateway = TestGateway.start(folder, Map.of("gateway.caller-rate", "5"))) {
+        try (TestGateway gateway = TestGateway.inMemory(Map.of("gateway.caller-rate", "5"))) {
             String operator = gateway.operator();
             ApiKey flooder = gateway.key(operator);
             ApiKey other = gateway.key(operator);
@@ -120,12 +120,10 @@ class SecurityIT {
 
     @Test
     void aFloodOfOneAddressIsRejectedWhileAnotherOneBehindTheSameProxyIsServed() throws Exception {
-        try (TestGateway gateway = TestGateway.start(
-                folder,
-                Map.of(
-                        "gateway.address-rate", "5",
-                        "http.trusted-proxies", "127.0.0.0/8",
-                        "gateway.block", "203.0.113.66"))) {
+        try (TestGateway gateway = TestGateway.inMemory(Map.of(
+                "gateway.address-rate", "5",
+                "http.trusted-proxies", "127.0.0.0/8",
+                "gateway.block", "203.0.113.66"))) {
             Map<String, String> flooder = Map.of("X-Forwarded-For", "198.51.100.1, 203.0.113.7");
             List<Integer> statuses = new ArrayList<>();
             for (int i = 0; i < 20; i++) {

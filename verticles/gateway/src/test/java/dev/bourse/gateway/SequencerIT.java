@@ -25,6 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,49 +37,82 @@ class SequencerIT {
     @TempDir
     private Path folder;
 
+    /** What Ann had before the end of the gateway. */
+    private record Past(String bought, List<Object> executions) {}
+
     @Test
+    void aRestartedGatewayRestoresItsModelAndRepeatedOrdersAreExecutedOnce() throws Exception {
+        try (TestNodes nodes = TestNodes.start(folder, 1)) {
+            Map<String, String> settings = Map.of(
+                    "gateway.exchange",
+                    "sequencer",
+                    "gateway.snapshot-interval",
+                    "50ms",
+                    "exchange.port",
+                    String.valueOf(nodes.port),
+                    "exchange.secrets",
+                    folder.resolve("secrets").toString());
+            Past past;
+            try (TestGateway gateway = TestGateway.start(folder.resolve("gateway"), settings)) {
+                past = tradeUntilASnapshot(gateway);
+            }
+            try (TestGateway gateway = TestGateway.start(folder.resolve("gateway"), settings)) {
+                assertRestored(gateway, past);
+            }
+        }
+    }
+
+    @Test
+    @Tag("long")
     void aKilledGatewayRestoresItsModelAndRepeatedOrdersAreExecutedOnce() throws Exception {
         try (TestNodes nodes = TestNodes.start(folder, 1)) {
-            String bought;
-            List<Object> executions;
+            Past past;
             try (GatewayProcess process = GatewayProcess.start(folder.resolve("gateway"), nodes.port);
                     TestGateway gateway = TestGateway.clientOf(folder.resolve("gateway"), process.port())) {
-                String operator = operator(gateway);
-                gateway.openMarket(operator);
-                String ann = gateway.user(operator, "ann", "trader");
-                String bob = gateway.user(operator, "bob", "trader");
-                gateway.openAccount(operator, ann);
-                gateway.openAccount(operator, bob);
-                expect(201, gateway.call("POST", "/v1/order", bob, order("sell", "10.00", "5")));
-                bought = expect(201, gateway.call("POST", "/v1/order", ann, order("buy", "10.00", "5")))
-                        .json()
-                        .getString("id");
-                executions = history(gateway, ann);
-                long before = newestSnapshot();
-                numbered().forEach(id -> send(gateway, ann, numberedOrder(id)));
-                expect(200, gateway.call("GET", "/v1/account", bob, null));
-                Eventually.equal(true, () -> newestSnapshot() > before);
+                past = tradeUntilASnapshot(gateway);
                 process.kill();
             }
             try (GatewayProcess process = GatewayProcess.start(folder.resolve("gateway"), nodes.port);
                     TestGateway gateway = TestGateway.clientOf(folder.resolve("gateway"), process.port())) {
-                String ann = gateway.logIn("ann", TestGateway.PASSWORD);
-                Eventually.equal(
-                        200, () -> gateway.call("GET", "/v1/assets", ann, null).status());
+                assertRestored(gateway, past);
                 assertThat(process.hasLogged("model gateway starts from snapshot"))
                         .isTrue();
-                assertThat(history(gateway, ann)).isEqualTo(executions);
-                numbered().forEach(id -> untilAnswered(gateway, ann, numberedOrder(id)));
-
-                assertThat(openOrders(gateway, ann))
-                        .containsExactlyInAnyOrderElementsOf(numbered().boxed().toList());
-                JsonObject filled = expect(200, gateway.call("GET", "/v1/orders/" + bought, ann, null))
-                        .json();
-                assertThat(filled.getString("filledQuantity")).isEqualTo("5.0");
-                // 5 were bought at 10.00, with a taker fee of 20 basis points. Open orders hold a part of the rest.
-                assertThat(dollars(gateway, ann)).isEqualByComparingTo("999949.9");
             }
         }
+    }
+
+    private Past tradeUntilASnapshot(TestGateway gateway) throws Exception {
+        String operator = operator(gateway);
+        gateway.openMarket(operator);
+        String ann = gateway.user(operator, "ann", "trader");
+        String bob = gateway.user(operator, "bob", "trader");
+        gateway.openAccount(operator, ann);
+        gateway.openAccount(operator, bob);
+        expect(201, gateway.call("POST", "/v1/order", bob, order("sell", "10.00", "5")));
+        String bought = expect(201, gateway.call("POST", "/v1/order", ann, order("buy", "10.00", "5")))
+                .json()
+                .getString("id");
+        List<Object> executions = history(gateway, ann);
+        long before = newestSnapshot();
+        numbered().forEach(id -> send(gateway, ann, numberedOrder(id)));
+        expect(200, gateway.call("GET", "/v1/account", bob, null));
+        Eventually.equal(true, () -> newestSnapshot() > before);
+        return new Past(bought, executions);
+    }
+
+    private static void assertRestored(TestGateway gateway, Past past) {
+        String ann = gateway.logIn("ann", TestGateway.PASSWORD);
+        Eventually.equal(200, () -> gateway.call("GET", "/v1/assets", ann, null).status());
+        assertThat(history(gateway, ann)).isEqualTo(past.executions());
+        numbered().forEach(id -> untilAnswered(gateway, ann, numberedOrder(id)));
+
+        assertThat(openOrders(gateway, ann))
+                .containsExactlyInAnyOrderElementsOf(numbered().boxed().toList());
+        JsonObject filled = expect(200, gateway.call("GET", "/v1/orders/" + past.bought(), ann, null))
+                .json();
+        assertThat(filled.getString("filledQuantity")).isEqualTo("5.0");
+        // 5 were bought at 10.00, with a taker fee of 20 basis points. Open orders hold a part of the rest.
+        assertThat(dollars(gateway, ann)).isEqualByComparingTo("999949.9");
     }
 
     @Test
@@ -89,6 +123,8 @@ class SequencerIT {
                         Map.of(
                                 "gateway.exchange",
                                 "sequencer",
+                                "gateway.command-timeout",
+                                "5s",
                                 "exchange.members",
                                 "3",
                                 "exchange.port",
@@ -124,6 +160,8 @@ class SequencerIT {
                 Map.of(
                         "gateway.exchange",
                         "sequencer",
+                        "gateway.command-timeout",
+                        "5s",
                         "exchange.port",
                         String.valueOf(port),
                         "exchange.secrets",

@@ -5,20 +5,18 @@ import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A demo account sells short, is marked, may only reduce, and covers from its collateral. */
 class ShortSalesIT {
 
     @Test
-    void theAccountAndItsEventsShowTheCollateral(@TempDir Path folder) throws Exception {
-        try (TestGateway gateway = TestGateway.start(folder, TestGateway.UNLIMITED)) {
+    void theAccountAndItsEventsShowTheCollateral() throws Exception {
+        try (TestGateway gateway = TestGateway.inMemory(TestGateway.UNLIMITED)) {
             String operator = gateway.operator();
             gateway.openMarket(operator);
             String ann = gateway.user(operator, "ann", "trader");

@@ -9,21 +9,16 @@ import dev.bourse.gateway.TestGateway.ApiKey;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.platform.http.OpenApiLibrary;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The protocol in {@code docs/reference/protocol/exchange-ws.md}, over real sockets. */
 class SocketIT {
     private static final String PATH = "/v1/stream";
-
-    @TempDir
-    static Path folder;
 
     private static TestGateway gateway;
     private static String operator;
@@ -32,7 +27,7 @@ class SocketIT {
 
     @BeforeAll
     static void start() throws Exception {
-        gateway = TestGateway.start(folder, Map.of());
+        gateway = TestGateway.inMemory(Map.of());
         operator = gateway.operator();
         gateway.openMarket(operator);
         ann = gateway.user(operator, "ann", "trader");

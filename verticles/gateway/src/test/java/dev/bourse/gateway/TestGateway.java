@@ -1,7 +1,9 @@
 package dev.bourse.gateway;
 
+import dev.bourse.gateway.inprocess.InProcessExchange;
 import dev.bourse.gateway.market.MarketDefinition;
 import dev.bourse.gateway.market.MarketUpdate;
+import dev.bourse.gateway.memory.MemoryStores;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.platform.access.Role;
@@ -29,6 +31,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -46,10 +49,13 @@ import org.jspecify.annotations.Nullable;
 final class TestGateway implements AutoCloseable {
     static final String PASSWORD = "correct horse battery";
 
+    private static final Contract CONTRACT = Contract.of(Contract.readAll(), GatewayApi.GROUP);
+    private static final ContractAnswers ANSWERS = new ContractAnswers(CONTRACT);
     private static final Map<String, String> CHEAP = Map.of(
             "market.simulated", "true",
             "gateway.exchange", "in-process",
             "gateway.port", "0",
+            "gateway.command-timeout", "1m",
             "gateway.password-memory", "64",
             "gateway.password-passes", "1",
             "gateway.attempts-per-minute", "1000000");
@@ -78,7 +84,7 @@ final class TestGateway implements AutoCloseable {
     private final int processPort;
     private final AtomicLong nonces = new AtomicLong(10_000_000);
 
-    private @Nullable ContractAnswers contract;
+    private @Nullable EmbeddedGateway embedded;
 
     record Answer(int status, Map<String, String> headers, Buffer body) {
         JsonObject json() {
@@ -107,6 +113,30 @@ final class TestGateway implements AutoCloseable {
         return new TestGateway(folder, port);
     }
 
+    /** A gateway with stores in memory, for tests that neither restart it nor depend on how it stores things. */
+    static TestGateway inMemory(Map<String, String> settings) throws TimeoutException {
+        TestGateway gateway = new TestGateway(Path.of(""), 0);
+        Map<String, String> all = new HashMap<>(CHEAP);
+        all.putAll(settings);
+        InProcessExchange exchange = new InProcessExchange(gateway.clock, 100_000);
+        gateway.embedded = EmbeddedGateway.deploy(
+                        gateway.caller,
+                        EmbeddedGateway.options(all),
+                        CONTRACT,
+                        new MemoryStores(new SecureRandom()).addOperator("operator"),
+                        new EmbeddedGateway.Core(
+                                exchange,
+                                exchange,
+                                exchange::read,
+                                gateway.clock,
+                                () -> Future.failedFuture("no analysis")),
+                        gateway.clock,
+                        gateway.telemetry)
+                .await(60, TimeUnit.SECONDS);
+        return gateway;
+    }
+
+    /** A gateway with a folder, and with the database in PostgreSQL that belongs to it. */
     static TestGateway start(Path folder, Map<String, String> settings) throws TimeoutException {
         TestGateway gateway = new TestGateway(folder, 0);
         Map<String, String> all = new HashMap<>(CHEAP);
@@ -141,10 +171,13 @@ final class TestGateway implements AutoCloseable {
     }
 
     int binaryPort() {
-        return group.binaryPort();
+        return embedded == null ? group.binaryPort() : embedded.binaryPort();
     }
 
     int port() {
+        if (embedded != null) {
+            return embedded.port();
+        }
         return processPort == 0 ? group.port() : processPort;
     }
 
@@ -201,7 +234,7 @@ final class TestGateway implements AutoCloseable {
                     .compose(response -> response.body().map(bytes -> answer(response, bytes)))
                     .onComplete(answered));
             Answer answer = answered.future().await(60, TimeUnit.SECONDS);
-            contract().check(method, path, answer.status(), answer.body());
+            ANSWERS.check(method, path, answer.status(), answer.body());
             return answer;
         } catch (TimeoutException timeout) {
             throw new IllegalStateException(timeout);
@@ -214,14 +247,6 @@ final class TestGateway implements AutoCloseable {
                 TimeUnit.NANOSECONDS.toSeconds(nowNanos.get()), second -> caller.createHttpClient());
     }
 
-    private synchronized ContractAnswers contract() throws TimeoutException {
-        if (contract == null) {
-            contract =
-                    new ContractAnswers(Contract.read(caller, GatewayApi.GROUP).await(60, TimeUnit.SECONDS));
-        }
-        return contract;
-    }
-
     private static Answer answer(HttpClientResponse response, Buffer body) {
         Map<String, String> headers = new HashMap<>();
         response.headers().forEach((name, value) -> headers.put(name.toLowerCase(Locale.ROOT), value));
@@ -230,6 +255,9 @@ final class TestGateway implements AutoCloseable {
 
     /** The token of the operator that the first start created. */
     String operator() throws IOException {
+        if (embedded != null) {
+            return embedded.signIn("operator").await().getString("accessToken");
+        }
         return logIn(
                 "operator",
                 Files.readString(folder.resolve("operator-password")).strip());

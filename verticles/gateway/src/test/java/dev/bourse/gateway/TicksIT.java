@@ -6,19 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.TestGateway.Answer;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** An operator changes the ticks of an instrument that has orders and trades. It was listed with a tick of 0.05. */
 class TicksIT {
     private static final String MARKET = "/v1/instruments/ACMEUSD";
-
-    @TempDir
-    Path folder;
 
     private TestGateway gateway;
     private String operator;
@@ -27,7 +22,7 @@ class TicksIT {
 
     @BeforeEach
     void start() throws Exception {
-        gateway = TestGateway.start(folder, Map.of());
+        gateway = TestGateway.inMemory(Map.of());
         operator = gateway.operator();
         gateway.openMarket(operator);
         ann = gateway.user(operator, "ann", "trader");

@@ -10,13 +10,14 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** A model from a snapshot, or from the exchange's state, has the same data as one that has applied all outputs. */
 class ModelSnapshotTest {
     private static final ReadModel.Bounds BOUNDS = new ReadModel.Bounds(30, 200);
     private static final ReadModel.Bounds WIDE = new ReadModel.Bounds(100_000, 100_000);
 
-    @Property(tries = 30)
+    @Property(tries = 8)
     @Label("A snapshot and the outputs after it give the same model as all outputs")
     void aSnapshotRestoresTheModel(@ForAll long seed) {
         TradedExchange exchange = new TradedExchange(seed);
@@ -34,13 +35,21 @@ class ModelSnapshotTest {
         assertThat(save(again)).isEqualTo(save(all));
     }
 
+    @Property(tries = 30)
+    @Tag("long")
+    @Label("Snapshots and states restore the models of many more markets")
+    void moreMarkets(@ForAll long seed) {
+        aSnapshotRestoresTheModel(seed);
+        theStateInitializesTheModel(seed);
+    }
+
     @Example
     @Label("The amendment of an order that only an event still refers to has that order, also after a snapshot")
     void anAmendmentFindsTheOrderOfAnEvent() {
         aSnapshotRestoresTheModel(-510_048);
     }
 
-    @Property(tries = 30)
+    @Property(tries = 8)
     @Label("A model from the exchange's state has its balances, open orders and open quantities, and no history")
     void theStateInitializesTheModel(@ForAll long seed) {
         TradedExchange exchange = new TradedExchange(seed);

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Compares the schemas of all bodies in the contract with the OpenAPI library, with valid and invalid bodies. */
 @ExtendWith(VertxExtension.class)
 class SchemaTest {
-    private static final int BODIES = 1_500;
+    private static final int BODIES = Boolean.getBoolean("bourse.all") ? 1_500 : 100;
     private static final Object[] JUNK = {
         null,
         true,
@@ -65,7 +65,7 @@ class SchemaTest {
 
     @Test
     void allInvalidBodiesAreRejectedAndAlmostAllValidOnesAreAccepted() {
-        Random random = new Random(11);
+        Random random = new Random(Long.getLong("bourse.seed", 1));
         Map<String, JsonObject> schemas = bodies();
         assertThat(schemas).hasSizeGreaterThan(12);
         // The library does not know the second forms of values.

@@ -27,10 +27,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each algorithm meets its benchmark on the simulated market, can be changed, and survives its gateway. */
 class AlgorithmsTest {
+    private static final boolean ALL = Boolean.getBoolean("bourse.all");
     private static final PrometheusTelemetry TELEMETRY = new PrometheusTelemetry();
     private static final Set<String> COSTS = new TreeSet<>();
     private static final String TWAP = "algorithm=twap side=buy quantity=100 durationSeconds=100 intervalSeconds=10";
@@ -70,8 +72,13 @@ class AlgorithmsTest {
         assertThat(costBps(arrival)).isGreaterThan(3);
     }
 
+    /** The schedules do not depend on the side, and the tests above have both. */
+    static List<String> sides() {
+        return ALL ? List.of("buy", "sell") : List.of("sell");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"buy", "sell"})
+    @MethodSource("sides")
     void vwapLearnsTheVolumeOfTheDayBeforeAndTradesNearTheAveragePriceByVolume(String side) {
         List<Integer> activity = List.of(6, 1, 3);
         activity.forEach(commands -> market.run(900, commands));
@@ -89,7 +96,7 @@ class AlgorithmsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"buy", "sell"})
+    @MethodSource("sides")
     void povKeepsItsShareOfAChangingVolumeAndNeverExceedsIt(String side) {
         market.start("algorithm=pov quantity=9000 durationSeconds=900 participationBps=1000 side=" + side);
         for (int commands : List.of(40, 0, 5, 20)) {
@@ -103,7 +110,7 @@ class AlgorithmsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"buy", "sell"})
+    @MethodSource("sides")
     void anIcebergShowsOneSliceInEachIntervalAndGetsItsPriceOrBetter(String side) {
         Supplier<String> atTheMiddle = () -> "price=" + BigDecimal.valueOf((long) market.middle(), 2);
         market.start(ICEBERG + " quantity=1000 side=" + side + " " + atTheMiddle.get());
@@ -216,7 +223,7 @@ class AlgorithmsTest {
     @ParameterizedTest
     @ValueSource(strings = {"twap", "vwap", "pov participationBps=2000", "iceberg displayQuantity=10 price=100.30"})
     void gatewaysThatDieAndPauseAtAnyPointPlaceNoChildTwiceAndLoseNone(String algorithm) {
-        for (int seed = 0; seed < 5; seed++) {
+        for (int seed = 0; seed < (ALL ? 5 : 2); seed++) {
             market = new AlgorithmMarket(seed, TELEMETRY);
             market.start("side=buy quantity=200 durationSeconds=120 intervalSeconds=2 algorithm=" + algorithm);
             runWithFaults(new Random(seed));
