@@ -6,23 +6,19 @@ import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.process.FreePorts;
 import dev.bourse.reporting.query.Filter;
 import dev.bourse.reporting.query.JournalReport;
 import dev.bourse.reporting.query.Reports;
 import dev.bourse.reporting.query.TaxReport;
 import dev.bourse.reporting.storage.ReportWriter;
-import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Pool;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,15 +28,15 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class CorrectedTaxIT {
     private static Vertx vertx;
-    private static EmbeddedPostgres server;
+    private static String url;
     private static Pool database;
 
     @BeforeAll
-    static void start(@TempDir Path folder) {
+    static void start() {
         vertx = Vertx.vertx();
-        server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
-        Database opened = Database.of(
-                vertx, DatabaseOptions.from(Settings.of(Map.of("database.url", server.url("reporting"))), "reporting"));
+        url = TestDatabase.create();
+        Database opened =
+                Database.of(vertx, DatabaseOptions.from(Settings.of(Map.of("database.url", url)), "reporting"));
         opened.migrate(ReportWriter.SCHEMA).await();
         database = opened.pool();
         execute("CREATE TABLE reporting.all_transfers PARTITION OF reporting.transfers DEFAULT");
@@ -52,7 +48,6 @@ class CorrectedTaxIT {
     @AfterAll
     static void stop() {
         vertx.close().await();
-        server.close();
     }
 
     @ParameterizedTest

@@ -12,12 +12,10 @@ import dev.bourse.exchange.protocol.Side;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.ChildProcess;
-import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.reporting.model.ReportingModel;
 import dev.bourse.reporting.model.RowBatch;
 import dev.bourse.reporting.storage.ReportWriter;
-import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.sqlclient.Pool;
@@ -31,9 +29,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -43,40 +41,32 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @ExtendWith(VertxExtension.class)
 class ExactlyOnceIT {
-    private static final int COMMANDS = 30_000;
+    private static final int COMMANDS = Boolean.getBoolean("bourse.all") ? 30_000 : 6_000;
 
     @TempDir
     Path folder;
 
     private Vertx vertx;
-    private EmbeddedPostgres server;
+    private final String url = TestDatabase.create();
     private Pool database;
 
     @BeforeEach
     void start(Vertx vertx) {
         this.vertx = vertx;
-        server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
-        database = Database.of(
-                        vertx,
-                        DatabaseOptions.from(Settings.of(Map.of("database.url", server.url("reporting"))), "reporting"))
+        database = Database.of(vertx, DatabaseOptions.from(Settings.of(Map.of("database.url", url)), "reporting"))
                 .pool();
-    }
-
-    @AfterEach
-    void stop() {
-        server.close();
     }
 
     @Test
     @DisplayName("after crashes of PostgreSQL while it writes")
     void databaseKilled() {
         RecordedExchange exchange = new RecordedExchange(1).trade(COMMANDS);
-        try (ReportingReader reader = WriterProcess.start(vertx, exchange, server.url("reporting"))) {
+        try (ReportingReader reader = WriterProcess.start(vertx, exchange, url)) {
             for (int crash = 1; crash <= 3; crash++) {
                 awaitOutput(crash * exchange.size() / 5);
-                server.kill();
+                TestDatabase.SERVER.kill();
                 exchange.trade(1_000);
-                server.start();
+                TestDatabase.SERVER.start();
             }
             awaitEqual(exchange);
             assertThat(reader.failure()).isEmpty();
@@ -141,6 +131,7 @@ class ExactlyOnceIT {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("after the writing process was killed")
     void writerKilled() throws IOException {
         RecordedExchange exchange = new RecordedExchange(2).trade(COMMANDS);
@@ -156,14 +147,21 @@ class ExactlyOnceIT {
 
     @Test
     @DisplayName("with two writers, of which the second replaces the first")
-    void twoWriters() throws IOException {
-        RecordedExchange exchange = new RecordedExchange(3).trade(COMMANDS);
-        Process first = writer(3);
-        Process second = writer(3);
+    void twoWriters() {
+        RecordedExchange exchange = new RecordedExchange(3).trade(2_000);
+        Vertx ofFirst = Vertx.vertx();
+        ReportingReader first = WriterProcess.start(ofFirst, exchange, url);
         awaitOutput(exchange.size() / 3);
-        first.destroyForcibly().onExit().join();
-        awaitEqual(exchange);
-        second.destroyForcibly().onExit().join();
+
+        try (ReportingReader second = WriterProcess.start(vertx, exchange, url)) {
+            awaitEqual(exchange.trade(1_000));
+            exchange.trade(1_000);
+            first.close();
+            ofFirst.close().await();
+
+            awaitEqual(exchange.trade(1_000));
+            assertThat(second.failure()).isEmpty();
+        }
     }
 
     @Test
@@ -199,7 +197,7 @@ class ExactlyOnceIT {
     /** Starts a writer, and stops it when the reports agree with the exchange. */
     private void writeAll(RecordedExchange exchange) {
         Vertx own = Vertx.vertx();
-        try (ReportingReader reader = WriterProcess.start(own, exchange, server.url("reporting"))) {
+        try (ReportingReader reader = WriterProcess.start(own, exchange, url)) {
             awaitEqual(exchange);
             assertThat(reader.failure()).isEmpty();
         } finally {
@@ -212,7 +210,7 @@ class ExactlyOnceIT {
     void outputsDeleted() {
         RecordedExchange exchange = new RecordedExchange(4).trade(3_000);
         Vertx early = Vertx.vertx();
-        try (ReportingReader reader = WriterProcess.start(early, exchange, server.url("reporting"))) {
+        try (ReportingReader reader = WriterProcess.start(early, exchange, url)) {
             awaitOutput(exchange.size());
             assertThat(reader.failure()).isEmpty();
         }
@@ -221,7 +219,7 @@ class ExactlyOnceIT {
         exchange.trade(5_000).deleteOutputs();
         exchange.trade(2_001);
 
-        try (ReportingReader late = WriterProcess.start(vertx, exchange, server.url("reporting"), gap)) {
+        try (ReportingReader late = WriterProcess.start(vertx, exchange, url, gap)) {
             awaitOutput(exchange.size());
 
             assertThat(Totals.balances(database, "reporting.balances").await())
@@ -241,7 +239,7 @@ class ExactlyOnceIT {
         RecordedExchange exchange =
                 new RecordedExchange(5).trade(1_000).pause(Duration.ofDays(1)).trade(1_000);
         Vertx early = Vertx.vertx();
-        try (ReportingReader reader = WriterProcess.start(early, exchange, server.url("reporting"))) {
+        try (ReportingReader reader = WriterProcess.start(early, exchange, url)) {
             awaitOutput(exchange.size());
             assertThat(reader.failure()).isEmpty();
         }
@@ -250,7 +248,7 @@ class ExactlyOnceIT {
         assertThat(texts(days)).containsExactly("reporting.executions_20260105", "reporting.executions_20260106");
 
         exchange.pause(WriterProcess.RETENTION).trade(100);
-        try (ReportingReader late = WriterProcess.start(vertx, exchange, server.url("reporting"))) {
+        try (ReportingReader late = WriterProcess.start(vertx, exchange, url)) {
             awaitOutput(exchange.size());
 
             Eventually.equal(
@@ -268,7 +266,7 @@ class ExactlyOnceIT {
     }
 
     private ReportWriter openWriter() {
-        ReportWriter writer = WriterProcess.writer(vertx, server.url("reporting"));
+        ReportWriter writer = WriterProcess.writer(vertx, url);
         writer.start(() -> {});
         Eventually.equal(true, writer::isOpen);
         return writer;
@@ -316,7 +314,7 @@ class ExactlyOnceIT {
 
     private Process writer(long seed) throws IOException {
         List<String> command = JavaCommand.of(WriterProcess.class, JavaCommand.quick("-Xmx512m"));
-        command.addAll(List.of(String.valueOf(seed), String.valueOf(COMMANDS), server.url("reporting")));
+        command.addAll(List.of(String.valueOf(seed), String.valueOf(COMMANDS), url));
         return ChildProcess.start(
                         new ProcessBuilder(command), Files.createTempFile(folder, "writer", ".log"), line -> {})
                 .process();

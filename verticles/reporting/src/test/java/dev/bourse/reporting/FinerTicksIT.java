@@ -7,21 +7,17 @@ import dev.bourse.database.DatabaseOptions;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.reporting.query.Filter;
 import dev.bourse.reporting.query.Reports;
 import dev.bourse.reporting.storage.ReportWriter;
-import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The tables count in ticks, so a finer tick must not change the prices of what they already have. */
 @ExtendWith(VertxExtension.class)
@@ -30,42 +26,39 @@ class FinerTicksIT {
             new Filter(OptionalInt.of(1), OptionalInt.empty(), 0, Filter.NO_END, Optional.empty(), 100);
 
     @Test
-    void tradesOrdersAndCandlesKeepTheirPricesAlsoUnderANewSymbol(Vertx vertx, @TempDir Path folder) {
+    void tradesOrdersAndCandlesKeepTheirPricesAlsoUnderANewSymbol(Vertx vertx) {
         RecordedExchange exchange = ExampleMarket.withFinerTick().renamed().exchange;
-        try (EmbeddedPostgres server =
-                EmbeddedPostgres.at(folder, FreePorts.tcp()).start()) {
-            Settings settings = Settings.of(Map.of("database.url", server.url("reporting")));
-            Database database = Database.of(vertx, DatabaseOptions.from(settings, "reporting"));
-            database.migrate(ReportWriter.SCHEMA).await();
-            Reports reports =
-                    new Reports(database.pool(), CalendarOptions.from(settings).calendar());
-            ReportWriter writer = WriterProcess.writer(vertx, server.url("reporting"));
-            try (ReportingReader reader = ReportingReader.of(exchange, writer, Clock.SYSTEM, 0)) {
-                writer.start(reader::restart);
-                reader.start();
-                Eventually.equal(
-                        exchange.size(), () -> reports.position().await().output());
-            }
-            writer.stop().await();
-
-            assertThat(reports.instrument("FIRST").await())
-                    .isEqualTo(reports.instrument("SECOND").await());
-            assertThat(reports.trades(ACCOUNT).await().rows())
-                    .extracting(row -> row.getString("symbol"))
-                    .containsOnly("SECOND");
-            assertThat(reports.trades(ACCOUNT).await().rows())
-                    .extracting(row -> row.getString("price") + " for " + row.getString("value"))
-                    .containsExactly("99.995 for 100.00", "99.990 for 99.99", "100.00 for 100.00");
-            assertThat(reports.orders(ACCOUNT).await().rows())
-                    .extracting(row -> row.getString("price"))
-                    .containsExactly("99.995", "99.990", "100.00");
-            assertThat(database.pool()
-                            .query("SELECT high * reporting.candle_tick_size(instrument, time) || ' to ' "
-                                    + "|| low * reporting.candle_tick_size(instrument, time) FROM reporting.candles")
-                            .execute()
-                            .await())
-                    .extracting(row -> row.getString(0))
-                    .containsExactly("100.000 to 99.990");
+        String url = TestDatabase.create();
+        Settings settings = Settings.of(Map.of("database.url", url));
+        Database database = Database.of(vertx, DatabaseOptions.from(settings, "reporting"));
+        database.migrate(ReportWriter.SCHEMA).await();
+        Reports reports =
+                new Reports(database.pool(), CalendarOptions.from(settings).calendar());
+        ReportWriter writer = WriterProcess.writer(vertx, url);
+        try (ReportingReader reader = ReportingReader.of(exchange, writer, Clock.SYSTEM, 0)) {
+            writer.start(reader::restart);
+            reader.start();
+            Eventually.equal(exchange.size(), () -> reports.position().await().output());
         }
+        writer.stop().await();
+
+        assertThat(reports.instrument("FIRST").await())
+                .isEqualTo(reports.instrument("SECOND").await());
+        assertThat(reports.trades(ACCOUNT).await().rows())
+                .extracting(row -> row.getString("symbol"))
+                .containsOnly("SECOND");
+        assertThat(reports.trades(ACCOUNT).await().rows())
+                .extracting(row -> row.getString("price") + " for " + row.getString("value"))
+                .containsExactly("99.995 for 100.00", "99.990 for 99.99", "100.00 for 100.00");
+        assertThat(reports.orders(ACCOUNT).await().rows())
+                .extracting(row -> row.getString("price"))
+                .containsExactly("99.995", "99.990", "100.00");
+        assertThat(database.pool()
+                        .query("SELECT high * reporting.candle_tick_size(instrument, time) || ' to ' "
+                                + "|| low * reporting.candle_tick_size(instrument, time) FROM reporting.candles")
+                        .execute()
+                        .await())
+                .extracting(row -> row.getString(0))
+                .containsExactly("100.000 to 99.990");
     }
 }

@@ -13,7 +13,6 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.OpenApiLibrary;
 import dev.bourse.platform.http.TestSessions;
 import dev.bourse.platform.telemetry.Health;
-import dev.bourse.platform.time.Clock;
 import dev.bourse.reporting.rest.ReportingApi;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -43,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("Live reports by REST, from a process that cannot reach PostgreSQL")
 @ExtendWith(VertxExtension.class)
 class LiveReportsIT {
-    private static final TestSessions SESSIONS = new TestSessions(Clock.SYSTEM);
+    private static final TestSessions SESSIONS = TestSessions.standingStill();
     private static final List<byte[]> OUTPUTS = new ArrayList<>();
     private static final AtomicInteger FAILURES = new AtomicInteger(2);
     private static Vertx vertx;
@@ -121,7 +120,7 @@ class LiveReportsIT {
                 "postgresql://nobody:secret@127.0.0.1:1/away"));
         GROUP.check(settings);
         assertThat(settings.faults()).isEmpty();
-        GROUP.deploy(NODE.node(), settings).mapEmpty().await();
+        GROUP.deploy(SESSIONS.withClock(NODE.node()), settings).mapEmpty().await();
         Eventually.equal(
                 (long) OUTPUTS.size(),
                 () -> get("/v1/reports/live/turnover", token(Role.AUDITOR))
@@ -226,7 +225,7 @@ class LiveReportsIT {
         Settings settings = Settings.of(Map.of("reporting.port", "0", "reporting.snapshot-interval", "0s"));
         restored.check(settings);
         assertThat(settings.faults()).isEmpty();
-        restored.deploy(NODE.node(), settings).await();
+        restored.deploy(SESSIONS.withClock(NODE.node()), settings).await();
         try {
             String auditor = token(Role.AUDITOR);
             Eventually.equal(

@@ -13,10 +13,7 @@ import dev.bourse.platform.http.ContractCalls;
 import dev.bourse.platform.http.OpenApiLibrary;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.TestSessions;
-import dev.bourse.platform.process.FreePorts;
-import dev.bourse.platform.time.Clock;
 import dev.bourse.reporting.rest.ReportingApi;
-import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -39,7 +36,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -54,7 +50,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -65,19 +60,16 @@ class ReportsIT {
     private static final Pattern EXAMPLE =
             Pattern.compile("/v1/reports/([^'\\s]+)'\n```\n\n```(json|csv)\n(.*?)```", Pattern.DOTALL);
 
-    private static final TestSessions SESSIONS = new TestSessions(Clock.SYSTEM);
+    private static final TestSessions SESSIONS = TestSessions.standingStill();
     private static Vertx vertx;
     private static HttpClientAgent http;
     private static final TestNode NODE = TestNode.alone();
     private static final ExampleMarket MARKET = ExampleMarket.create();
-    private static @Nullable EmbeddedPostgres server;
+    private static final String URL = TestDatabase.create();
     private static @Nullable HttpServer gateway;
 
     private static final ReportingGroup GROUP =
             new ReportingGroup(settings -> MARKET.exchange, Optional.of(SESSIONS.local(ReportsIT::gatewayOrigin)));
-
-    @TempDir
-    private static Path folder = Path.of("");
 
     private record Answer(int status, String type, Buffer body) {
         JsonObject json() {
@@ -98,7 +90,6 @@ class ReportsIT {
     static void start(Vertx started) {
         vertx = started;
         http = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(32));
-        server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
         // The gateway says that each trader has account 1.
         gateway = vertx.createHttpServer()
                 .requestHandler(request -> request.response()
@@ -109,7 +100,7 @@ class ReportsIT {
         Settings settings = settings();
         GROUP.check(settings);
         assertThat(settings.faults()).isEmpty();
-        GROUP.deploy(NODE.node(), settings).mapEmpty().await();
+        GROUP.deploy(SESSIONS.withClock(NODE.node()), settings).mapEmpty().await();
         Eventually.equal(
                 MARKET.exchange.size(),
                 () -> get("trades", token(Role.AUDITOR)).json().getLong("sequence", 0L));
@@ -123,7 +114,6 @@ class ReportsIT {
     }
 
     private static Settings settings() {
-        String url = Objects.requireNonNull(server).url("reporting");
         return Settings.of(Map.of(
                 "reporting.port",
                 "0",
@@ -132,7 +122,7 @@ class ReportsIT {
                 "reporting.snapshot-interval",
                 "0s",
                 "database.url",
-                url,
+                URL,
                 "calendar",
                 "us-equities"));
     }
@@ -141,9 +131,6 @@ class ReportsIT {
     static void stop() {
         GROUP.stop().mapEmpty().await();
         NODE.close();
-        if (server != null) {
-            server.close();
-        }
     }
 
     private static String token(Role role) {
@@ -325,7 +312,7 @@ class ReportsIT {
     void standby() {
         ReportingGroup standby =
                 new ReportingGroup(settings -> MARKET.exchange, Optional.of(SESSIONS.local(Optional::empty)));
-        standby.deploy(NODE.node(), settings()).await();
+        standby.deploy(SESSIONS.withClock(NODE.node()), settings()).await();
         try {
             awaitLive(standby);
             for (String report : List.of("live/accounts", "live/turnover?period=all", "trades")) {

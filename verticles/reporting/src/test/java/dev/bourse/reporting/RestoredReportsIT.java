@@ -8,15 +8,12 @@ import dev.bourse.exchange.follow.RestorableExchange;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.reporting.query.Reconciliation;
 import dev.bourse.reporting.query.Reports;
 import dev.bourse.reporting.storage.ReportWriter;
-import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Pool;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +24,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The reports follow the history of the exchange")
 @Timeout(600)
@@ -44,17 +40,17 @@ class RestoredReportsIT {
             "amended_trades");
 
     private static Vertx vertx;
-    private static EmbeddedPostgres server;
+    private static String url;
     private static Pool database;
 
     private final RestorableExchange exchange = new RestorableExchange(1).trade(500);
 
     @BeforeAll
-    static void start(@TempDir Path folder) {
+    static void start() {
         vertx = Vertx.vertx();
-        server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
-        Database opened = Database.of(
-                vertx, DatabaseOptions.from(Settings.of(Map.of("database.url", server.url("reporting"))), "reporting"));
+        url = TestDatabase.create();
+        Database opened =
+                Database.of(vertx, DatabaseOptions.from(Settings.of(Map.of("database.url", url)), "reporting"));
         opened.migrate(ReportWriter.SCHEMA).await();
         database = opened.pool();
     }
@@ -62,7 +58,6 @@ class RestoredReportsIT {
     @AfterAll
     static void stop() {
         vertx.close().await();
-        server.close();
     }
 
     @BeforeEach
@@ -294,7 +289,7 @@ class RestoredReportsIT {
         }
 
         Running(RestorableExchange exchange, long acceptedGap, int maxDailyRows) {
-            writer = WriterProcess.writer(vertx, server.url("reporting"), maxDailyRows);
+            writer = WriterProcess.writer(vertx, url, maxDailyRows);
             this.exchange = exchange;
             reader = ReportingReader.of(exchange, writer, Clock.SYSTEM, acceptedGap);
             writer.start(reader::restart);
