@@ -71,6 +71,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,7 +79,6 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoryIT {
     private static final QueryLimits LIMITS = new QueryLimits(Duration.ofMinutes(5), 256, 1, 100_000);
     private static final long TIME = 1_766_400_000_000L;
-    private static final TestSessions SESSIONS = new TestSessions(Clock.SYSTEM);
 
     @TempDir
     private Path folder;
@@ -87,6 +87,8 @@ class HistoryIT {
     private final List<String> trades = new ArrayList<>();
     private volatile int available;
     private @Nullable TestNode started;
+    private HistoryDatabase database;
+    private TestSessions sessions = TestSessions.standingStill();
     private long batches;
     private long sequence;
 
@@ -164,10 +166,12 @@ class HistoryIT {
             });
         }
         started = TestNode.stored(folder.resolve("analysis"));
+        database = new HistoryDatabase(new HistoryFolder(history()));
     }
 
     @AfterEach
     void end() {
+        database.close();
         node().close();
     }
 
@@ -180,7 +184,9 @@ class HistoryIT {
     }
 
     private HistoryGroup start(FollowedOutputs.Source exchange, long acceptedGap) {
-        return start(new HistoryGroup(settings -> exchange, Optional.of(SESSIONS.local(Optional::empty))), acceptedGap);
+        // The history tells clusters apart by the time at which it first saw them.
+        sessions = TestSessions.standingStill();
+        return start(new HistoryGroup(settings -> exchange, Optional.of(sessions.local(Optional::empty))), acceptedGap);
     }
 
     private HistoryGroup start(HistoryGroup group, long acceptedGap) {
@@ -197,7 +203,7 @@ class HistoryIT {
                 "5m"));
         group.check(settings);
         assertThat(settings.faults()).isEmpty();
-        group.deploy(node().node(), settings).mapEmpty().await();
+        group.deploy(sessions.withClock(node().node()), settings).mapEmpty().await();
         return group;
     }
 
@@ -207,7 +213,7 @@ class HistoryIT {
 
     private List<String> query(String sql) {
         StringBuilder csv = new StringBuilder();
-        try (HistoryDatabase database = new HistoryDatabase(new HistoryFolder(history()))) {
+        try {
             database.query(sql, LIMITS, new CsvRows(csv));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -274,7 +280,7 @@ class HistoryIT {
         available = outputs.size() / 2;
         tick(instrument);
         HistoryGroup first = start();
-        Eventually.equal(List.of("1", "2"), () -> query("SELECT sequence FROM ticks ORDER BY sequence"));
+        Eventually.equalSlowly(List.of("1", "2"), () -> query("SELECT sequence FROM ticks ORDER BY sequence"));
         first.stop().mapEmpty().await();
         available = outputs.size();
         tick(instrument);
@@ -282,8 +288,8 @@ class HistoryIT {
         HistoryGroup second = start();
         tick(instrument);
 
-        Eventually.equal(trades, () -> query("SELECT number, match FROM trades ORDER BY number"));
-        Eventually.equal(
+        Eventually.equalSlowly(trades, () -> query("SELECT number, match FROM trades ORDER BY number"));
+        Eventually.equalSlowly(
                 List.of("1", "2", "3", "4", "5", "6"), () -> query("SELECT sequence FROM ticks ORDER BY sequence"));
         assertThat(trades).hasSizeGreaterThan(100);
         String symbol = query("SELECT min(symbol) FROM trades").getFirst();
@@ -369,7 +375,7 @@ class HistoryIT {
         Instrument instrument = list();
         tick(instrument);
         HistoryGroup first = start();
-        Eventually.equal(List.of("2"), () -> query("SELECT count(*) FROM ticks"));
+        Eventually.equalSlowly(List.of("2"), () -> query("SELECT count(*) FROM ticks"));
         first.stop().mapEmpty().await();
         node().close();
         started = TestNode.stored(folder.resolve("another analysis"));
@@ -380,7 +386,7 @@ class HistoryIT {
 
         HistoryGroup second = start();
 
-        Eventually.equal(
+        Eventually.equalSlowly(
                 List.of("1", "2", "3", "4", "5", "6"), () -> query("SELECT sequence FROM ticks ORDER BY sequence"));
         second.stop().mapEmpty().await();
     }
@@ -408,7 +414,7 @@ class HistoryIT {
 
     /** Sends batches, as a process without logs does, until the history has these numbers of ticks and days. */
     private void publishUntil(String ticksAndDays, TickBatch... sent) {
-        Eventually.equal(List.of(ticksAndDays), () -> {
+        Eventually.equalSlowly(List.of(ticksAndDays), () -> {
             for (TickBatch batch : sent) {
                 String address = Stage.TICKS.address(batch.header().partition());
                 node().node().vertx().eventBus().publish(address, batch);
@@ -422,8 +428,8 @@ class HistoryIT {
     void queriesByRest() throws Exception {
         available = outputs.size();
         HistoryGroup group = start();
-        Eventually.equal(List.of("" + trades.size()), () -> query("SELECT count(*) FROM trades"));
-        String token = "Bearer " + SESSIONS.token(Role.OPERATOR, "session");
+        Eventually.equalSlowly(List.of("" + trades.size()), () -> query("SELECT count(*) FROM trades"));
+        String token = "Bearer " + sessions.token(Role.OPERATOR, "session");
         String good = new JsonObject()
                 .put("sql", "SELECT number, price FROM trades ORDER BY number")
                 .put("limit", 2)
@@ -449,12 +455,13 @@ class HistoryIT {
                         .body())
                 .contains("the query needs more than 256 MB");
         assertThat(code(post(group, "{}", token))).isEqualTo("400 missing-field");
-        assertThat(SESSIONS.reads())
+        assertThat(sessions.reads())
                 .contains("127.0.0.1 {\"call\":\"queryHistory\",\"parameters\":{\"sql\":\"DROP VIEW trades\"}}");
         group.stop().mapEmpty().await();
     }
 
     @Test
+    @Tag("long")
     @DisplayName("answers a user while another one, and then a whole address, sends endless queries")
     void sharesOfQueries() throws Exception {
         ConfiningKernel.assumePresent();
@@ -491,8 +498,8 @@ class HistoryIT {
                 .toList();
     }
 
-    private static String token(String user) {
-        return "Bearer " + SESSIONS.token(user, Role.TRADER, user);
+    private String token(String user) {
+        return "Bearer " + sessions.token(user, Role.TRADER, user);
     }
 
     private static String code(HttpResponse<String> answer) {
@@ -513,11 +520,7 @@ class HistoryIT {
         }
     }
 
-    /** On a busy machine, the list of ended sessions may be too old. Then the request is sent again. */
     private static CompletableFuture<HttpResponse<String>> ask(HttpClient client, HttpRequest request) {
-        return client.sendAsync(request, HttpResponse.BodyHandlers.ofString())
-                .thenCompose(answer -> answer.body().contains("sessions-unknown")
-                        ? ask(client, request)
-                        : CompletableFuture.completedFuture(answer));
+        return client.sendAsync(request, HttpResponse.BodyHandlers.ofString());
     }
 }

@@ -102,6 +102,7 @@ class ConfinementIT {
             assertThat(files()).isEqualTo(before);
             assertThat(rows(process, EVE, "SELECT content FROM read_text('" + table() + "')"))
                     .isEqualTo("[[\"the past\"]]");
+            seesTheRowsThatAreImportedWhileItRuns(process);
             showsNothingToTheNextUser(process);
         }
     }
@@ -182,22 +183,14 @@ class ConfinementIT {
         }
     }
 
-    @Test
-    @DisplayName("sees the rows that are imported while it runs")
-    void imported() throws Exception {
-        ConfiningKernel.assumePresent();
-        try (QueryProcess process = new QueryProcess(history(), 0, command -> command)) {
-            process.query(EVE, "SELECT 1", LIMITS);
-
-            try (HistoryImport target = new HistoryImport(history())) {
-                target.add(
-                        new Instrument(0, "M&M 'B'", 2, 0, 1, 1, 0), 1_741_100_405_000_000L, 8_325, 2, TickFlags.BUY);
-                target.finish();
-            }
-
-            assertThat(rows(process, EVE, "SELECT count(*) FROM ticks JOIN bars USING (symbol)"))
-                    .isEqualTo("[[1]]");
+    private void seesTheRowsThatAreImportedWhileItRuns(QueryProcess process) throws Exception {
+        try (HistoryImport target = new HistoryImport(history())) {
+            target.add(new Instrument(0, "M&M 'B'", 2, 0, 1, 1, 0), 1_741_100_405_000_000L, 8_325, 2, TickFlags.BUY);
+            target.finish();
         }
+
+        assertThat(rows(process, EVE, "SELECT count(*) FROM ticks JOIN bars USING (symbol)"))
+                .isEqualTo("[[1]]");
     }
 
     private static String rows(QueryProcess process, User user, String sql) throws Exception {
