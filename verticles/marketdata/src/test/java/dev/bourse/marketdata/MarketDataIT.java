@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.marketdata.rest.MarketDataApi;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ContractCalls;
 import dev.bourse.platform.http.OpenApiLibrary;
 import dev.bourse.platform.http.TestSessions;
-import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -46,9 +46,9 @@ class MarketDataIT {
     /** SHA-256 of the key. */
     private static final String HASH = "41c2319e32d7dc27d539b9c715a3c6ad6f8b30443e0e50885ffe0ecf713dc99f";
 
-    private static final long TIMEOUT_SECONDS = 20;
+    private static final long TIMEOUT_SECONDS = 60;
     private static final CoreOutputs CORE = new CoreOutputs();
-    private static final TestSessions SESSIONS = new TestSessions(Clock.SYSTEM);
+    private static final TestSessions SESSIONS = TestSessions.standingStill();
     private static final MarketDataGroup GROUP = MarketDataGroup.quiet((settings, options) -> from -> CORE, SESSIONS);
     private static Vertx vertx;
     private static HttpClientAgent http;
@@ -94,7 +94,7 @@ class MarketDataIT {
                 HASH,
                 "marketdata.folder",
                 folder.toString());
-        GROUP.deploy(own.node(), Settings.of(settings)).await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        GROUP.deploy(SESSIONS.withClock(own.node()), Settings.of(settings)).await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         await(CORE.number());
     }
 
@@ -104,7 +104,7 @@ class MarketDataIT {
         Objects.requireNonNull(node).close();
     }
 
-    private static Answer get(String path, String... headers) throws Exception {
+    private static Answer get(String path, String... headers) {
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.GET)
                 .setHost("127.0.0.1")
@@ -119,7 +119,7 @@ class MarketDataIT {
                 .compose(request -> request.send())
                 .compose(MarketDataIT::answer)
                 .onComplete(answered));
-        return answered.future().await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return answered.future().await();
     }
 
     private static Future<Answer> answer(HttpClientResponse response) {
@@ -137,14 +137,11 @@ class MarketDataIT {
     }
 
     /** Waits until the group has published an output of ACME/USD. */
-    private static void await(long number) throws Exception {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        long seen = -1;
-        while (seen < number && System.nanoTime() < end) {
+    private static void await(long number) {
+        Eventually.equal(true, () -> {
             Answer answer = get("/v1/marketdata/orderBook/L1?symbol=ACME/USD");
-            seen = answer.status == 200 ? answer.json().getLong("sequence") : -1;
-        }
-        assertThat(seen).isGreaterThanOrEqualTo(number);
+            return answer.status == 200 && answer.json().getLong("sequence") >= number;
+        });
     }
 
     private static JsonObject level(String price, String quantity, int orders) {

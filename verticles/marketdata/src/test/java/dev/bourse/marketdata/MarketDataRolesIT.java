@@ -14,7 +14,6 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Strangers;
 import dev.bourse.platform.http.TestSessions;
-import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientAgent;
@@ -68,7 +67,7 @@ class MarketDataRolesIT {
         """;
 
     private final CoreOutputs core = new CoreOutputs();
-    private final TestSessions sessions = new TestSessions(Clock.SYSTEM);
+    private final TestSessions sessions = TestSessions.standingStill();
     private final MarketDataGroup group = MarketDataGroup.quiet((settings, options) -> from -> core, sessions);
     private Vertx vertx;
     private HttpClientAgent http;
@@ -94,7 +93,7 @@ class MarketDataRolesIT {
                 "100000",
                 "marketdata.folder",
                 folder.toString()));
-        group.deploy(own.node(), settings).await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        group.deploy(sessions.withClock(own.node()), settings).await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         Eventually.equal(200, () -> status("/v1/marketdata/orderBook/L1?symbol=ACME/USD", ""));
     }
 
@@ -178,7 +177,8 @@ class MarketDataRolesIT {
                 "marketdata.max-requests", "20",
                 "marketdata.max-connections-of-address", "2",
                 "marketdata.folder", folder.resolve("small").toString()));
-        small.deploy(Objects.requireNonNull(node).node(), settings).await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        small.deploy(sessions.withClock(Objects.requireNonNull(node).node()), settings)
+                .await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         String token = sessions.token(Role.TRADER, "ann");
         WebSocketClient sockets = vertx.createWebSocketClient();
         try (Strangers strangers = new Strangers(small.port())) {
@@ -187,7 +187,7 @@ class MarketDataRolesIT {
             List<Socket> held = strangers.open(1, head("GET /v1/marketdata/stream", Strangers.UPGRADE));
             assertThat(Strangers.status(held.getFirst())).isEqualTo(101);
             strangers.open(2, head("GET /v1/marketdata/stream", Strangers.UPGRADE));
-            Strangers.untilClosed(held.getFirst());
+            Strangers.untilSocketClosed(held.getFirst());
             // A large book counts as many requests, and the debt lasts.
             String large = "GET /v1/marketdata/orderBook/L2?symbol=ACME/USD&depth=50&limit=1000&startTime=0";
             Eventually.equal(429, () -> strangers.status(head(large)));

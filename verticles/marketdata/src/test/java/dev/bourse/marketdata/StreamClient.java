@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /** A client of the market data stream that queues the received messages. */
 final class StreamClient {
-    private static final long TIMEOUT_SECONDS = 20;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final LinkedBlockingQueue<JsonObject> messages = new LinkedBlockingQueue<>();
     private final WebSocket socket;

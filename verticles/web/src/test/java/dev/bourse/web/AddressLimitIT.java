@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,17 @@ class AddressLimitIT {
             Socket first = open(clients, BRIDGE, "198.51.100.1");
             open(clients, BRIDGE, "198.51.100.2");
 
+            Strangers.untilSocketClosed(first);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aClientThatIgnoresTheEndOfItsSocketIsDisconnected() {
+        try (Strangers clients = startBehind("127.0.0.1")) {
+            Socket first = open(clients, BRIDGE, "198.51.100.1");
+            open(clients, BRIDGE, "198.51.100.1");
+
             Strangers.untilClosed(first);
         }
     }
@@ -54,7 +66,7 @@ class AddressLimitIT {
             Socket first = open(clients, request.replace("SESSION", "b"), "198.51.100.1");
             open(clients, request.replace("SESSION", "c"), "198.51.100.1");
 
-            Strangers.untilClosed(first);
+            Strangers.untilSocketClosed(first);
             assertAnswersAPing(other);
         }
     }
@@ -67,7 +79,7 @@ class AddressLimitIT {
                             head("POST /eventbus/1/a/xhr", "X-Forwarded-For: 198.51.100.1", "Content-Length: 0")))
                     .isEqualTo(200);
 
-            Strangers.untilClosed(first);
+            Strangers.untilSocketClosed(first);
         }
     }
 

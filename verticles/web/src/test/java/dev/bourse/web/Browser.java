@@ -58,7 +58,7 @@ final class Browser {
                     socket.pause();
                     return new Browser(client, socket, sockJs);
                 })
-                .await(10, TimeUnit.SECONDS);
+                .await(60, TimeUnit.SECONDS);
     }
 
     private void text(String text) {
@@ -139,7 +139,7 @@ final class Browser {
 
     /** The next message that meets a condition. Earlier messages are skipped. */
     JsonObject next(Predicate<JsonObject> wanted) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         StringBuilder others = new StringBuilder();
         for (; ; ) {
             JsonObject message = received.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);

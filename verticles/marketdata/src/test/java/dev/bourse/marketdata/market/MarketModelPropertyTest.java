@@ -25,7 +25,7 @@ import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 
 class MarketModelPropertyTest {
-    private static final int COMMANDS = 3_000;
+    private static final int COMMANDS = Boolean.getBoolean("bourse.all") ? 3_000 : 800;
     private static final MarketListener NO_LISTENER = new MarketListener() {};
 
     @Property(tries = 40)

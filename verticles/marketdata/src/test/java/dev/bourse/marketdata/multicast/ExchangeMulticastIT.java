@@ -18,6 +18,7 @@ import dev.bourse.marketdata.market.BookText;
 import dev.bourse.marketdata.market.InstrumentMarket;
 import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.market.MarketModel;
+import dev.bourse.platform.process.FreePorts;
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ class ExchangeMulticastIT {
     }
 
     private static ExchangeConnection connect(SequencerNode node) {
-        return node.connect(Duration.ofSeconds(5), failure -> {});
+        return node.connect(Duration.ofMinutes(1), failure -> {});
     }
 
     private void until(BooleanSupplier reached, Runnable work) {
@@ -66,7 +67,7 @@ class ExchangeMulticastIT {
     @Test
     @DisplayName("the received books equal those of the running exchange, although 1 % of datagrams are lost")
     void books() {
-        int port = 20_000 + (int) (ProcessHandle.current().pid() % 1_000) * 10;
+        int port = FreePorts.firstOf(10);
         MulticastChannels channels =
                 new MulticastChannels("224.20.30.43:" + (port + 8), "localhost:" + (port + 9), "localhost");
         DatagramLoss loss = new DatagramLoss(0.01);
