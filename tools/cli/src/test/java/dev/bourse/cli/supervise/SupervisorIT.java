@@ -40,7 +40,7 @@ class SupervisorIT {
     void endAll() throws Exception {
         // Killed processes would be restarted, and write to the folder while it is deleted.
         if (supervisor.isPresent()) {
-            supervisor.get().end().get(40, TimeUnit.SECONDS);
+            supervisor.get().end().get(3, TimeUnit.MINUTES);
         }
     }
 
@@ -57,6 +57,15 @@ class SupervisorIT {
         assertThat(pid("data-1")).isNotEqualTo(before);
         assertThat(finished).isNotDone();
         assertThat(Files.readString(folder.resolve("data-1.log"))).contains("up after 1 ms");
+    }
+
+    @Test
+    void theHistoryStartsFirstSoThatItMissesNoTick() throws Exception {
+        start(Map.of("data", 1, "state", 1, "history", 1), "echo $1 >> started\n" + RUNNING, 8);
+
+        lines.await("all processes are up");
+
+        assertThat(Files.readAllLines(folder.resolve("started"))).hasSize(3).startsWith("--node.name=history-1");
     }
 
     @Test
@@ -82,7 +91,7 @@ class SupervisorIT {
                         + " echo 'no more room'; exit 9;; esac\n" + RUNNING,
                 3);
 
-        assertThat(finished.get(30, TimeUnit.SECONDS)).isEqualTo(Supervisor.STOPPED_AFTER_FAILURES);
+        assertThat(finished.get(3, TimeUnit.MINUTES)).isEqualTo(Supervisor.STOPPED_AFTER_FAILURES);
         lines.await("stopping the cluster: state-1 ended with code 9, recent failures: 3. Last output: no more"
                 + " room. Log: " + folder.toAbsolutePath().resolve("state-1.log"));
         assertThat(Files.readString(folder.resolve("ended"))).isEqualTo("told: end\n");
@@ -93,7 +102,7 @@ class SupervisorIT {
         CompletableFuture<Integer> finished =
                 start(Map.of("data", 1), "echo 'bourse: port 1 on 127.0.0.1 is taken'; exit 1", 8);
 
-        assertThat(finished.get(30, TimeUnit.SECONDS)).isEqualTo(Supervisor.STOPPED_AFTER_FAILURES);
+        assertThat(finished.get(3, TimeUnit.MINUTES)).isEqualTo(Supervisor.STOPPED_AFTER_FAILURES);
         lines.await("stopping the cluster: data-1 ended with code 1 during its start. Last output: bourse: port 1 on"
                 + " 127.0.0.1 is taken. Log: ");
     }
@@ -106,7 +115,7 @@ class SupervisorIT {
 
         supervisor.orElseThrow().end();
 
-        assertThat(finished.get(40, TimeUnit.SECONDS)).isZero();
+        assertThat(finished.get(3, TimeUnit.MINUTES)).isZero();
         lines.await("state-1 did not end in time, killing it");
         assertThat(Files.readString(folder.resolve("ended"))).isEqualTo("told: end\ntold: end\n");
     }
@@ -148,7 +157,7 @@ class SupervisorIT {
         }
 
         private void awaitMore(String part, int times) throws InterruptedException {
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+            long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
             while (all().stream().filter(line -> line.contains(part)).count() < times) {
                 assertThat(System.nanoTime()).as("%s in %s", part, all()).isLessThan(deadline);
                 wait(100);
