@@ -3,13 +3,14 @@ package dev.bourse.cli.crashtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.cli.Bourse;
+import dev.bourse.cli.ReadmeBot;
 import dev.bourse.platform.launch.Application;
-import dev.bourse.platform.process.DocumentExamples;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,20 +55,17 @@ class CrashTestCommandIT {
 
     @Test
     void theScriptOfTheReadmeTradesAndHasItsBugFound() throws IOException {
-        Files.createSymbolicLink(
-                folder.resolve("node_modules"), Application.root().resolve("clients/binance/node_modules"));
-        Path bot = Files.writeString(
-                folder.resolve("bot.mjs"),
-                DocumentExamples.of("../README.md", "js").getFirst());
+        String bot = ReadmeBot.writeTo(folder);
 
-        int code = crashtest(
-                "--paused",
-                "--duration=2m",
-                "--faults=[{\"fault\":\"lost-answer\"}]",
-                "--expect=position <= 0.01",
-                "--",
-                "node",
-                bot.toString());
+        // These options keep the speed of the machine out of the result.
+        List<String> options = new ArrayList<>(List.of("--paused", "--duration=2m"));
+        if (!Boolean.getBoolean("bourse.all")) {
+            // The search for this fault starts the script a dozen times.
+            options.add("--faults=[{\"fault\":\"lost-answer\"}]");
+        }
+        options.addAll(List.of("--seeds", "100", "--expect", "position <= 0.01", "--", "node", bot));
+
+        int code = crashtest(options.toArray(String[]::new));
 
         assertThat(output.toString()).contains("hold 0.02 BTCUSDT");
         assertThat(folder.resolve("report.html")).content().contains("bought 0.01 at");
