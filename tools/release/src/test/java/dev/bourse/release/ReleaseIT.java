@@ -37,10 +37,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses what {@code ./bourse release} has made, as a stranger would. If root runs it, Bourse runs as other users. */
+@Tag("long")
 class ReleaseIT {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root"));
     private static final Path RELEASE = ROOT.resolve("target/release");
@@ -70,7 +72,9 @@ class ReleaseIT {
 
     @BeforeAll
     static void unpackTheArchive() throws IOException {
-        assumeTrue(Files.exists(RELEASE.resolve("SHA256SUMS")), "there is no release: ./bourse release makes it");
+        assertThat(RELEASE.resolve("SHA256SUMS"))
+                .withFailMessage("there is no release: ./bourse release makes it")
+                .exists();
         String file = names(RELEASE).stream()
                 .filter(each -> each.endsWith(".tar.gz"))
                 .findFirst()

@@ -3,14 +3,18 @@ package dev.bourse.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.bourse.cli.Bourse;
 import dev.bourse.junit.SandboxExtension;
 import dev.bourse.junit.SandboxExtension.TraderAccess;
 import dev.bourse.platform.process.DocumentExamples;
+import dev.bourse.platform.process.JavaCommand;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,11 +25,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The JUnit extension with the program of the release, which the pom names. */
-@EnabledIf(value = "isReleased", disabledReason = "there is no release: ./bourse release makes it")
+/** The JUnit extension with a real process of this build. */
 class SandboxExtensionIT {
     @RegisterExtension
     static final SandboxExtension SANDBOX = new SandboxExtension("--paused", "--seed=7");
@@ -33,8 +35,16 @@ class SandboxExtensionIT {
     @RegisterExtension
     final SandboxExtension same = new SandboxExtension("--paused", "--seed=7");
 
-    static boolean isReleased() {
-        return Files.isRegularFile(Path.of(System.getProperty("bourse.program", "")));
+    // An extension starts its program before any method of the class runs.
+    static {
+        String java = String.join("' '", JavaCommand.of(Bourse.class, JavaCommand.quick()));
+        try {
+            Path script = Files.writeString(Path.of("target", "bourse"), "#!/bin/sh\nexec '" + java + "' \"$@\"\n");
+            Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+            System.setProperty("bourse.program", script.toString());
+        } catch (IOException unwritable) {
+            throw new UncheckedIOException(unwritable);
+        }
     }
 
     @RepeatedTest(2)
