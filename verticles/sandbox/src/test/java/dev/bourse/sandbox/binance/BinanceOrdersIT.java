@@ -420,7 +420,7 @@ type=market&quantity=1 | -1116
     @Test
     void noMalformedRequestGetsStatus500() {
         trade(100);
-        MalformedRequests requests = new MalformedRequests(1);
+        MalformedRequests requests = new MalformedRequests(Long.getLong("bourse.seed", 1));
         Messages api = alice.connect("/ws-api/v3");
         Messages streams = alice.connect("/stream");
         Set<Integer> statuses = new TreeSet<>();
