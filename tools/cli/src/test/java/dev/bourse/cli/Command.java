@@ -1,19 +1,23 @@
 package dev.bourse.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 
 /** Runs programs and returns their output. */
 final class Command {
@@ -63,11 +67,38 @@ final class Command {
         return ROOT.resolve("bourse").toAbsolutePath().toString();
     }
 
+    /** Runs a command of Bourse in this JVM, and returns what it has printed. It must not fail. */
+    static String bourse(String... arguments) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text, true);
+        assertThat(Bourse.commandLine(arguments).setOut(out).setErr(out).execute(arguments))
+                .as(text::toString)
+                .isZero();
+        return text.toString();
+    }
+
+    /** Writes a script {@code bourse} into a folder. It runs the classes of this JVM, so it has nothing to build. */
+    static void writeScript(Path folder) throws IOException {
+        String java = String.join("' '", JavaCommand.of(Bourse.class, JavaCommand.quick()));
+        Path script = Files.writeString(folder.resolve("bourse"), "#!/bin/sh\nexec '" + java + "' \"$@\"\n");
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** Runs commands of bash in a folder, and returns their standard output. None of them may fail. */
+    static String shell(Map<String, String> environment, Path folder, String commands)
+            throws IOException, InterruptedException {
+        Result result = run(environment, "bash", "-ec", "cd \"$0\"\n" + commands, folder.toString());
+        assertThat(result.code()).as("%s", result).isZero();
+        return String.join("\n", result.out());
+    }
+
     /** Returns the fat jar of a group, as used in production. */
     static Path fatJar(String group) throws IOException {
         try (var files = Files.newDirectoryStream(ROOT.resolve("verticles/" + group + "/target"), "*-fat.jar")) {
             var jars = files.iterator();
-            Assumptions.assumeTrue(jars.hasNext(), "there is no fat jar of " + group + ": run this test by verify");
+            assertThat(jars.hasNext())
+                    .withFailMessage("there is no fat jar of %s: './bourse test --all' builds it", group)
+                    .isTrue();
             return jars.next();
         }
     }

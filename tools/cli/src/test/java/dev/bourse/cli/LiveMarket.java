@@ -16,9 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * All groups of {@code ./bourse run} with default settings, except for ports, folders and ten stocks instead of 100.
- */
+/** All groups of {@code ./bourse run} in this JVM. */
 final class LiveMarket implements AutoCloseable {
     private final TestNode node = TestNode.alone();
     private final EmbeddedPostgres database;
@@ -43,9 +41,7 @@ final class LiveMarket implements AutoCloseable {
         for (String group : List.of("web", "gateway", "fix", "marketdata", "history", "reporting")) {
             values.put(group + ".port", "0");
         }
-        if (!further.containsKey("participants.replay")) {
-            values.putIfAbsent("participants.stocks", "10");
-        }
+        values.put("marketdata.max-requests", "1000000");
         settings = Settings.of(values);
         groups.forEach(group -> group.check(settings));
         if (!settings.faults().isEmpty()) {
@@ -65,8 +61,8 @@ final class LiveMarket implements AutoCloseable {
         configuration.follow(settings.live(), "market", next -> groups.forEach(group -> group.check(next)));
     }
 
-    String address() {
-        return "http://127.0.0.1:" + web.port() + "/";
+    MarketApi api() {
+        return new MarketApi("http://127.0.0.1:" + web.port());
     }
 
     @Override

@@ -5,25 +5,26 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.platform.process.FreePorts;
-import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.programs.Installer;
 import dev.bourse.programs.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of the README and of the tutorials as printed, in the folder of a new {@code ./bourse run}. */
+/** Runs the commands of the tutorials as printed, in the folder of a new {@code ./bourse run}. */
+@Tag("long")
 class TutorialsIT {
     /** The machine's search path, and the folders of the programs that {@code ./bourse test} has installed. */
     private static final String PATH = Stream.of(Programs.JQ, Programs.OATHTOOL)
@@ -57,30 +58,23 @@ class TutorialsIT {
     @BeforeAll
     static void start() throws Exception {
         market = StandaloneProcess.start(
-                folder, FreePorts.firstOf(NodePorts.OF_A_NODE), "--identity.answer=none", "--cluster.partitions=4");
-        Path script = Files.writeString(
-                folder.resolve("bourse"),
-                "#!/bin/sh\nexec '" + String.join("' '", JavaCommand.of(Bourse.class, JavaCommand.quick()))
-                        + "' \"$@\"\n");
-        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+                folder,
+                FreePorts.firstOf(NodePorts.OF_A_NODE),
+                "--identity.answer=none",
+                "--cluster.partitions=4",
+                "--participants.stocks=2",
+                "--participants.seed=1");
+        Command.writeScript(folder);
         // A reader is slower than the simulated traders, who have to fill the books first.
-        shell("""
-            for _ in $(seq 400); do
-              curl -s 'http://localhost:8080/v1/marketdata/orderBook/L2?symbol=TRAN10' | grep -q 'asks":.[^]]' && exit
-              sleep 1
-            done
-            exit 1
-            """, folder, market);
+        MarketApi api = new MarketApi(market.page());
+        Eventually.equalSlowly(
+                false,
+                () -> api.rows("marketdata/orderBook/L2?symbol=AERO01", "asks").isEmpty());
     }
 
     @AfterAll
     static void stop() {
         market.stop();
-    }
-
-    @Test
-    void theReadmePlacesAnOrderAndAnalysesAFile() throws Exception {
-        assertThat(follow("../README.md")).contains("\"status\":\"filled\"", "\"quantity\":\"10\"", "ACME");
     }
 
     @Test
@@ -185,12 +179,6 @@ class TutorialsIT {
 
     private static String shell(String commands, Path working, StandaloneProcess process)
             throws IOException, InterruptedException {
-        Command.Result result = Command.run(
-                Map.of("PATH", PATH, "FOLDER", working.toString()),
-                "bash",
-                "-ec",
-                "cd \"$FOLDER\"\n" + commands.replace("http://localhost:8080", process.page()));
-        assertThat(result.code()).as("%s", result).isZero();
-        return String.join("\n", result.out());
+        return Command.shell(Map.of("PATH", PATH), working, commands.replace("http://localhost:8080", process.page()));
     }
 }

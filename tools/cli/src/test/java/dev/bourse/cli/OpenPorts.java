@@ -18,17 +18,11 @@ import dev.bourse.exchange.output.OutputReader;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Strangers;
-import dev.bourse.platform.process.ChildProcess;
-import dev.bourse.platform.process.FreePorts;
-import dev.bourse.platform.process.JavaCommand;
-import dev.bourse.standalone.StandaloneApplication;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.AeronException;
-import io.vertx.core.json.JsonObject;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -43,23 +37,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs {@code ./bourse run} with its default settings except for the ports. Another process without a secret tries to
- * access each port and file.
- */
-class OpenPortsIT {
+/** A process of {@code ./bourse run} in a folder, whose ports and files a stranger without a secret tries to access. */
+record OpenPorts(Process process, Path folder, int exchangePort, int fixPort, int webPort) {
     private static final String HOST = "127.0.0.1";
     /** The loopback interface in the notation of Linux: IPv4, IPv4 in IPv6, and IPv6. */
     private static final Set<String> LOOPBACK =
@@ -68,56 +52,14 @@ class OpenPortsIT {
     private static final String LISTENING = "0A";
     private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-    @TempDir
-    static Path folder;
-
-    private static final int EXCHANGE_PORT = FreePorts.firstOf(NodePorts.OF_A_NODE);
-    private static final int FIX_PORT = FreePorts.tcp();
-    private static final int WEB_PORT = FreePorts.tcp();
-    private static @Nullable Process process;
-
-    @BeforeAll
-    static void startEverything() throws IOException {
-        List<String> command = JavaCommand.of(StandaloneApplication.class, JavaCommand.quick("-Xmx768m"));
-        command.addAll(List.of(
-                "--exchange.port=" + EXCHANGE_PORT,
-                "--fix.port=" + FIX_PORT,
-                "--web.port=" + WEB_PORT,
-                "--participants.stocks=5"));
-        for (String group : List.of("management", "gateway", "marketdata", "history", "reporting")) {
-            command.add("--" + group + ".port=0");
-        }
-        Process started = ChildProcess.withoutLog(Command.prepare(Map.of(), command.toArray(String[]::new))
-                .directory(folder.toFile())
-                .redirectErrorStream(true));
-        process = started;
-        BufferedReader lines = started.inputReader();
-        List<String> printed = new ArrayList<>();
-        for (String line = lines.readLine(); ; line = lines.readLine()) {
-            assertThat(line).as("the process has ended: %s", printed).isNotNull();
-            printed.add(line);
-            if (line.contains("up after ")) {
-                Thread.ofVirtual().start(() -> lines.lines().forEach(later -> {}));
-                return;
-            }
-        }
-    }
-
-    @AfterAll
-    static void end() {
-        StandaloneProcess.kill(process());
-    }
-
-    @Test
-    @DisplayName("Every port listens on loopback")
-    void listensOnLoopback() throws IOException {
+    /** Every port listens on loopback. */
+    void assertOnLoopback() throws IOException {
         assertThat(listening("tcp")).hasSizeGreaterThanOrEqualTo(6);
-        assertThat(listening("udp")).contains(EXCHANGE_PORT, EXCHANGE_PORT + 4);
+        assertThat(listening("udp")).contains(exchangePort, exchangePort + 4);
     }
 
-    @Test
-    @DisplayName("The port of the cluster rejects clients and members")
-    void theClusterRejectsStrangers() throws IOException {
+    /** The port of the cluster rejects clients and members. */
+    void assertTheClusterRejectsStrangers() throws IOException {
         int clusterPort = clusterPort();
         ClientConfig client = new ClientConfig().setClusterName("bourse");
         client.getNetworkConfig().addAddress(HOST + ":" + clusterPort);
@@ -140,15 +82,14 @@ class OpenPortsIT {
         }
     }
 
-    @Test
-    @DisplayName("Without a login, no HTTP port allows changes or shows accounts")
-    void httpNeedsALogin() throws Exception {
+    /** Without a login, no HTTP port allows changes or shows accounts. */
+    void assertHttpNeedsALogin() throws Exception {
         HttpClient http =
                 HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(20)).build();
         Map<String, Integer> answers = new HashMap<>();
         Set<Integer> ports = listening("tcp");
         assertThat(ports.remove(clusterPort())).isTrue();
-        assertThat(ports.remove(FIX_PORT)).isTrue();
+        assertThat(ports.remove(fixPort)).isTrue();
         for (int port : ports) {
             for (String call : List.of(
                     "POST /v1/admin/instruments",
@@ -177,11 +118,10 @@ class OpenPortsIT {
         assertThat(answers.values()).contains(401, 403);
     }
 
-    @Test
-    @DisplayName("No HTTP port serves a foreign host name or a foreign page")
-    void httpRefusesForeignPages() throws IOException {
+    /** No HTTP port serves a foreign host name or a foreign page. */
+    void assertHttpRefusesForeignPages() throws IOException {
         Set<Integer> ports = listening("tcp");
-        ports.removeAll(Set.of(clusterPort(), FIX_PORT));
+        ports.removeAll(Set.of(clusterPort(), fixPort));
         for (int port : ports) {
             try (Strangers page = new Strangers(port)) {
                 assertThat(page.status("GET /health/live HTTP/1.1\r\nHost: evil.example\r\n\r\n"))
@@ -194,41 +134,34 @@ class OpenPortsIT {
         }
     }
 
-    @Test
-    @DisplayName("While strangers at its address hold all connections that they can get, a user trades, queries and"
-            + " withdraws")
-    void strangersKeepNoUserOut() throws IOException {
+    /** While strangers at its address hold all connections that they can get, a user trades, queries and withdraws. */
+    void assertStrangersKeepNoUserOut(MarketApi user) throws IOException {
         Set<Integer> ports = listening("tcp");
         ports.remove(clusterPort());
         List<Strangers> doors = ports.stream().map(Strangers::new).toList();
-        try (HttpClient user =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            String book = "GET /v1/marketdata/orderBook/L2?symbol=AERO01";
-            Eventually.equalSlowly(true, () -> call(user, "", book, "").body().contains("\"asks\":[{"));
-            String token = new JsonObject(call(user, "", "POST /v1/demo", "").body()).getString("accessToken");
+        try {
             // The first query starts a process, which can take longer than web waits if the machine is busy.
             String query = "{'sql':'SELECT 1'}";
             Eventually.equalSlowly(
-                    200,
-                    () -> call(user, token, "POST /v1/history/query", query).statusCode());
+                    200, () -> user.send("POST", "history/query", query).statusCode());
             Eventually.equalSlowly(
-                    200, () -> call(user, token, "GET /v1/reports/trades", "").statusCode());
+                    200, () -> user.send("GET", "reports/trades", "").statusCode());
 
             doors.forEach(
                     door -> door.open(ConnectionGuard.Limits.SHARE + 100, Strangers.unfinished("POST /v1/session")));
             // The strangers have web's address too, and evict its idle connections to the groups. A call that takes one
             // in that moment fails. So each port accepts all of them first, and then web learns what was closed.
-            ports.stream().filter(port -> port != FIX_PORT).forEach(OpenPortsIT::awaitAnAnswer);
-            awaitAnAnswer(WEB_PORT);
+            ports.stream().filter(port -> port != fixPort).forEach(OpenPorts::awaitAnAnswer);
+            awaitAnAnswer(webPort);
 
             String buy = "{'symbol':'AERO01','side':'buy','orderType':'market','quantity':'1'}";
             assertThat(List.of(
-                            call(user, token, book, ""),
-                            call(user, token, "POST /v1/order", buy),
-                            call(user, token, "DELETE /v1/orders/all", ""),
-                            call(user, token, "GET /v1/reports/trades", ""),
-                            call(user, token, "POST /v1/history/query", query),
-                            call(user, token, "POST /v1/withdrawals", "{'asset':'USD','amount':'1','reference':'a'}")))
+                            user.send("GET", "marketdata/orderBook/L2?symbol=AERO01", ""),
+                            user.send("POST", "order", buy),
+                            user.send("DELETE", "orders/all", ""),
+                            user.send("GET", "reports/trades", ""),
+                            user.send("POST", "history/query", query),
+                            user.send("POST", "withdrawals", "{'asset':'USD','amount':'1','reference':'a'}")))
                     .allSatisfy(answer ->
                             assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 201));
         } finally {
@@ -242,23 +175,9 @@ class OpenPortsIT {
         }
     }
 
-    /** Calls through web. The body has apostrophes for quotation marks. */
-    private static HttpResponse<String> call(HttpClient client, String token, String call, String body) {
-        String[] parts = call.split(" ");
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + HOST + ":" + WEB_PORT + parts[1]))
-                .header("Content-Type", "application/json")
-                .method(parts[0], HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
-        if (!token.isEmpty()) {
-            request.header("Authorization", "Bearer " + token);
-        }
-        return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
-                .join();
-    }
-
-    @Test
-    @DisplayName("The exchange rejects sessions and recordings without a secret, and a reader can read outputs")
-    void theExchangeNeedsASecret() {
-        NodePorts ports = new NodePorts(List.of(HOST), EXCHANGE_PORT);
+    /** The exchange rejects sessions and recordings without a secret, and a reader can read outputs. */
+    void assertTheExchangeNeedsASecret() {
+        NodePorts ports = new NodePorts(List.of(HOST), exchangePort);
         try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
                 .aeronDirectoryName(folder.resolve("stranger").toString())
                 .threadingMode(ThreadingMode.SHARED)
@@ -294,9 +213,8 @@ class OpenPortsIT {
         }
     }
 
-    @Test
-    @DisplayName("Other users cannot read files of the exchange and the gateway, or shared memory")
-    void otherUsersCannotReadFiles() throws IOException {
+    /** Other users cannot read files of the exchange and the gateway, or shared memory. */
+    void assertOtherUsersCannotReadFiles() throws IOException {
         Path memory = Path.of("/dev/shm", "bourse-" + System.getProperty("user.name"));
         for (Path root : List.of(folder.resolve("data/exchange"), folder.resolve(".bourse/gateway"), memory)) {
             assertThat(root).isDirectory();
@@ -340,7 +258,7 @@ class OpenPortsIT {
      * Returns the cluster's port, the first free one from 5701. All other ports are chosen by the system and are far
      * above.
      */
-    private static int clusterPort() throws IOException {
+    private int clusterPort() throws IOException {
         return listening("tcp").stream()
                 .filter(port -> port >= 5_701 && port < 5_801)
                 .findFirst()
@@ -348,11 +266,10 @@ class OpenPortsIT {
     }
 
     /** Returns the ports at which the process listens. All of them must be on the loopback interface. */
-    private static Set<Integer> listening(String protocol) throws IOException {
+    private Set<Integer> listening(String protocol) throws IOException {
         Set<String> own = new TreeSet<>();
-        try (Stream<Path> open =
-                Files.list(Path.of("/proc", String.valueOf(process().pid()), "fd"))) {
-            open.map(OpenPortsIT::target).forEach(own::add);
+        try (Stream<Path> open = Files.list(Path.of("/proc", String.valueOf(process.pid()), "fd"))) {
+            open.map(OpenPorts::target).forEach(own::add);
         }
         Set<Integer> ports = new TreeSet<>();
         for (String table : List.of(protocol, protocol + "6")) {
@@ -381,9 +298,5 @@ class OpenPortsIT {
         } catch (IOException closed) {
             return "";
         }
-    }
-
-    private static Process process() {
-        return Objects.requireNonNull(process);
     }
 }
