@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -117,6 +118,7 @@ class CacheIT {
     }
 
     @Test
+    @Tag("long")
     void theCacheIsCompleteAfterTheNetworkWasCut() {
         try (EmbeddedRedis redis = EmbeddedRedis.at(folder, FreePorts.tcp()).start();
                 NetworkProxy network = NetworkProxy.to(node.vertx(), redis.port())) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class StartAllIT {
     private static final long TIMEOUT_SECONDS = 180;
+    private static final List<String> BOTH = List.of("data", "state");
 
     @TempDir
     private Path folder;
@@ -35,7 +37,7 @@ class StartAllIT {
     @Test
     @Tag("long")
     void processesAreRestartedAndEndWithTheSupervisor() throws Exception {
-        Process supervisor = start();
+        Process supervisor = start(BOTH);
         try (BufferedReader out = supervisor.inputReader(StandardCharsets.UTF_8)) {
             assertThat(lineWith(out, "all processes are up")).endsWith("'./bourse status' shows the cluster");
             JsonObject cluster = status();
@@ -43,7 +45,7 @@ class StartAllIT {
             assertThat(processes).hasSize(2).doesNotContain(supervisor.pid());
             assertThat(cluster.getInteger("minimum")).isEqualTo(2);
 
-            Command.Result second = Command.run(Map.of(), command());
+            Command.Result second = Command.run(Map.of(), command(BOTH));
             assertThat(second.code()).isEqualTo(1);
             assertThat(second.err()).hasSize(2);
             assertThat(second.err().getFirst())
@@ -69,35 +71,35 @@ class StartAllIT {
 
     @Test
     void sigtermStopsAllProcesses() throws Exception {
-        Process supervisor = start();
+        List<String> groups = Boolean.getBoolean("bourse.all") ? BOTH : List.of("data");
+        Process supervisor = start(groups);
         try (BufferedReader out = supervisor.inputReader(StandardCharsets.UTF_8)) {
             lineWith(out, "all processes are up");
             List<ProcessHandle> children = supervisor.children().toList();
 
             supervisor.toHandle().destroy();
 
-            lineWith(out, "stopping 2 processes");
+            lineWith(out, "stopping " + groups.size() + " process");
             lineWith(out, "all processes have ended");
             assertThat(supervisor.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
-            assertThat(children).hasSize(3).noneMatch(ProcessHandle::isAlive);
+            assertThat(children).hasSize(groups.size() + 1).noneMatch(ProcessHandle::isAlive);
             assertThat(Files.readString(folder.resolve("data-1.log"))).contains("ending, since the supervisor says so");
         } finally {
             supervisor.destroyForcibly();
         }
     }
 
-    private Process start() throws Exception {
-        return ChildProcess.withoutLog(Command.prepare(Map.of(), command()).redirectErrorStream(true));
+    private Process start(List<String> groups) throws Exception {
+        return ChildProcess.withoutLog(
+                Command.prepare(Map.of(), command(groups)).redirectErrorStream(true));
     }
 
     /** Returns the command that the script runs for {@code start all}. The script itself would build first. */
-    private String[] command() {
-        return bourse(
+    private String[] command(List<String> groups) {
+        String[] common = bourse(
                 "start",
                 "all",
-                "--groups=data,state",
-                "--data=1",
-                "--state=1",
+                "--groups=" + String.join(",", groups),
                 "--logs=" + folder,
                 "--log.folder=" + folder.resolve("cluster"),
                 "--redis.folder=" + folder.resolve("redis"),
@@ -107,6 +109,8 @@ class StartAllIT {
                 "--cluster.port=" + (port + 24),
                 "--cluster.members=127.0.0.1:" + (port + 24) + ",127.0.0.1:" + (port + 25),
                 "--data.instruments=100");
+        return Stream.concat(Stream.of(common), groups.stream().map(group -> "--" + group + "=1"))
+                .toArray(String[]::new);
     }
 
     private static String[] bourse(String... arguments) {

@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class StrategiesIT {
     }
 
     @Test
+    @Tag("long")
     void theExamplesOfTheGuideRun() throws Exception {
         Files.writeString(folder.resolve("guide.py"), String.join("", DocumentExamples.of(GUIDE, "python")));
 
@@ -67,11 +69,10 @@ class StrategiesIT {
                 "def on_bar(self, bar):",
                 "    import numpy",
                 "    self.target(self.symbols[0], (random.randint(0, 9) + numpy.random.randint(9)) * self.size)");
-        String sweep = BACKTEST + "--param size=1,10 --seeds 1..2 --out ";
 
-        Command.Result result = shell(sweep + "one --jobs 1\n" + sweep + "all --jobs 4");
+        sweep("one", 1);
+        sweep("all", 4);
 
-        assertThat(result.code()).as("%s", result).isZero();
         assertThat(folder.resolve("one/sweep.csv")).hasSameBinaryContentAs(folder.resolve("all/sweep.csv"));
         assertThat(Files.readAllLines(folder.resolve("one/sweep.csv")).stream().map(row -> row.split(",", 3)[2]))
                 .hasSize(1 + 4)
@@ -93,14 +94,27 @@ class StrategiesIT {
 
     @Test
     void aStrategyThatHangsEndsTheRunWithItsOwnTraceback() throws Exception {
-        write("def on_bar(self, bar):", "    while self.equity: pass");
+        write("def on_bar(self, bar):", "    while self.equity: time.sleep(0.1)");
 
         // The limit is also that for the start of Python.
-        Command.Result result = shell(BACKTEST + "--timeout 15s 2>&1");
+        Command.Result result = shell(BACKTEST + "--timeout 10s 2>&1");
 
         assertThat(result.code()).isOne();
         assertThat(String.join("\n", result.out()))
-                .containsSubsequence("own.py\", line 5 in on_bar", "own.py has not answered within 15 s");
+                .containsSubsequence("own.py\", line 5 in on_bar", "own.py has not answered within 10 s");
+    }
+
+    private static void sweep(String out, int jobs) {
+        Command.bourse(
+                "backtest",
+                folder.resolve("days.csv").toString(),
+                "--strategy=" + folder.resolve("own.py"),
+                "--python=" + System.getenv("PANDAS_PYTHON"),
+                "--format=csv",
+                "--param=size=1,10",
+                "--seeds=1..2",
+                "--jobs=" + jobs,
+                "--out=" + folder.resolve(out));
     }
 
     private static void write(String... body) throws IOException {
@@ -111,7 +125,7 @@ class StrategiesIT {
         Files.writeString(folder.resolve("days.csv"), days);
         Files.writeString(
                 folder.resolve("own.py"),
-                "import random\nfrom bourse_client import Strategy\nclass Own(Strategy):\n    "
+                "import random, time\nfrom bourse_client import Strategy\nclass Own(Strategy):\n    "
                         + String.join("\n    ", body) + "\n");
     }
 

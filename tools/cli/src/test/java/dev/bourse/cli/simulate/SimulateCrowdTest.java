@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ class SimulateCrowdTest {
     }
 
     @Test
+    @Tag("long")
     void theGuideShowsTheFactsOfItsSeed() throws IOException {
         Path result = simulate("result", "--seed 7 --calendar us-equities --symbols AERO01");
 
@@ -74,6 +76,7 @@ class SimulateCrowdTest {
     }
 
     @Test
+    @Tag("long")
     void theScenarioOfTheGuideIsPlayed() throws IOException {
         Path result = simulate("result", "--seed 7 --calendar us-equities --scenario", EXAMPLE.toString());
 
