@@ -108,34 +108,36 @@ public record ArchiveContents(
 
     static ArchiveContents read(Path index, Path folder) throws IOException {
         CheckedText text = CheckedText.read(index, KIND);
+        CatalogEntry.Geometry geometry = new CatalogEntry.Geometry(
+                (int) text.number("term-length"), (int) text.number("mtu"), (int) text.number("initial-term"));
+        Optional<StreamLayout> layout = Optional.of(
+                new StreamLayout(CatalogEntry.JOURNAL_STREAM, geometry.termLength(), geometry.initialTerm()));
         List<Segment> journal = new ArrayList<>();
         for (String line : text.all("journal")) {
             String[] words = line.split(" ", -1);
-            journal.add(file(folder, words, 2).between(Long.parseLong(words[0]), Long.parseLong(words[1])));
+            journal.add(file(folder, words, 2, layout).between(Long.parseLong(words[0]), Long.parseLong(words[1])));
         }
         List<Snapshot> snapshots = new ArrayList<>();
         for (String line : text.all("snapshot")) {
             String[] words = line.split(" ", -1);
             snapshots.add(new Snapshot(
-                    List.of(file(folder, words, 4)),
-                    List.of(file(folder, words, 8)),
+                    List.of(file(folder, words, 4, Optional.empty())),
+                    List.of(file(folder, words, 8, Optional.empty())),
                     Long.parseLong(words[0]),
                     Long.parseLong(words[1]),
                     new Term(Long.parseLong(words[2]), Long.parseLong(words[3]))));
         }
-        CatalogEntry.Geometry geometry = new CatalogEntry.Geometry(
-                (int) text.number("term-length"), (int) text.number("mtu"), (int) text.number("initial-term"));
         return new ArchiveContents(folder.toString(), JournalHead.of(text), geometry, journal, snapshots);
     }
 
-    private static Segment file(Path folder, String[] words, int at) throws IOException {
+    private static Segment file(Path folder, String[] words, int at, Optional<StreamLayout> layout) throws IOException {
         if (!words[at].matches("(journal|snapshots)/\\w[\\w.-]*")) {
             throw new IOException("the index of " + folder + " names the file '" + words[at] + "' outside of it");
         }
         long base = Long.parseLong(words[at + 1]);
         long length = Long.parseLong(words[at + 2]);
         Checksum checksum = new Checksum(length, HexFormat.fromHexDigits(words[at + 3]));
-        return new Segment(folder.resolve(words[at]), base, base, base + length, Optional.of(checksum));
+        return new Segment(folder.resolve(words[at]), base, base, base + length, Optional.of(checksum), layout);
     }
 
     /** Returns the index of an archive whose files are all stored. */

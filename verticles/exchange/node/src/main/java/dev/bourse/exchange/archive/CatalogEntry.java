@@ -4,7 +4,6 @@ import dev.bourse.exchange.output.OutputRecording;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.RecordingDescriptorDecoder;
 import io.aeron.archive.codecs.RecordingDescriptorEncoder;
-import io.aeron.logbuffer.LogBufferDescriptor;
 import java.util.Arrays;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -98,10 +97,8 @@ public final class CatalogEntry {
         return stream() == OutputRecording.STREAM;
     }
 
-    /** Returns the term id that the header of a frame at this position has. */
-    public int termId(long position) {
-        return LogBufferDescriptor.computeTermIdFromPosition(
-                position, LogBufferDescriptor.positionBitsToShift(termLength()), fields.initialTermId());
+    public StreamLayout layout() {
+        return new StreamLayout(stream(), termLength(), fields.initialTermId());
     }
 
     /** Returns the position of the first byte of the file that has this position. */

@@ -89,14 +89,14 @@ public final class JournalArchive {
         String timeline = all.head().timeline() + "-";
         List<Segment> journal = new ArrayList<>();
         for (Segment part : all.journal()) {
-            journal.add(copy.of(List.of(part), "journal/" + timeline + digits(part.first())));
+            journal.add(copy.of(List.of(part), "journal/" + timeline + digits(part.first()), part.layout()));
         }
         List<Snapshot> snapshots = new ArrayList<>();
         for (Snapshot each : all.snapshots()) {
             String name = "snapshots/" + timeline + digits(each.position());
             snapshots.add(new Snapshot(
-                    List.of(copy.of(each.files(), name + ".state")),
-                    List.of(copy.of(each.cluster(), name + ".cluster")),
+                    List.of(copy.of(each.files(), name + ".state", Optional.empty())),
+                    List.of(copy.of(each.cluster(), name + ".cluster", Optional.empty())),
                     each.position(),
                     each.time(),
                     each.term()));
@@ -146,14 +146,19 @@ public final class JournalArchive {
         }
 
         /** Returns the one file of the archive that has these parts of a recording. */
-        Segment of(List<Segment> parts, String name) throws IOException {
+        Segment of(List<Segment> parts, String name, Optional<StreamLayout> layout) throws IOException {
             Segment first = parts.getFirst();
             if (stored.contains(first.file())) {
                 return first;
             }
             if (linked.test(first.file()) && link(first)) {
                 return new Segment(
-                        folder.resolve(first.name()), first.base(), first.first(), first.end(), first.checksum());
+                        folder.resolve(first.name()),
+                        first.base(),
+                        first.first(),
+                        first.end(),
+                        first.checksum(),
+                        layout);
             }
             RecordedMessages.check(parts);
             Checksum checksum = Checksum.of(parts);
@@ -163,7 +168,8 @@ public final class JournalArchive {
                     first.first(),
                     first.first(),
                     parts.getLast().end(),
-                    Optional.of(checksum));
+                    Optional.of(checksum),
+                    layout);
         }
 
         private boolean link(Segment part) throws IOException {

@@ -39,19 +39,21 @@ public final class NodeFiles {
      * @param first position at which the part begins
      * @param end position after the part, or {@link #OPEN}
      * @param checksum of a file in an archive
+     * @param layout of the recording. An archive does not keep that of a snapshot
      */
-    public record Segment(Path file, long base, long first, long end, Optional<Checksum> checksum) {
+    public record Segment(
+            Path file, long base, long first, long end, Optional<Checksum> checksum, Optional<StreamLayout> layout) {
         /** The end of a part that goes as far as its file has data. */
         static final long OPEN = Long.MAX_VALUE;
 
         /** A whole file of a node. */
-        public Segment(Path file, long base) {
-            this(file, base, base, OPEN, Optional.empty());
+        Segment(Path file, long base, StreamLayout layout) {
+            this(file, base, base, OPEN, Optional.empty(), Optional.of(layout));
         }
 
         /** Returns what this part has of a range. It has nothing if its end is not after its first position. */
         Segment between(long from, long to) {
-            return new Segment(file, base, Math.max(first, from), Math.min(end, to), checksum);
+            return new Segment(file, base, Math.max(first, from), Math.min(end, to), checksum, layout);
         }
 
         /** Returns the name of the file in its archive. */
@@ -65,7 +67,7 @@ public final class NodeFiles {
                 RecordedMessages.check(List.of(this));
                 return;
             }
-            Segment whole = new Segment(file, base, base, base + checksum.get().length(), checksum);
+            Segment whole = new Segment(file, base, base, base + checksum.get().length(), checksum, layout);
             if (!Checksum.of(List.of(whole)).equals(checksum.get())) {
                 throw new IOException(file + " is damaged: its checksum is wrong");
             }
@@ -91,7 +93,8 @@ public final class NodeFiles {
         // The last file is empty if the node was killed when it had just created it.
         for (int i = journal.size() - 1; i >= 0 && end == 0; i--) {
             Segment part = journal.get(i);
-            Segment open = new Segment(part.file(), part.base(), part.first(), Segment.OPEN, Optional.empty());
+            Segment open =
+                    new Segment(part.file(), part.base(), part.first(), Segment.OPEN, Optional.empty(), part.layout());
             // What lies before the head is committed, also if it has been damaged since.
             long from = head.end() > part.first() && head.end() <= part.end() ? head.end() : part.first();
             end = from > part.first() ? from : 0;
@@ -107,14 +110,10 @@ public final class NodeFiles {
     /** Returns the journal and the snapshots of a node up to the end of a head. Blocks. */
     public static ArchiveContents contents(Path directory, JournalHead head) throws IOException {
         List<RecordingLog.Entry> entries = entries(directory);
-        Map<Long, CatalogEntry> catalog = Catalog.readRunning(directory.resolve(CATALOG)).recordings().stream()
-                .collect(Collectors.toMap(CatalogEntry::id, each -> each));
+        Map<Long, CatalogEntry> catalog = catalog(directory);
         Map<Long, List<Segment>> parts = new HashMap<>();
-        recordings(directory).forEach((id, files) -> {
-            if (catalog.containsKey(id)) {
-                parts.put(id, parts(files, catalog.get(id)));
-            }
-        });
+        recordings(directory, catalog)
+                .forEach((id, files) -> parts.put(id, parts(files, Objects.requireNonNull(catalog.get(id)))));
         long journal = entries.stream()
                 .filter(entry -> entry.type == RecordingLog.ENTRY_TYPE_TERM && parts.containsKey(entry.recordingId))
                 .reduce((earlier, later) -> later)
@@ -178,18 +177,25 @@ public final class NodeFiles {
 
     /** Returns the files of a recording in order. */
     static List<Segment> segments(Path directory, long recording) throws IOException {
-        return recordings(directory).getOrDefault(recording, List.of());
+        return recordings(directory, catalog(directory)).getOrDefault(recording, List.of());
     }
 
-    /** Returns the files of all recordings in order, by the number of the recording. */
-    static Map<Long, List<Segment>> recordings(Path directory) throws IOException {
+    private static Map<Long, CatalogEntry> catalog(Path directory) throws IOException {
+        return Catalog.readRunning(directory.resolve(CATALOG)).recordings().stream()
+                .collect(Collectors.toMap(CatalogEntry::id, each -> each));
+    }
+
+    /** Returns the files of a catalog's recordings in order, by the number of the recording. */
+    private static Map<Long, List<Segment>> recordings(Path directory, Map<Long, CatalogEntry> catalog)
+            throws IOException {
         Map<Long, List<Segment>> found = new HashMap<>();
         try (Stream<Path> files = Files.list(directory.resolve(RECORDINGS))) {
             files.forEach(file -> {
                 Matcher name = SEGMENT.matcher(String.valueOf(file.getFileName()));
-                if (name.matches()) {
-                    found.computeIfAbsent(Long.parseLong(name.group(1)), recording -> new ArrayList<>())
-                            .add(new Segment(file, Long.parseLong(name.group(2))));
+                CatalogEntry recording = name.matches() ? catalog.get(Long.parseLong(name.group(1))) : null;
+                if (recording != null) {
+                    found.computeIfAbsent(recording.id(), id -> new ArrayList<>())
+                            .add(new Segment(file, Long.parseLong(name.group(2)), recording.layout()));
                 }
             });
         }

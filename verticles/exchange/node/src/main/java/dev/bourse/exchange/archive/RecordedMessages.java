@@ -9,6 +9,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -22,7 +23,7 @@ final class RecordedMessages implements AutoCloseable {
     private final ExpandableArrayBuffer message = new ExpandableArrayBuffer(1 << 16);
     private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
     private final DataHeaderFlyweight header = new DataHeaderFlyweight();
-    private final FrameCheck check = new FrameCheck(false);
+    private final FrameCheck check = new FrameCheck(/* atMessage= */ true);
     private int next;
     private int length;
     private int offset;
@@ -39,10 +40,6 @@ final class RecordedMessages implements AutoCloseable {
 
     private int mtu;
     private int initialTerm;
-    private int stream;
-    private int term;
-    /** The offset in its term at which the previous frame ends, or 0 before the first frame. */
-    private int termOffset;
 
     /** Opens a recording. A message must begin at the given position. */
     RecordedMessages(List<NodeFiles.Segment> segments, long from) throws IOException {
@@ -144,6 +141,10 @@ final class RecordedMessages implements AutoCloseable {
             throw new IOException("the archive has a gap: " + (segment.first() - from) + " bytes are missing before "
                     + segment.file());
         }
+        if (segment.layout().isEmpty()) {
+            // Its headers were compared with a catalog before it got its checksum.
+            segment.check();
+        }
         try (FileChannel channel = FileChannel.open(segment.file(), StandardOpenOption.READ)) {
             long size = segment.end() == NodeFiles.Segment.OPEN ? channel.size() : segment.end() - segment.base();
             if (size > channel.size()) {
@@ -162,11 +163,8 @@ final class RecordedMessages implements AutoCloseable {
 
     private void observe(int at, int aligned) {
         long where = segment.base() + at;
-        stream = header.streamId();
-        term = header.termId();
-        termOffset = header.termOffset() + aligned;
         if (where == 0) {
-            initialTerm = term;
+            initialTerm = header.termId();
         } else if (termLength == 0 && header.termOffset() == 0) {
             termLength = (int) where;
         }
@@ -178,23 +176,14 @@ final class RecordedMessages implements AutoCloseable {
     private boolean isIntact(int at, int aligned) {
         header.wrap(frame, at, DataHeaderFlyweight.HEADER_LENGTH);
         long where = segment.base() + at;
-        return canBeginTerm(where - header.termOffset())
-                && (termOffset == 0 || followsPreviousFrame())
+        Optional<StreamLayout> layout = segment.layout();
+        return (layout.isEmpty() || layout.get().matches(header, where))
                 && check.accept(bytes, at, canBeginTerm(where + aligned));
     }
 
-    /**
-     * An archive has no catalog with the stream and the terms of each recording, so the frames vouch for each other.
-     */
-    private boolean followsPreviousFrame() {
-        return header.streamId() == stream
-                && (header.termOffset() == 0
-                        ? header.termId() == term + 1 && BitUtil.isPowerOfTwo(termOffset)
-                        : header.termId() == term && header.termOffset() == termOffset);
-    }
-
-    private static boolean canBeginTerm(long position) {
-        return position % LogBufferDescriptor.TERM_MIN_LENGTH == 0;
+    private boolean canBeginTerm(long position) {
+        Optional<StreamLayout> layout = segment.layout();
+        return position % (layout.isPresent() ? layout.get().termLength() : LogBufferDescriptor.TERM_MIN_LENGTH) == 0;
     }
 
     /** Returns whether nothing follows. The last fragment is incomplete if the file was copied while it was written. */

@@ -7,6 +7,7 @@ import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 import dev.bourse.exchange.archive.CatalogEntry;
 import dev.bourse.exchange.archive.Damage;
 import dev.bourse.exchange.archive.FrameCheck;
+import dev.bourse.exchange.archive.StreamLayout;
 import dev.bourse.exchange.envelope.MessageHeaderDecoder;
 import dev.bourse.exchange.envelope.OutputBatchDecoder;
 import io.aeron.protocol.DataHeaderFlyweight;
@@ -28,6 +29,7 @@ final class Frames {
 
     private final NodeFolder folder;
     private final CatalogEntry recording;
+    private final StreamLayout layout;
     private final DataHeaderFlyweight header = new DataHeaderFlyweight();
     private final FrameCheck check;
     private byte[] bytes = new byte[0];
@@ -40,6 +42,7 @@ final class Frames {
     Frames(NodeFolder folder, CatalogEntry recording, long from) {
         this.folder = folder;
         this.recording = recording;
+        layout = recording.layout();
         check = new FrameCheck(from == recording.start());
         position = from;
         message = from;
@@ -114,7 +117,7 @@ final class Frames {
         DataHeaderFlyweight header = new DataHeaderFlyweight();
         for (int at = 0; at < frames.length; at += BitUtil.align(header.frameLength(), FRAME_ALIGNMENT)) {
             header.wrap(frames, at, HEADER_LENGTH);
-            header.termId(recording.termId(position + at)).streamId(recording.stream());
+            header.termId(recording.layout().termId(position + at)).streamId(recording.stream());
         }
     }
 
@@ -137,11 +140,8 @@ final class Frames {
         header.wrap(frames, at, HEADER_LENGTH);
         int length = header.frameLength();
         if (length < HEADER_LENGTH
-                || length > restOfTerm()
                 || header.version() != HeaderFlyweight.CURRENT_VERSION
-                || header.termOffset() != recording.termLength() - restOfTerm()
-                || header.termId() != recording.termId(position)
-                || header.streamId() != recording.stream()) {
+                || !layout.matches(header, position)) {
             return 0;
         }
         int size = BitUtil.align(length, FRAME_ALIGNMENT);
@@ -153,7 +153,7 @@ final class Frames {
     }
 
     private int restOfTerm() {
-        return recording.termLength() - (int) (position & (recording.termLength() - 1));
+        return layout.restOfTerm(position);
     }
 
     private Path file() {

@@ -34,6 +34,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class TestFolder {
     public static final int FILE = 1 << 16;
+    /** The id of the journal's recording. */
+    public static final int JOURNAL = 1;
+
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
     private static final int PAYLOAD = 1_376;
 
@@ -86,7 +89,7 @@ public final class TestFolder {
         return this;
     }
 
-    TestFolder snapshot() {
+    public TestFolder snapshot() {
         for (int service = 0; service >= -1; service--) {
             Stream part = new Stream(106 - service);
             byte[] marker = new byte[3_000];
