@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Routing with a recording of Binance, which the live adapter reads. Bourse keeps the first book. */
@@ -44,7 +44,21 @@ class RecordedVenueRoutingTest {
 
     @Test
     void routingFollowsTheMovingVenueAndNeverPaysMoreThanEitherVenueAlone() throws IOException {
-        List<List<VenueQuotes.Quote>> recorded = recordedAsks();
+        assertRoutingFollows(recordedAsks(Files.readAllLines(UsTrades.invented("binance.txt"))));
+    }
+
+    @Test
+    @Tag("long")
+    void routingAlsoFollowsARealRecording() throws IOException {
+        Path file = UsTrades.shared("crypto/btcusdt_spot_20240808.gz");
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+            assertRoutingFollows(recordedAsks(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList()));
+        }
+    }
+
+    private static void assertRoutingFollows(List<List<VenueQuotes.Quote>> recorded) {
         VenueQuotes bourse =
                 new VenueQuotes("bourse", VenueQuotes.Access.LIVE, 0, 0, 9, List.of(), recorded.getFirst());
         Set<String> cheapest = new HashSet<>();
@@ -76,7 +90,7 @@ class RecordedVenueRoutingTest {
     }
 
     /** The asks in each second. */
-    private static List<List<VenueQuotes.Quote>> recordedAsks() throws IOException {
+    private static List<List<VenueQuotes.Quote>> recordedAsks(List<String> messages) {
         Venue binance = Venue.ALL.getFirst();
         VenueMarket market = new VenueMarket(
                 new Instrument(1, LISTING.symbol(), 2, 5, 1, 1, 0),
@@ -86,7 +100,8 @@ class RecordedVenueRoutingTest {
                 () -> Long.MAX_VALUE);
         VenueBook book = market.book();
         Map<Long, List<VenueQuotes.Quote>> asks = new TreeMap<>();
-        for (String line : bookMessages()) {
+        for (String line :
+                messages.stream().filter(each -> each.contains("Update")).toList()) {
             JsonValue message = JsonValue.of(ExactJson.parse(Buffer.buffer(line.substring(line.indexOf(' ')))));
             if (line.contains("lastUpdateId")) {
                 market.apply(binance.snapshot(LISTING.symbol())
@@ -105,16 +120,5 @@ class RecordedVenueRoutingTest {
             }
         }
         return List.copyOf(asks.values());
-    }
-
-    private static List<String> bookMessages() throws IOException {
-        Path file = UsTrades.file().resolveSibling("../crypto/btcusdt_spot_20240808.gz");
-        Assumptions.assumeTrue(Files.isReadable(file), "needs " + file);
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.contains("Update"))
-                    .toList();
-        }
     }
 }

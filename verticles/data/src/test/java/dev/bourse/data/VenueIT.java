@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -70,6 +71,7 @@ final class VenueIT {
     }
 
     @Test
+    @Tag("long")
     void aRecordingOfBinanceStaysExactThroughFaults() throws IOException {
         Tape tape = Tape.recorded(SharedData.file("crypto/btcusdt_spot_20240808.gz"));
         try (TestNode data = cluster.start("data")) {

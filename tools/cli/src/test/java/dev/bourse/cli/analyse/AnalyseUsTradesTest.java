@@ -19,29 +19,35 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the analysis of a real trading day with simple computations from the same file. */
+/** Compares the analysis of an invented trading day with simple computations from the same file. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AnalyseUsTradesTest {
     private static final List<String> PERIODS = List.of("1m", "5m", "1h", "1d", "1w", "1mo");
     private static final List<String> FILES = List.of("bars.csv", "states.csv", "signals.csv");
     private static final int LOOKBACK = 20;
 
-    @TempDir
-    private static Path directory;
-
-    private static Path file;
-    private static List<UsTrades.Trade> trades;
+    private Path directory = Path.of("");
+    private Path file = Path.of("");
+    private List<UsTrades.Trade> trades = List.of();
 
     @BeforeAll
-    static void read() throws IOException {
-        file = UsTrades.file();
+    void read(@TempDir Path folder) throws IOException {
+        directory = folder;
+        file = input(folder);
         trades = UsTrades.read(file);
+    }
+
+    Path input(Path folder) throws IOException {
+        return UsTrades.write(folder, 5_000);
     }
 
     @Test
@@ -70,7 +76,7 @@ class AnalyseUsTradesTest {
                 .map(line -> line.split(","))
                 .map(columns -> String.join(",", columns[0], columns[1], columns[2], columns[5], columns[7]))
                 .toList();
-        assertThat(found).isEqualTo(rangeSignals());
+        assertThat(found).isNotEmpty().isEqualTo(rangeSignals());
     }
 
     @Test
@@ -87,10 +93,15 @@ class AnalyseUsTradesTest {
 
     @Test
     void allRowsAreCounted() {
-        assertThat(analyse("rows")).contains("388,418 read, 388,417 accepted, 1 of other kinds, 0 rejected");
+        assertThat(analyse("rows"))
+                .contains(String.format(
+                        Locale.ROOT,
+                        "%,d read, %,d accepted, 1 of other kinds, 0 rejected",
+                        trades.size() + 1,
+                        trades.size()));
     }
 
-    private static String analyse(String name, String... further) {
+    private String analyse(String name, String... further) {
         List<String> arguments = new ArrayList<>(
                 List.of(file.toString(), "--out", directory.resolve(name).toString()));
         arguments.addAll(List.of(further));
@@ -104,11 +115,11 @@ class AnalyseUsTradesTest {
         return out.toString();
     }
 
-    private static List<String> lines(String name, String csv) throws IOException {
+    private List<String> lines(String name, String csv) throws IOException {
         return Files.readAllLines(directory.resolve(name).resolve(csv));
     }
 
-    private static List<String> bars(ZoneId zone) {
+    private List<String> bars(ZoneId zone) {
         Map<String, Map<String, TreeMap<Instant, List<UsTrades.Trade>>>> bySymbol = new TreeMap<>();
         for (UsTrades.Trade trade :
                 trades.stream().filter(UsTrades.Trade::counts).toList()) {
@@ -163,7 +174,7 @@ class AnalyseUsTradesTest {
                 String.valueOf(in.size()));
     }
 
-    private static List<String> rangeSignals() {
+    private List<String> rangeSignals() {
         Map<String, List<BigDecimal>> prices = new HashMap<>();
         Map<String, Integer> sequences = new HashMap<>();
         Map<String, String> classes = new HashMap<>();

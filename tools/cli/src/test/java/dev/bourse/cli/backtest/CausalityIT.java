@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,10 +139,28 @@ final class CausalityIT {
     }
 
     @Test
+    void aMovingAverageTradesAtTheOpenAfterEachCrossing() throws IOException {
+        Random random = new Random(8);
+        List<String> rows = new ArrayList<>(List.of("symbol,date,open,close"));
+        for (int day = 0; day < 250; day++) {
+            int open = 1_500 + 5 * Math.abs(day % 80 - 40) + random.nextInt(20);
+            rows.add("ACME," + LocalDate.of(2024, 1, 1).plusDays(day) + "," + cents(open) + ","
+                    + cents(open + random.nextInt(-20, 21)));
+        }
+
+        assertTradesAtTheOpenAfterEachCrossing(rows);
+    }
+
+    @Test
+    @Tag("long")
     void aMovingAverageOfRealDaysTradesAtTheOpenAfterEachCrossing() throws IOException {
-        List<String> rows = Files.readAllLines(UsTrades.shared("daily/us_56_daily_2003_2008.csv")).stream()
-                .filter(row -> row.startsWith("F,") || row.startsWith("symbol,"))
-                .toList();
+        assertTradesAtTheOpenAfterEachCrossing(
+                Files.readAllLines(UsTrades.shared("daily/us_56_daily_2003_2008.csv")).stream()
+                        .filter(row -> row.startsWith("F,") || row.startsWith("symbol,"))
+                        .toList());
+    }
+
+    private static void assertTradesAtTheOpenAfterEachCrossing(List<String> rows) throws IOException {
         String engine = """
             INPUTS = ["sma_20_1d", "sma_50_1d"]
             CLASSES = ["UP", "DOWN"]

@@ -1,8 +1,8 @@
 package dev.bourse.cli.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.bourse.cli.analyse.UsTrades;
 import dev.bourse.data.format.ItchMessages;
 import dev.bourse.data.replay.ReplayFiles;
 import dev.bourse.exchange.matching.OrderBook;
@@ -22,23 +22,62 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Compares replays of real recordings with what a simple reading of the same files gives. */
+/** Compares replays of invented and of real recordings with what a simple reading of the same files gives. */
 class RealRecordingsTest {
-    private static Path data(String path) {
-        Path beside = Path.of(System.getProperty("bourse.root", ".")).resolve("../shared/data");
-        Path file = Path.of(System.getenv().getOrDefault("BOURSE_DATA", beside.toString()), path);
-        assumeTrue(Files.exists(file), "needs " + file + ", set BOURSE_DATA to the folder of the data");
-        return file;
-    }
+    /**
+     * The book comes first, with a huge bid and a tiny one. Order 8 crosses it without a trade, order 9 is a market
+     * order without a size, and order 1 loses its place with a new price. The recorder has invented the last deletions.
+     */
+    private static final String BITSTAMP_ORDERS = """
+            id,timestamp,exchange_timestamp,price,volume,action,direction
+            1,1741100402700,1741100400000,50000.0,0.5,created,bid
+            2,1741100402700,1741100400000,50000.0,0.25,created,bid
+            3,1741100402700,1741100400000,49990.0,7.51e-06,created,bid
+            4,1741100402700,1741100400000,1.0,250000.0,created,bid
+            5,1741100402700,1741100400000,50002.0,0.1,created,ask
+            6,1741100402700,1741100400000,50003.0,0.3,created,ask
+            8,1741100403170,1741100403100,50004.0,0.075,created,bid
+            8,1741100403170,1741100403100,50004.0,0.075,deleted,bid
+            9,1741100403270,1741100403200,999999999.0,0.0,created,bid
+            9,1741100403270,1741100403200,50002.0,0.0,changed,bid
+            5,1741100403270,1741100403200,50002.0,0.0,deleted,ask
+            9,1741100403270,1741100403200,50003.0,0.0,deleted,bid
+            6,1741100403270,1741100403200,50003.0,0.25,changed,ask
+            1,1741100403370,1741100403300,49995.0,0.5,changed,bid
+            10,1741100403470,1741100403400,49995.0,0.4,created,ask
+            10,1741100403470,1741100403400,50000.0,0.15,changed,ask
+            2,1741100403470,1741100403400,50000.0,0.0,deleted,bid
+            10,1741100403470,1741100403400,49995.0,0.0,deleted,ask
+            1,1741100403470,1741100403400,49995.0,0.35,changed,bid
+            1,1741100403500,1741100403500,49995.0,0.35,deleted,bid
+            3,1741100403500,1741100403500,49990.0,7.51e-06,deleted,bid
+            4,1741100403500,1741100403500,1.0,250000.0,deleted,bid
+            6,1741100403500,1741100403500,50003.0,0.25,deleted,ask
+            """;
+
+    private static final String BITSTAMP_TRADES = """
+            trade_id,timestamp,exchange_timestamp,price,amount,buy_order_id,sell_order_id,side
+            701,1741100403270,1741100403200,50002.0,0.1,9,5,buy
+            702,1741100403270,1741100403200,50003.0,0.05,9,6,buy
+            703,1741100403470,1741100403400,50000.0,0.25,2,10,sell
+            704,1741100403470,1741100403400,49995.0,0.15,1,10,sell
+            """;
+
+    @TempDir
+    Path folder;
 
     private static SimulatedExchange exchange(ReplayFlow flow, MarketRecording recording) {
         return new SimulatedExchange(flow, recording.calendar(), recording.firstTime(), 1);
@@ -65,14 +104,32 @@ class RealRecordingsTest {
     }
 
     @Test
+    void matchingInventedOrdersOfBitstampMakesTheirTrades() throws IOException {
+        Path orders = Files.writeString(folder.resolve("orders.csv"), BITSTAMP_ORDERS.replace("\n", "\r\n"));
+
+        assertThat(replayBitstamp(orders, BITSTAMP_TRADES))
+                .isEqualTo("4 of 4 recorded trades were reproduced by matching. Other trades: 0.");
+    }
+
+    @Test
+    @Tag("long")
     void matchingTheOrdersOfBitstampMakesItsTradesWithoutKnowingTheirList() throws IOException {
-        List<String> recorded = Files.readAllLines(data("orders/bitstamp-2026/trades.csv")).stream()
+        String trades = Files.readString(UsTrades.shared("orders/bitstamp-2026/trades.csv"));
+
+        assertThat(replayBitstamp(UsTrades.shared("orders/bitstamp-2026/orders.csv.gz"), trades))
+                .as("one has met an order whose deletion is missing")
+                .isEqualTo("283 of 284 recorded trades were reproduced by matching. Other trades: 1.");
+    }
+
+    /** Compares the trades that matching makes with their list, and returns the score. */
+    private static String replayBitstamp(Path orders, String trades) throws IOException {
+        List<String> recorded = trades.lines()
                 .skip(1)
                 .map(line -> line.split(","))
                 .map(row -> row[2] + " " + scaled(row[3], 0) + " " + scaled(row[4], 8) + " " + row[7])
                 .toList();
         List<String> made = new ArrayList<>();
-        try (var recording = ReplayFiles.open(List.of(data("orders/bitstamp-2026/orders.csv.gz")), Set.of())) {
+        try (var recording = ReplayFiles.open(List.of(orders), Set.of())) {
             ReplayFlow flow = new ReplayFlow(recording);
             SimulatedExchange exchange = exchange(flow, recording);
             exchange.observe(new OutputObserver() {
@@ -86,74 +143,108 @@ class RealRecordingsTest {
             });
             exchange.runUntil(recording.lastTime());
 
-            assertThat(made).as("time, price, size and side").hasSize(284).isEqualTo(recorded);
-            assertThat(flow.score().sentence())
-                    .as("one has met an order whose deletion is missing")
-                    .isEqualTo("283 of 284 recorded trades were reproduced by matching. Other trades: 1.");
+            assertThat(made).as("time, price, size and side").isEqualTo(recorded);
+            return flow.score().sentence();
         }
     }
 
     @Test
+    void theBookOfBinanceEqualsAnInventedOneAfterEachUpdate() throws IOException {
+        Path file = UsTrades.invented("binance.txt");
+
+        assertThat(replayBinance(file, Files.readString(file), 1))
+                .as("the first of the five trades is older than the book")
+                .isEqualTo("4 of 4 recorded trades were reproduced by matching. Other trades: 0.");
+    }
+
+    @Test
+    @Tag("long")
     void theBookOfBinanceEqualsTheRecordedOneAfterItsUpdates() throws IOException {
-        Path file = data("crypto/btcusdt_spot_20240808.gz");
-        List<JsonObject> messages;
+        Path file = UsTrades.shared("crypto/btcusdt_spot_20240808.gz");
         try (InputStream content = new GZIPInputStream(Files.newInputStream(file))) {
-            messages = new String(content.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.contains("lastUpdateId") || line.contains("depthUpdate"))
-                    .map(line -> new JsonObject(line.substring(line.indexOf('{'))))
-                    .toList();
+            // A fault would last, and each comparison takes a millisecond.
+            assertThat(replayBinance(file, new String(content.readAllBytes(), StandardCharsets.UTF_8), 10))
+                    .isEqualTo("9,756 of 9,756 recorded trades were reproduced by matching. Other trades: 0.");
         }
-        JsonObject snapshot = messages.get(3);
+    }
+
+    /** Compares the books after one of so many updates, and returns the score. */
+    private static String replayBinance(Path file, String text, int every) throws IOException {
+        List<JsonObject> messages = text.lines()
+                .filter(line -> line.contains("lastUpdateId") || line.contains("depthUpdate"))
+                .map(line -> new JsonObject(line.substring(line.indexOf('{'))))
+                .toList();
+        JsonObject snapshot = messages.stream()
+                .filter(message -> message.containsKey("lastUpdateId"))
+                .findFirst()
+                .orElseThrow();
         Map<Long, Long> book = new HashMap<>();
         apply(book, snapshot.getJsonArray("bids"), -1);
         apply(book, snapshot.getJsonArray("asks"), 1);
         try (var recording = ReplayFiles.open(List.of(file), Set.of())) {
             ReplayFlow flow = new ReplayFlow(recording);
             SimulatedExchange exchange = exchange(flow, recording);
+            long tick = scaled(recording.listings().getFirst().tick(), 8);
+            long lot = scaled(recording.listings().getFirst().lot(), 8);
             for (JsonObject message : messages) {
                 JsonObject update = message.getJsonObject("data");
                 if (update != null && update.getLong("u") > snapshot.getLong("lastUpdateId")) {
                     apply(book, update.getJsonArray("b"), -1);
                     apply(book, update.getJsonArray("a"), 1);
                     exchange.runUntil(update.getLong("E") * 1_000);
-                    // A fault would last, and each comparison takes a millisecond.
-                    assertThat(update.getLong("u") % 10 != 0
-                                    || levels(exchange, 1, 1).equals(book))
+                    assertThat(update.getLong("u") % every != 0
+                                    || levels(exchange, tick, lot).equals(book))
                             .as("after the update %d", update.getLong("u"))
                             .isTrue();
                 }
             }
             exchange.runUntil(recording.lastTime());
 
-            assertThat(flow.score().sentence())
-                    .isEqualTo("9,756 of 9,756 recorded trades were reproduced by matching. Other trades: 0.");
+            return flow.score().sentence();
         }
     }
 
     private static void apply(Map<Long, Long> book, JsonArray levels, int sign) {
         for (Object each : levels) {
             JsonArray level = (JsonArray) each;
-            long size = scaled(level.getString(1), 6);
-            book.compute(sign * scaled(level.getString(0), 2), (_, _) -> size == 0 ? null : size);
+            long size = scaled(level.getString(1), 8);
+            book.compute(sign * scaled(level.getString(0), 8), (_, _) -> size == 0 ? null : size);
         }
     }
 
     @Test
+    void theBooksOfItchEqualInventedOnesWheneverTheseAreNotCrossed() throws IOException {
+        String hex = Files.readString(UsTrades.invented("itch.hex")).replaceAll("#.*|\\s", "");
+        Path file = Files.write(
+                folder.resolve("ex20250304.TEST_ITCH_50"), HexFormat.of().parseHex(hex));
+
+        assertThat(compareItch(file, "2025-03-04T05:00:00Z", "ACME")).isEqualTo(14);
+        assertThat(compareItch(file, "2025-03-04T05:00:00Z", "BOLT")).isEqualTo(10);
+    }
+
+    @Test
+    @Tag("long")
     void theBooksOfItchEqualTheRecordedOnesWheneverTheseAreNotCrossed() throws IOException {
-        Path file = data("itch/ex20101224.TEST_ITCH_50");
+        Path file = UsTrades.shared("itch/ex20101224.TEST_ITCH_50");
+
+        assertThat(compareItch(file, "2010-12-24T05:00:00Z", "ALC", "BOB", "CHAR"))
+                .isEqualTo(717);
+    }
+
+    /** Returns the number of moments at which a book was not crossed. */
+    private static int compareItch(Path file, String midnight, String... symbols) throws IOException {
+        long micros = Instant.parse(midnight).toEpochMilli() * 1_000;
         int compared = 0;
-        for (String symbol : List.of("ALC", "BOB", "CHAR")) {
+        for (String symbol : symbols) {
             try (var recording = ReplayFiles.open(List.of(file), Set.of(symbol))) {
-                compared += compareItch(ByteBuffer.wrap(Files.readAllBytes(file)), symbol, recording);
+                compared += compareItch(ByteBuffer.wrap(Files.readAllBytes(file)), micros, symbol, recording);
             }
         }
-        assertThat(compared).isEqualTo(717);
+        return compared;
     }
 
     /** A crossed book lacks some levels, and has the others in full. */
-    private static int compareItch(ByteBuffer bytes, String symbol, MarketRecording recording) {
-        long midnight = 1_293_166_800_000_000L;
+    private static int compareItch(ByteBuffer bytes, long midnight, String symbol, MarketRecording recording) {
         long tick = scaled(recording.listings().getFirst().tick(), 4);
         SimulatedExchange exchange = exchange(new ReplayFlow(recording), recording);
         Map<Long, long[]> orders = new HashMap<>();

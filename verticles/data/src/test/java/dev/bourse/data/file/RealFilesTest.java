@@ -14,9 +14,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads real files, and compares the counts with those of other programs (awk and Python). */
+@Tag("long")
 final class RealFilesTest {
     /** Number of ticks, sum of sizes and sum of prices of one symbol. */
     private record Sum(long ticks, long size, long price) {

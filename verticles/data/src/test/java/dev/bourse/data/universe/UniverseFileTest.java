@@ -9,6 +9,7 @@ import dev.bourse.market.instrument.InstrumentDraft;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,26 @@ final class UniverseFileTest {
     }
 
     @Test
+    void aListOfEquitiesNeedsNoHeaderAndHasFinerTicksBelowADollar(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("us_equities.csv"), """
+                ACME 2T7K4QW9ZB1D,ACME,31.4,1200500,37695700,True,0.8125,1
+                BLT 5HX3M8CV6R0P,BOLT,0.4375,8000,3500,False,1,1000
+                BOLT 9NF1J7YD3S5L,BOLT,72.05,150,10807,False,1,1
+                CORE.B 4GA6E2UK8W7X,CORE.B,1,20,20,True,0.5,2.0004
+                """);
+
+        UniverseFile universe = UniverseFile.read(file, RejectionListener.NONE);
+
+        assertThat(universe.instruments())
+                .containsExactly(
+                        new InstrumentDraft("ACME", 4, 0, 100, 1, 314_000),
+                        new InstrumentDraft("BOLT", 4, 0, 1, 1, 4_375),
+                        new InstrumentDraft("CORE.B", 4, 0, 100, 1, 10_000));
+        assertThat(universe.report().rejected()).isEqualTo(Map.of(RecordVerdict.DUPLICATE, 1L));
+    }
+
+    @Test
+    @Tag("long")
     void usEquitiesAreReadWithoutDuplicates() throws Exception {
         UniverseFile universe =
                 UniverseFile.read(SharedData.file("universe/us_equities_20140407.csv"), RejectionListener.NONE);

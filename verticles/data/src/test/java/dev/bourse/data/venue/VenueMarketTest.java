@@ -19,6 +19,7 @@ import dev.bourse.platform.http.ExactJson;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +28,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class VenueMarketTest {
     private static final Listing LISTING = new Listing("BTC/USD", new BigDecimal("0.1"), new BigDecimal("1e-8"));
@@ -217,8 +220,21 @@ final class VenueMarketTest {
     }
 
     @Test
+    void theBookOfAnInventedRecordingAgreesWithItsQuotes(@TempDir Path folder) throws IOException {
+        Path file = SharedData.compressed(folder.resolve("binance.gz"), SharedData.invented("binance.txt"));
+
+        assertBookAgreesWithQuotes(Tape.recorded(file), 4);
+    }
+
+    @Test
+    @Tag("long")
     void theBookOfARecordingAgreesWithTheQuotesThatBinanceSent() throws IOException {
-        Tape tape = Tape.recorded(SharedData.file("crypto/btcusdt_spot_20240808.gz"));
+        assertBookAgreesWithQuotes(Tape.recorded(SharedData.file("crypto/btcusdt_spot_20240808.gz")), 2_463);
+
+        assertThat(events).last().isEqualTo("prices have left the range of the snapshot");
+    }
+
+    private void assertBookAgreesWithQuotes(Tape tape, int updates) {
         NavigableMap<Long, List<Level>> quoted = new TreeMap<>();
         Map<Long, List<Level>> built = new HashMap<>();
         VenueBook book = market.book();
@@ -248,8 +264,7 @@ final class VenueMarketTest {
             }
         }
 
-        assertThat(events).last().isEqualTo("prices have left the range of the snapshot");
-        assertThat(built.size()).isEqualTo(2_463);
+        assertThat(built.size()).isEqualTo(updates);
         assertThat(built)
                 .allSatisfy((number, best) ->
                         assertThat(best).isEqualTo(quoted.floorEntry(number).getValue()));

@@ -39,10 +39,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What readers of the public data see of the crowd. */
@@ -85,25 +87,29 @@ class BinanceMarketIT {
     }
 
     @Test
-    void messagesHaveTheShapesOfARecordingOfBinance() throws IOException {
+    void messagesHaveTheShapesOfThoseOfBinance() throws IOException {
+        Messages stream = client.connect("/stream?streams=btcusdt@trade/btcusdt@bookTicker/btcusdt@depth@100ms");
+        Set<String> ours = new HashSet<>(Set.of(shape(client.get(SNAPSHOT).text())));
+
+        sandbox.market().step(Duration.ofSeconds(30)).await();
+        stream.until(message -> ours.add(shape(message.encode())) && ours.size() == 4);
+
+        assertThat(ours).isEqualTo(shapesOfTheInventedRecording());
+    }
+
+    @Test
+    @Tag("long")
+    void theInventedRecordingHasTheShapesOfARealOne() throws IOException {
         Path data = Application.root().resolveSibling("shared/data");
         Path file = Path.of(
                 System.getenv().getOrDefault("BOURSE_DATA", data.toString()), "crypto/btcusdt_spot_20240808.gz");
         Assumptions.assumeTrue(Files.exists(file), "needs " + file + ", set BOURSE_DATA to the folder of the data");
-        Set<String> recorded;
+
         try (BufferedReader lines = new BufferedReader(
                 new InputStreamReader(new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.UTF_8))) {
-            recorded = lines.lines()
-                    .limit(500)
-                    .map(line -> shape(line.split(" ", 2)[1]))
-                    .collect(Collectors.toSet());
+            assertThat(shapesOfTheInventedRecording())
+                    .isEqualTo(shapes(lines.lines().limit(500)));
         }
-        Messages stream = client.connect("/stream?streams=btcusdt@trade/btcusdt@bookTicker/btcusdt@depth@100ms");
-        Set<String> ours = new HashSet<>(Set.of(shape(client.get(SNAPSHOT).text())));
-        sandbox.market().step(Duration.ofSeconds(30)).await();
-
-        stream.until(message -> ours.add(shape(message.encode())) && ours.size() == 4);
-        assertThat(ours).isEqualTo(recorded);
     }
 
     @Test
@@ -224,6 +230,15 @@ class BinanceMarketIT {
                     .entries();
         }
         return sizes;
+    }
+
+    private static Set<String> shapesOfTheInventedRecording() throws IOException {
+        Path file = Application.root().resolve("verticles/data/src/test/resources/recordings/binance.txt");
+        return shapes(Files.readAllLines(file).stream());
+    }
+
+    private static Set<String> shapes(Stream<String> lines) {
+        return lines.map(line -> shape(line.split(" ", 2)[1])).collect(Collectors.toSet());
     }
 
     /** Keeps the names of the fields, their order, their types and the eight decimal places. */
