@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -30,9 +31,9 @@ import org.junit.jupiter.api.Test;
 final class ExchangeFeedTest {
     private static final TestNode test = TestNode.alone();
     private static final RecordedSession SESSION = new RecordedSession(3_000);
-    private static final Map<String, String> ALL = Map.of("data.exchange.history", "3650d");
+    private static final Map<String, String> ALL = Map.of("data.exchange.history", "2d");
 
-    private FeedRun run = new FeedRun(test);
+    private FeedRun run = runADayLater();
     private final AtomicInteger opened = new AtomicInteger();
     private final AtomicInteger faults = new AtomicInteger();
     private final AtomicLong deleted = new AtomicLong();
@@ -106,6 +107,12 @@ final class ExchangeFeedTest {
         public ExchangeState exchangeState() {
             return SESSION.stateAfter(deleted.get());
         }
+    }
+
+    /** The feed skips trades by their age, so its clock stands a day after the session. */
+    private static FeedRun runADayLater() {
+        long now = TimeUnit.MILLISECONDS.toNanos(RecordedSession.START) + TimeUnit.DAYS.toNanos(1);
+        return new FeedRun(test, test.node().instruments(), () -> now);
     }
 
     private void start(Map<String, String> settings) {
@@ -201,7 +208,7 @@ final class ExchangeFeedTest {
         acquire(Optional.empty(), all());
         Eventually.equal(SESSION.ticks(), () -> List.copyOf(run.ticks()));
         run.stop();
-        run = new FeedRun(test);
+        run = runADayLater();
         long behind = SESSION.outputs().size() * 2L / 3;
         start(ALL);
         acquire(Optional.of(new FeedPosition(Map.of("output", behind))), all());
@@ -236,7 +243,7 @@ final class ExchangeFeedTest {
 
         FeedPosition position = release(0);
         run.stop();
-        run = new FeedRun(test);
+        run = runADayLater();
         exchange.restore(fork).trade(600).purge();
         run.start(new ExchangeFeed(read -> exchange), ALL, true);
         acquire(Optional.of(position), all());

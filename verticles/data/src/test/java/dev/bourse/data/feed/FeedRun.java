@@ -3,9 +3,11 @@ package dev.bourse.data.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.record.RejectionListener;
+import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -21,6 +23,7 @@ import java.util.function.Supplier;
 final class FeedRun {
     private final TestNode test;
     private final InstrumentRegistry registry;
+    private final Node node;
     private final Context context;
     private final List<String> ticks = Collections.synchronizedList(new ArrayList<>());
     private final AtomicBoolean room = new AtomicBoolean(true);
@@ -33,6 +36,23 @@ final class FeedRun {
 
     /** Adds new symbols to another registry than that of the node. */
     FeedRun(TestNode test, InstrumentRegistry registry) {
+        this(test, registry, test.node().clock());
+    }
+
+    /** Also gives the feed another clock. */
+    FeedRun(TestNode test, InstrumentRegistry registry, Clock clock) {
+        Node real = test.node();
+        this.node = new Node(
+                real.name(),
+                real.vertx(),
+                real.member(),
+                real.ownership(),
+                real.logs(),
+                real.news(),
+                real.chat(),
+                real.instruments(),
+                real.telemetry(),
+                clock);
         this.test = test;
         this.registry = registry;
         this.context = test.node().vertx().getOrCreateContext();
@@ -81,8 +101,8 @@ final class FeedRun {
         Settings settings = Settings.of(values);
         feed.configure(settings);
         assertThat(settings.faults()).isEmpty();
-        onContext(() -> feed.start(new FeedContext(
-                        test.node(), context, new StoringIntake(), instruments, RejectionListener.NONE)))
+        onContext(() -> feed.start(
+                        new FeedContext(node, context, new StoringIntake(), instruments, RejectionListener.NONE)))
                 .await();
     }
 
