@@ -107,7 +107,7 @@ final class DataGroupIT {
     @Test
     void theGeneratorNumbersTheTicksOfEachInstrumentWithoutGaps() {
         TickCollector collector = run(
-                Map.of("data.instruments", "50", "data.generator.period", "100ms", "data.generator.history", "10s"));
+                Map.of("data.instruments", "50", "data.generator.period", "100ms", "data.generator.history", "19s"));
 
         Eventually.equal(true, () -> collector.count() > 10_000);
         String symbol = collector.ticks().getFirst().symbol();

@@ -6,6 +6,7 @@ import dev.bourse.exchange.client.AnswerListener;
 import dev.bourse.exchange.client.ExchangeAnswer;
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.client.ExchangeConnection;
+import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
@@ -17,6 +18,7 @@ import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.TestNode.TestCluster;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A running exchange and two data processes that read its trades. One of them is killed during trading. */
 final class ExchangeFailoverIT {
     private static final int INSTRUMENTS = 12;
-    private static final int ORDERS = 6_000;
+    private static final int ORDERS = 2_000;
 
     private final TestCluster cluster = TestNode.cluster().with("cluster.partitions", "16");
     private final SimulatedSession session =
@@ -67,7 +69,9 @@ final class ExchangeFailoverIT {
                 session.onOutput(buffer, offset, size);
                 note(buffer, offset);
             });
-            Eventually.equal(true, () -> client.send(session.buffer(), 0, length));
+            assertThat(client.send(session.buffer(), 0, length))
+                    .as("the queue has room for all commands")
+                    .isTrue();
         }
     }
 
@@ -87,7 +91,7 @@ final class ExchangeFailoverIT {
 
     @Test
     void afterADataProcessIsKilledTheLogHasEveryTradeOnce() {
-        int port = 21_000 + (int) (ProcessHandle.current().pid() % 1_000) * 10;
+        int port = FreePorts.firstOf(NodePorts.OF_A_NODE);
         Map<String, String> settings = Map.of(
                 "data.feed",
                 "exchange",

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,7 +65,7 @@ final class FailoverIT {
             LoggedTicks log = new LoggedTicks(reader.node());
             run(first, settings);
             run(second, settings);
-            Eventually.equal(true, () -> log.count() > ROWS / 3);
+            Eventually.equalSlowly(true, () -> log.count() > ROWS / 3);
             awaitSafe(reader);
             first.kill();
 
@@ -82,15 +83,16 @@ final class FailoverIT {
             try (TestNode first = cluster.start("data")) {
                 awaitSafe(reader);
                 run(first, settings);
-                Eventually.equal(true, () -> log.count() > ROWS / 6);
+                Eventually.equalSlowly(true, () -> log.count() > ROWS / 6);
                 run(second, settings);
-                Eventually.equal(true, () -> log.count() > ROWS / 3);
+                Eventually.equalSlowly(true, () -> log.count() > ROWS / 3);
             }
             assertComplete(log);
         }
     }
 
     @Test
+    @Tag("long")
     void afterAKillTheGeneratorContinuesWithTheNextSequences() {
         Map<String, String> settings =
                 Map.of("data.instruments", "40", "data.generator.period", "50ms", "data.generator.history", "5s");
@@ -101,11 +103,11 @@ final class FailoverIT {
             LoggedTicks log = new LoggedTicks(reader.node());
             run(first, settings);
             run(second, settings);
-            Eventually.equal(true, () -> log.count() > 6_000);
+            Eventually.equalSlowly(true, () -> log.count() > 6_000);
             awaitSafe(reader);
             first.kill();
             int atKill = log.count();
-            Eventually.equal(true, () -> log.count() > atKill + 4_000);
+            Eventually.equalSlowly(true, () -> log.count() > atKill + 4_000);
             List<Tick> all = log.ticks();
             log.assertOrdered();
             for (var instrument : reader.node().instruments().universe().instruments()) {

@@ -3,13 +3,14 @@ package dev.bourse.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.TickCollector.Tick;
+import dev.bourse.data.feed.ConfiguredFeeds;
+import dev.bourse.data.feed.TcpFeed;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.process.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -64,11 +66,10 @@ final class LiveChangeIT {
     @Test
     void theOtherFeedsKeepTheirConnectionsAndLoseNoTick() throws Exception {
         TickCollector collector = new TickCollector(test.node());
-        int port = FreePorts.tcp();
         configuration.put("data.feed", "generator,tcp");
-        local.add("--data.tcp.address=127.0.0.1:" + port);
+        local.add("--data.tcp.address=127.0.0.1:0");
         local.add("--data.universe=" + universe("ABC,XYZ"));
-        run();
+        int port = runWithTcp().port();
         Eventually.equal(false, () -> collector.of("ABC").isEmpty());
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
                 BufferedReader answers =
@@ -112,6 +113,16 @@ final class LiveChangeIT {
     private void run() {
         settings = Settings.of(SettingSources.read(local, Map.of()).withShared(configuration));
         new DataGroup().deploy(test.node(), settings).mapEmpty().await();
+    }
+
+    /** As {@link #run}, but without the group, which hides its feeds. */
+    private TcpFeed runWithTcp() {
+        settings = Settings.of(SettingSources.read(local, Map.of()).withShared(configuration));
+        DataOptions options = DataOptions.from(settings);
+        DataVerticle verticle = new DataVerticle(test.node(), options);
+        test.node().vertx().deployVerticle(verticle).await();
+        settings.live().follow("data.", next -> ConfiguredFeeds.from(next, Optional.empty()), verticle::changeFeeds);
+        return (TcpFeed) options.feeds().getLast();
     }
 
     private void change(String key, String value) {

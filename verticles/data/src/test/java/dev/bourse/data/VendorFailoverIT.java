@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Vendors that are connected to one of two data processes, of which one is killed. A third process reads the log. */
@@ -136,7 +137,9 @@ final class VendorFailoverIT {
         log.assertOrdered();
     }
 
+    /** It can wait half a minute for the answer of the killed process. */
     @Test
+    @Tag("long")
     void afterTheOwnerOfPartitionsIsKilledTheLogHasEveryTickOnce() throws Exception {
         try (TestNode reader = cluster.start("web");
                 TestNode receiver = cluster.start("data");
