@@ -90,8 +90,8 @@ class EngineLoaderTest {
     }
 
     @Test
-    void anEngineTakesLessMemoryThanItsPayloadOf300Megabytes() {
-        long bytes = 300_000_000;
+    void anEngineTakesLessMemoryThanItsLargePayload() {
+        long bytes = Boolean.getBoolean("bourse.all") ? 300_000_000 : 300_000_000 / 16;
         PayloadSource source = engine -> Optional.of(
                 new PayloadSource.Payload("generated", Optional.empty(), () -> new GeneratedPayload(bytes)));
         long before = used();

@@ -41,6 +41,7 @@ import net.jqwik.api.ShrinkingMode;
 class BoundsPropertyTest {
     private static final Bounds TIGHT = new Bounds(0, 100, 20, 10, 4);
 
+    private static final int SLICES_PER_RESTART = Boolean.getBoolean("bourse.all") ? 20 : 100;
     private static final int OUTPUTS_OF_COST = 8;
     private static final int STEPS_OF_COST = 20;
     private static final int STEPS_OF_ENDED_ORDER = 3;
@@ -97,7 +98,7 @@ class BoundsPropertyTest {
         commands.setUp(TIGHT, length -> {
             original.apply(commands.buffer, 0, length, commands.now, expected);
             restored.apply(commands.buffer, 0, length, commands.now, outputs);
-            if (restored.view().hasBacklog() && slices[0]++ % 20 == 0) {
+            if (restored.view().hasBacklog() && slices[0]++ % SLICES_PER_RESTART == 0) {
                 SnapshotBytes.restore(SnapshotBytes.of(restored), restored);
             }
         });

@@ -8,7 +8,9 @@ import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.state.OutputDecoder;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import net.jqwik.api.Example;
@@ -111,9 +113,15 @@ class CorePropertiesTest {
     @Example
     @Label("The random commands cause the important outputs and rejections, and every reason for a cancellation")
     void randomCommandsCoverTheReasons() {
+        List<String> wanted = new ArrayList<>(List.of(reasonsOfCancels()));
+        wanted.addAll(List.of("Executed", "OrderReplaced", "OrderTriggered", "AuctionUncrossed", "DayEnded"));
+        wanted.addAll(List.of("OrderRested", "OrderOptionsSet", "FillPreviewed", "OrderPreviewed", "CancelTimerSet"));
+        wanted.addAll(List.of("INSUFFICIENT_FUNDS", "INSUFFICIENT_SHARES", "CANNOT_FILL", "WOULD_TRADE"));
+        wanted.addAll(List.of("MAX_POSITION", "PRICE_COLLAR", "MAX_OPEN_ORDERS", "MALFORMED"));
+        wanted.addAll(List.of("UNKNOWN_TEMPLATE", "UNKNOWN_VERSION"));
         Set<String> seen = new TreeSet<>();
         MessageText text = new MessageText();
-        for (long seed = 0; seed < 60; seed++) {
+        for (long seed = 0; seed < 60 && !seen.containsAll(wanted); seed++) {
             RandomCommands commands = commands(seed);
             ExchangeCore core = new ExchangeCore(16);
             for (int i = 0; i < COMMANDS; i++) {
@@ -126,12 +134,7 @@ class CorePropertiesTest {
                 });
             }
         }
-        assertThat(seen)
-                .contains("Executed", "OrderReplaced", "OrderTriggered", "AuctionUncrossed", "DayEnded", "OrderRested")
-                .contains("OrderOptionsSet", "FillPreviewed", "OrderPreviewed", "CancelTimerSet")
-                .contains(reasonsOfCancels())
-                .contains("INSUFFICIENT_FUNDS", "INSUFFICIENT_SHARES", "CANNOT_FILL", "WOULD_TRADE", "MAX_POSITION")
-                .contains("PRICE_COLLAR", "MAX_OPEN_ORDERS", "MALFORMED", "UNKNOWN_TEMPLATE", "UNKNOWN_VERSION");
+        assertThat(seen).containsAll(wanted);
     }
 
     private static RandomCommands commands(long seed) {

@@ -46,7 +46,9 @@ class ExitPropertiesTest {
     private SplittableRandom random = new SplittableRandom(0);
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("bourse.seeds", 10));
+        // Five in a row have each variant of the market.
+        long first = Long.getLong("bourse.seed", 1);
+        return LongStream.range(first, first + Long.getLong("bourse.seeds", Boolean.getBoolean("bourse.all") ? 10 : 5));
     }
 
     @ParameterizedTest
@@ -81,7 +83,7 @@ class ExitPropertiesTest {
     }
 
     private static boolean hasFirm(long seed) {
-        return seed % 5 == 4;
+        return Math.floorMod(seed, 5) == 4;
     }
 
     private void setUp(long seed) {
@@ -98,10 +100,10 @@ class ExitPropertiesTest {
             exchange.deposit(account, USD, account == SHORT_SELLER ? 6_000 : 100_000);
         }
         exchange.send(w -> w.setShortLimit(0, SHORT_SELLER, USD, 20_000));
-        if (seed % 2 == 1) {
+        if (seed % 2 != 0) {
             exchange.send(w -> w.setPriceBands(0, ACME_USD, 700, 800, 100));
         }
-        if (seed % 3 == 2) {
+        if (Math.floorMod(seed, 3) == 2) {
             exchange.send(w -> w.setBounds(0, ACME_USD, new Bounds(0, 20, 2, 10, 3)));
         }
     }

@@ -196,9 +196,10 @@ class ExitRulesTest {
 
     @Test
     void noSequenceOfOrdersOversellsOrLeavesAReachedStopWaiting() {
-        for (int seed = 0; seed < 100; seed++) {
+        Random random = new Random(Long.getLong("bourse.seed", 1));
+        int sequences = Boolean.getBoolean("bourse.all") ? 100 : 20;
+        for (int sequence = 0; sequence < sequences; sequence++) {
             begin(3);
-            Random random = new Random(seed);
             for (int step = 0; step < 200; step++) {
                 act(random);
                 long last = exchange.core.view().book(ACME_USD).lastPrice();

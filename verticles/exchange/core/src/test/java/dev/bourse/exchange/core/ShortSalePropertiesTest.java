@@ -21,8 +21,9 @@ import dev.bourse.exchange.state.ExchangeStateVisitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Poor accounts sell short at prices that jump. The core checks its invariants after each command. */
 class ShortSalePropertiesTest {
@@ -37,8 +38,12 @@ class ShortSalePropertiesTest {
     private long centre = 100;
     private boolean hadExitOfShortSale;
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Boolean.getBoolean("bourse.all") ? 6 : 2);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @MethodSource("seeds")
     void whatIsOwedIsSecuredAndARestoredCoreGoesOnAlike(long seed) {
         random = new SplittableRandom(seed);
         exchange.send(w -> w.addInstrument(0, OTHER_INSTRUMENT, ACME, USD, 0, 5, 3, 3, "ACME3/USD"));

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -43,6 +44,9 @@ final class TestExchange {
     static final int ALICE = 1;
     static final int BOB = 2;
     static final long TWO_MINUTES = 120_000_000;
+
+    private static final Pattern NUMBERS = Pattern.compile(" outputNumber=.*? correlationId=-?\\d+");
+    private static final String NO_COST = " cost=0";
 
     final ExchangeCore core;
     final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
@@ -222,6 +226,7 @@ final class TestExchange {
 
     /** Also leaves out the cost of a transfer that has none. */
     private static String withoutNumbers(String output) {
-        return output.replaceFirst(" outputNumber=.* correlationId=-?\\d+", "").replaceFirst(" cost=0$", "");
+        String rest = NUMBERS.matcher(output).replaceFirst("");
+        return rest.endsWith(NO_COST) ? rest.substring(0, rest.length() - NO_COST.length()) : rest;
     }
 }

@@ -6,11 +6,12 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
 /**
- * The book gives the same events as a naive model for millions of random commands. {@code -Dbourse.matching.commands=N}
- * sets the number of commands in a try.
+ * The book gives the same events as a naive model for random commands. {@code -Dbourse.matching.commands=N} sets the
+ * number of commands in a try.
  */
 class OrderBookPropertyTest {
-    private static final int COMMANDS = Integer.getInteger("bourse.matching.commands", 50_000);
+    private static final int COMMANDS =
+            Integer.getInteger("bourse.matching.commands", Boolean.getBoolean("bourse.all") ? 50_000 : 4_000);
 
     @Property(tries = 30, shrinking = ShrinkingMode.OFF)
     @Label("all kinds of commands at neighbouring prices give the same events, best prices and depth as the naive"

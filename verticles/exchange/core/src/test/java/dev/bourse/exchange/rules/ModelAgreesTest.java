@@ -6,21 +6,25 @@ import static org.assertj.core.api.Assertions.fail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 /** Gives the same random commands to the {@link RuleBookModel} and to the core, and compares them after each one. */
 class ModelAgreesTest {
-    private static final int SEEDS = 1_000;
+    private static final boolean ALL = Boolean.getBoolean("bourse.all");
+    private static final int SEEDS = ALL ? 1_000 : 50;
+    private static final int FRESH_SEEDS = 100;
     private static final int COMMANDS_PER_SEED = 1_000;
     private static final int SHOWN_COMMANDS = 12;
 
     private final Map<String, Integer> counts = new TreeMap<>();
 
     @Test
-    void theCoreDoesWhatTheModelPredictsForAMillionCommandsAndConservesMoneyAndShares(TestReporter reporter) {
+    void theCoreDoesWhatTheModelPredictsAndConservesMoneyAndShares(TestReporter reporter) {
         for (long seed = 1; seed <= SEEDS; seed++) {
             play(seed);
         }
@@ -47,10 +51,17 @@ class ModelAgreesTest {
                 Dividend ACTION_REPEATED, Dividend INVALID_DIVIDEND""");
     }
 
-    /** A run in which something is rare proves nothing about it. */
+    /** Nothing is counted here, because chance decides how often the rarest things happen. */
+    @Test
+    @Tag("long")
+    void theyAlsoAgreeForFreshSeeds() {
+        new SplittableRandom(Long.getLong("bourse.seed", 1)).longs(FRESH_SEEDS).forEach(this::play);
+    }
+
+    /** A run in which something is rare proves nothing about it. A twentieth of the seeds must reach a fortieth. */
     private void assertHappened(int atLeast, String things) {
         for (String thing : things.split(",\\s", -1)) {
-            assertThat(counts.getOrDefault(thing, 0)).as(thing).isGreaterThanOrEqualTo(atLeast);
+            assertThat(counts.getOrDefault(thing, 0)).as(thing).isGreaterThanOrEqualTo(ALL ? atLeast : atLeast / 40);
         }
     }
 
