@@ -98,7 +98,7 @@ class AccessRightsTest {
                 while (node().refused() < before + 3) {
                     assertThat(ingress.offer(message, 0, AeronCluster.SESSION_HEADER_LENGTH))
                             .isNegative();
-                    Thread.onSpinWait();
+                    TestClient.IDLE.idle();
                 }
                 assertThat(ingress.isConnected()).isFalse();
             }
@@ -119,7 +119,7 @@ class AccessRightsTest {
                 archive.archiveProxy()
                         .purgeRecording(0, archive.context().aeron().nextCorrelationId(), own - 1);
                 while (node().refused() == before) {
-                    Thread.onSpinWait();
+                    TestClient.IDLE.idle();
                 }
             }
             try (AeronArchive archive = archive(driver, reader(), LONG_TIMEOUT)) {

@@ -41,7 +41,7 @@ class ArchivedExchangeTest {
                 TestClient client = new TestClient(node.driverDirectory(), ClientOptions.local(node.keys()))) {
             client.sendAll(market.opening());
             for (int i = 0; i < 4; i++) {
-                client.sendAll(market.orders(4_000));
+                client.sendAll(market.orders(Boolean.getBoolean("bourse.all") ? 4_000 : 500));
                 client.awaitAnswers();
                 long taken = node.counts().snapshots();
                 node.requestSnapshot();

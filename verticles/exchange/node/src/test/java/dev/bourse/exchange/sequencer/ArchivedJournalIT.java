@@ -41,6 +41,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node archives its journal before it deletes it, and a new node can be restored from the archive. */
 class ArchivedJournalIT {
+    /** Four times so many orders fill the first file of the journal. */
+    private static final int MANY = 4_000;
+
+    private static final int FEW = Boolean.getBoolean("bourse.all") ? MANY : 300;
+
     @TempDir
     Path directory;
 
@@ -117,11 +122,11 @@ class ArchivedJournalIT {
         try (SequencerNode node = SequencerNode.start(options, ends::add);
                 TestClient client = client(node)) {
             client.sendAll(market.opening());
-            snapshot(node, client);
+            snapshot(node, client, FEW);
             client.sendAll(market.orders(10));
             client.awaitAnswers();
             mistake = client.lastOutput() + 1;
-            snapshot(node, client);
+            snapshot(node, client, FEW);
             client.sendAll(market.orders(10));
             client.awaitAnswers();
             last = client.lastOutput();
@@ -139,7 +144,7 @@ class ArchivedJournalIT {
         NextTimeline.mark(again.directory(), 2);
         try (SequencerNode node = SequencerNode.start(again, ends::add);
                 TestClient client = client(node)) {
-            snapshot(node, client);
+            snapshot(node, client, FEW);
         }
 
         List<String> after = replay(archive, 0);
@@ -187,7 +192,7 @@ class ArchivedJournalIT {
                 TestClient client = client(node)) {
             client.sendAll(market.opening());
             for (int i = 1; i <= 4; i++) {
-                snapshot(node, client);
+                snapshot(node, client, MANY);
             }
             client.await("a failure", () -> node.counts().archiveWaits());
             assertThat(node.counts().archiveFailures()).isPositive();
@@ -197,15 +202,15 @@ class ArchivedJournalIT {
 
     private void tradeUntilDeleted(SequencerNode node, TestClient client, NodeOptions options) {
         for (int i = 1; i <= 4; i++) {
-            snapshot(node, client);
+            snapshot(node, client, MANY);
         }
         Path first = firstFile(options);
         client.await("deleted files of the journal", () -> !Files.exists(first));
     }
 
-    private void snapshot(SequencerNode node, TestClient client) {
+    private void snapshot(SequencerNode node, TestClient client, int orders) {
         long taken = node.counts().snapshots();
-        client.sendAll(market.orders(4_000));
+        client.sendAll(market.orders(orders));
         client.awaitAnswers();
         node.requestSnapshot();
         client.await("a snapshot", () -> node.counts().snapshots() > taken);

@@ -82,7 +82,7 @@ class ExchangeClientTest {
                 }
                 long deadline = System.nanoTime() + TIMEOUT_NANOS;
                 while (answers.size() < orders.size() && System.nanoTime() - deadline < 0) {
-                    Thread.onSpinWait();
+                    TestClient.IDLE.idle();
                 }
                 assertThat(client.pushedBack()).isPositive();
                 assertThatThrownBy(() -> client.send(new UnsafeBuffer(new byte[300]), 0, 300))
@@ -145,7 +145,7 @@ class ExchangeClientTest {
         UnsafeBuffer buffer = new UnsafeBuffer(command);
         long deadline = System.nanoTime() + TIMEOUT_NANOS;
         while (!client.send(buffer, 0, command.length)) {
-            Thread.onSpinWait();
+            TestClient.IDLE.idle();
             if (System.nanoTime() - deadline > 0) {
                 throw new AssertionError("the queue stays full");
             }

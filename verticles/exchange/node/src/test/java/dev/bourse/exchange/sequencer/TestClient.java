@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** A client and a reader of outputs for tests, on the test's thread. */
 final class TestClient implements AnswerListener, AutoCloseable {
     /** A client that spins takes the processor from the nodes for which it waits. */
-    private static final IdleStrategy IDLE = new SleepingIdleStrategy(200_000);
+    static final IdleStrategy IDLE = new SleepingIdleStrategy(200_000);
 
     private static final long TIMEOUT_NANOS = 60_000_000_000L;
 

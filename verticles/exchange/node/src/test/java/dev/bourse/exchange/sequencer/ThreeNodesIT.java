@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 class ThreeNodesIT {
     private static final Logger LOG = LoggerFactory.getLogger(ThreeNodesIT.class);
     private static final int NODES = 3;
-    private static final int KILLS = 2;
+    private static final int KILLS = Boolean.getBoolean("bourse.all") ? 2 : 1;
     private static final int ORDERS_A_KILL = 4_000;
 
     @TempDir
