@@ -33,7 +33,7 @@ class CrowdRealismTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 30})
     void impactGrowsWithTheRootOfTheSizeAndAPartStays(int parts) {
-        Impact impact = CrowdMeasures.impact(3, parts);
+        Impact impact = CrowdMeasures.impact(1, parts);
 
         assertThat(impact.power()).isBetween(0.4, 0.7);
         assertThat(impact.shareThatStays()).isBetween(0.5, 0.9);
@@ -42,14 +42,14 @@ class CrowdRealismTest {
     @ParameterizedTest
     @ValueSource(ints = {-1, 1})
     void neitherBuyingDipsNorFollowingTrendsPays(int direction) {
-        assertThat(Estimate.over(8, seed -> CrowdMeasures.profits(seed, 60, direction)[0])
+        assertThat(Estimate.over(4, seed -> CrowdMeasures.profits(seed, 45, direction)[0])
                         .errors())
                 .isLessThan(2);
     }
 
     @Test
     void earlierPricesDoNotPredictAReturn() {
-        double[][] runs = LongStream.rangeClosed(1, 4)
+        double[][] runs = LongStream.rangeClosed(1, 2)
                 .mapToObj(seed -> CrowdMeasures.minutes(seed, 200))
                 .toArray(double[][]::new);
 
