@@ -85,6 +85,10 @@ class TradingDaysIT {
             client.send(market.withoutRandomEnds());
             client.awaitAnswers();
             awaitPlan(client);
+            // A node that is still empty cannot replace a killed one, so all three must have joined.
+            for (int node = 0; node < NODES; node++) {
+                client.bytes(List.of(source(node)), 1, client.lastOutput());
+            }
             for (LocalDate date : DAYS) {
                 day(client, calendar.day(date));
             }
@@ -94,16 +98,16 @@ class TradingDaysIT {
             outputs = client.outputs(options(0).outputSources("127.0.0.1"), 1, last);
             bytes = client.bytes(options(0).outputSources("127.0.0.1"), 1, last);
             for (int node = 0; node < NODES; node++) {
-                OutputSource source = OutputSource.of(
-                        "127.0.0.1",
-                        options(node).ports().archivePort(node),
-                        "127.0.0.1",
-                        NodeUnderTest.gateway(options(node)));
-                assertThat(client.bytes(List.of(source), 1, last))
+                assertThat(client.bytes(List.of(source(node)), 1, last))
                         .as("node " + node)
                         .isEqualTo(bytes);
             }
             assertThat(client.unknown).isEmpty();
+        } catch (AssertionError failed) {
+            for (NodeProcess node : nodes) {
+                failed.addSuppressed(new AssertionError((node.isAlive() ? "alive: " : "ended: ") + node.log()));
+            }
+            throw failed;
         }
         assertThat(days(outputs))
                 .isEqualTo(DAYS.stream().map(date -> date + TRADED_AND_EXPIRED).toList());
@@ -178,6 +182,14 @@ class TradingDaysIT {
             client.awaitAnswers();
             return client.lastOutput() > 100;
         });
+    }
+
+    private OutputSource source(int node) {
+        return OutputSource.of(
+                "127.0.0.1",
+                options(node).ports().archivePort(node),
+                "127.0.0.1",
+                NodeUnderTest.gateway(options(node)));
     }
 
     private ClientOptions clientOptions() {
