@@ -120,11 +120,15 @@
     <!-- What the running system needs of the JDK's internals; the fat jars' manifests say the same. -->
     <jvm.opens>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.opens>
     <!--
-      The flags of a JVM with tests, for './bourse test' and for Maven. They begin as JavaCommand.QUICK_START does, because
-      most tests end before the second compiler would have paid off. The timeout ends a test that waits for ever. One
-      test checks cluster.xml, so each member need not. jqwik must not remember the failures of earlier runs.
+      The flags of a JVM with tests, for './bourse test' and for Maven. They begin as JavaCommand.QUICK_START does. The
+      timeout ends a test that waits for ever. One test checks cluster.xml, so each member need not. jqwik must not
+      remember the failures of earlier runs.
     -->
-    <jvm.tests>-ea -Xmx2g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn32m -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true -Dhazelcast.config.schema.validation.enabled=false -Djqwik.database= -Djqwik.reporting.onlyfailures=true -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory</jvm.tests>
+    <jvm.tests>-ea -Xmx2g -XX:+UseSerialGC -Xmn32m -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true -Dhazelcast.config.schema.validation.enabled=false -Djqwik.database= -Djqwik.reporting.onlyfailures=true -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory</jvm.tests>
+    <!-- Most tests end before the second compiler of the JVM would have paid off. -->
+    <jvm.compilers>-XX:TieredStopAtLevel=1</jvm.compilers>
+    <!-- Maven alone runs the default tier. -->
+    <excludedGroups>long</excludedGroups>
     <!-- The number of JVMs among which the test classes of a module are divided. -->
     <forkCount>1</forkCount>
     <!-- The class that a module's jar runs. -->
@@ -387,7 +391,7 @@
         <version>${surefire.version}</version>
         <configuration>
           <!-- No class named *Test may start a process. ChildProcess asserts it. -->
-          <argLine>${jvm.opens} ${jvm.tests} -Dbourse.unit-test=true</argLine>
+          <argLine>${jvm.opens} ${jvm.tests} ${jvm.compilers} -Dbourse.unit-test=true</argLine>
           <excludes>
             <exclude>**/*IT.java</exclude>
           </excludes>
@@ -401,7 +405,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>${jvm.opens} ${jvm.tests}</argLine>
+          <argLine>${jvm.opens} ${jvm.tests} ${jvm.compilers}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <bourse.root>${maven.multiModuleProjectDirectory}</bourse.root>

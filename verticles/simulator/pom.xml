@@ -13,6 +13,11 @@
   <artifactId>bourse-simulator</artifactId>
   <name>Bourse simulator</name>
 
+  <properties>
+    <!-- These tests compute for so long that the second compiler pays off. -->
+    <jvm.compilers>-XX:TieredStopAtLevel=4</jvm.compilers>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.bourse</groupId>

@@ -1,15 +1,11 @@
 package dev.bourse.simulator.crowd;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.bourse.simulator.crowd.CrowdMeasures.Estimate;
 import dev.bourse.simulator.crowd.CrowdMeasures.Impact;
 import dev.bourse.simulator.facts.InstrumentFacts;
 import dev.bourse.simulator.facts.StylizedFact;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The claims of docs/guides/crowd.md with many seeds. It prints the figures that the guide shows, which are those of
@@ -32,48 +29,12 @@ class CrowdRealismIT {
     /** The seeds are fixed, but each change of the model draws them anew. Chance rarely goes so many errors far. */
     private static final double ERRORS = 3;
 
-    /** Tests run without the optimising compiler and with assertions, which would take three times as long. */
-    @Test
-    void theCrowdIsAsTheGuideSays(@TempDir Path folder) throws IOException, InterruptedException {
-        Path log = folder.resolve("crowd.log");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UseSerialGC",
-                        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                        "-Dbourse.crowd.seeds=" + SEEDS,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        CrowdRealismIT.class.getName())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            int code = process.waitFor();
-            assertThat(code).as("%s", Files.readString(log)).isZero();
-            print("%s", Files.readString(log));
-        } finally {
-            process.destroyForcibly();
-        }
-    }
-
-    /** Checks all claims, also if one fails. */
-    public static void main(String[] arguments) {
-        System.setProperty("java.util.logging.SimpleFormatter.format", "%5$s%n");
-        assertAll(
-                CrowdRealismIT::theBusiestStockHasTheFactsOfRealMarkets,
-                () -> impactGrowsWithTheRootOfTheSizeAndAPartStays(1),
-                () -> impactGrowsWithTheRootOfTheSizeAndAPartStays(30),
-                () -> neitherBuyingDipsNorFollowingTrendsPaysEvenWithoutCosts(-1),
-                () -> neitherBuyingDipsNorFollowingTrendsPaysEvenWithoutCosts(1),
-                CrowdRealismIT::neitherEarlierPricesNorTheClockPredictAReturn,
-                CrowdRealismIT::aMarketStaysSaneForTenYears);
-    }
-
     private static void print(String format, Object... values) {
         System.getLogger("crowd").log(System.Logger.Level.INFO, String.format(Locale.ROOT, format, values));
     }
 
-    private static void theBusiestStockHasTheFactsOfRealMarkets() {
+    @Test
+    void theBusiestStockHasTheFactsOfRealMarkets() {
         List<InstrumentFacts> days = LongStream.rangeClosed(1_001, 1_000 + SEEDS)
                 .mapToObj(CrowdMeasures::factsOfADay)
                 .toList();
@@ -92,7 +53,9 @@ class CrowdRealismIT {
                 .hasSizeGreaterThanOrEqualTo(SEEDS * 9 / 10);
     }
 
-    private static void impactGrowsWithTheRootOfTheSizeAndAPartStays(int parts) {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 30})
+    void impactGrowsWithTheRootOfTheSizeAndAPartStays(int parts) {
         Impact impact = CrowdMeasures.impact(SEEDS / 2, parts);
 
         for (int size = 0; size < CrowdMeasures.SIZES.length; size++) {
@@ -105,7 +68,9 @@ class CrowdRealismIT {
         assertThat(impact.shareThatStays()).isBetween(0.5, 0.9);
     }
 
-    private static void neitherBuyingDipsNorFollowingTrendsPaysEvenWithoutCosts(int direction) {
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void neitherBuyingDipsNorFollowingTrendsPaysEvenWithoutCosts(int direction) {
         List<double[]> profits = LongStream.rangeClosed(1, SEEDS)
                 .mapToObj(seed -> CrowdMeasures.profits(seed, MINUTES, direction))
                 .toList();
@@ -119,7 +84,8 @@ class CrowdRealismIT {
         assertThat(free.errors()).isLessThan(ERRORS);
     }
 
-    private static void neitherEarlierPricesNorTheClockPredictAReturn() {
+    @Test
+    void neitherEarlierPricesNorTheClockPredictAReturn() {
         double[][] runs = LongStream.rangeClosed(1, SEEDS)
                 .mapToObj(seed -> CrowdMeasures.minutes(seed, MINUTES + 1))
                 .toArray(double[][]::new);
@@ -139,7 +105,8 @@ class CrowdRealismIT {
         assertThat(clock.mean()).isBetween(-bound, bound);
     }
 
-    private static void aMarketStaysSaneForTenYears() {
+    @Test
+    void aMarketStaysSaneForTenYears() {
         CrowdTest.assertSaneAfter(3_653, 1);
     }
 }

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -84,9 +83,7 @@ record TestPlan(Path root, TestSelection selection, List<String> properties, boo
         Map<String, List<Chosen>> modules = tests.stream().collect(groupingBy(Chosen::module, TreeMap::new, toList()));
         for (Map.Entry<String, List<Chosen>> module : modules.entrySet()) {
             List<Chosen> classes = module.getValue();
-            int forkCount = property(module.getKey(), "forkCount")
-                    .map(Integer::parseInt)
-                    .orElse(1);
+            int forkCount = Integer.parseInt(property(module.getKey(), "forkCount"));
             int forks = Math.min(forkCount, classes.size());
             for (int fork = 0; fork < forks; fork++) {
                 List<Chosen> own = IntStream.iterate(fork, i -> i < classes.size(), i -> i + forks)
@@ -108,8 +105,8 @@ record TestPlan(Path root, TestSelection selection, List<String> properties, boo
         String libraries = Files.readString(root.resolve(module).resolve(CLASS_PATH));
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        for (String flags : List.of("jvm.opens", "jvm.tests")) {
-            command.addAll(List.of(property(".", flags).orElseThrow().strip().split("\\s+")));
+        for (String flags : List.of("jvm.opens", "jvm.tests", "jvm.compilers")) {
+            command.addAll(List.of(property(module, flags).strip().split("\\s+")));
         }
         if (coverage) {
             command.add(agent(libraries, target.resolve(TestReport.fileName(name) + ".exec")));
@@ -138,10 +135,13 @@ record TestPlan(Path root, TestSelection selection, List<String> properties, boo
         return "-javaagent:" + jar + "=includes=dev.bourse.*,append=false,destfile=" + file;
     }
 
-    /** A property of a module's own pom, so that the tests run here as they do with Maven. */
-    private Optional<String> property(String module, String name) throws IOException {
-        Matcher element = Pattern.compile("<" + Pattern.quote(name) + ">([^<]*)<")
-                .matcher(Files.readString(root.resolve(module).resolve("pom.xml")));
-        return element.find() ? Optional.of(element.group(1)) : Optional.empty();
+    /** A property of a module's pom or else of the root's, so that the tests run here as they do with Maven. */
+    private String property(String module, String name) throws IOException {
+        String poms = Files.readString(root.resolve(module).resolve("pom.xml")) + Files.readString(root.resolve("pom.xml"));
+        Matcher element = Pattern.compile("<" + Pattern.quote(name) + ">([^<]*)<").matcher(poms);
+        if (!element.find()) {
+            throw new IOException("pom.xml lacks the property " + name);
+        }
+        return element.group(1);
     }
 }
