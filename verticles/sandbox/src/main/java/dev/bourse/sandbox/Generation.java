@@ -38,6 +38,14 @@ import org.jspecify.annotations.Nullable;
 /** A market and the groups that serve it, on free ports of loopback. A reset or a restore replaces all of it. */
 final class Generation implements Backends {
 
+    /** Passwords are stored nowhere and protect only play money, and a suite of tests signs in many times a minute. */
+    private static final Map<String, String> GATEWAY_SETTINGS = Map.of(
+            "gateway.kept-orders", "50000",
+            "gateway.kept-events", "200000",
+            "gateway.attempts-per-minute", "100000",
+            "gateway.password-memory", "64",
+            "gateway.password-passes", "1");
+
     private final Shared shared;
     private final SandboxMarket market;
     private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
@@ -64,7 +72,7 @@ final class Generation implements Backends {
                     vertx,
                     blueprint,
                     page,
-                    EmbeddedGateway.options(Map.of("gateway.kept-orders", "50000", "gateway.kept-events", "200000")),
+                    EmbeddedGateway.options(GATEWAY_SETTINGS),
                     Contract.of(Contract.readAll(), GatewayApi.GROUP),
                     Settings.of(Map.of(
                             "marketdata.port", "0", "marketdata.open-depth", "true", "marketdata.interval", "20ms")),
