@@ -40,7 +40,9 @@ export function mount(panel: Panel): void {
 /** Without a symbol, it reads the first instrument. */
 async function readBook(symbol: Value<string>): Promise<Schema<'GlobalBook'> | undefined> {
   if (symbol.value === '') {
-    symbol.set((await get('/v1/instruments')).instruments.find(({ delisted }) => !delisted)?.symbol ?? '');
+    const first = (await get('/v1/instruments')).instruments.find(({ delisted }) => !delisted);
+    // The user may have typed one in the meantime.
+    symbol.set(symbol.value || (first?.symbol ?? ''));
   }
   return symbol.value === '' ? undefined : get('/v1/routing/book', { symbol: symbol.value, depth: DEPTH });
 }
