@@ -1,8 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { parseArgs } from 'node:util';
 
 /*
  * The steps of the Maven build of this module. A step is skipped if its inputs are the same as in its last successful
@@ -14,6 +13,7 @@ const PAGE = 'target/classes/webroot';
 const SUITE = 'target/test/webroot/test/browser/harness/suite.js';
 const SUITE_FLAGS = ['--enable-source-maps', '--test-reporter=spec', '--test-force-exit'];
 const CLIENT = '../clients/typescript';
+const CLIENT_TESTS = 'target/test/test';
 const CONTRACTS = '../shared/platform/src/main/resources/api';
 const PAGE_INPUTS = [
     'package.json',
@@ -52,15 +52,36 @@ const STEPS = /** @type {Record<string, () => void>} */ ({
             npm('run', '--silent', '--prefix', CLIENT, 'contract'),
         );
     },
-    test: () => {
+    // With the compiler of the page, which takes a tenth of the time of the client's own.
+    'compile-tests': () => {
         modules();
         STEPS['contract']?.();
+        const exist = existsSync(SUITE) && existsSync(join(CLIENT, CLIENT_TESTS));
+        unlessSame('compile-tests', TEST_INPUTS, exist, () => {
+            // The compiler would keep what it has made of a test that is gone.
+            ['.', CLIENT].forEach((project) => rmSync(join(project, 'target/test'), { recursive: true, force: true }));
+            npx('tsc', '-p', 'tsconfig.test.json');
+            npx('tsc', '-p', `${CLIENT}/tsconfig.test.json`);
+        });
+    },
+    test: () => {
+        STEPS['compile-tests']?.();
         unlessSame('test', TEST_INPUTS, true, () => {
             npm('run', '--silent', 'format:check');
             npm('run', '--silent', 'check');
-            npm('run', '--silent', '--prefix', CLIENT, 'test');
-            npm('run', '--silent', 'test');
+            runTests(CLIENT, CLIENT_TESTS, '.test.js');
+            STEPS['unit-test']?.();
         });
+    },
+    'unit-test': () => {
+        STEPS['compile-tests']?.();
+        process.env['TZ'] = 'UTC';
+        runTests('.', 'target/test/webroot/test/unit', '.test.js');
+    },
+    // For LiveMarketIT, which names its Bourse in BOURSE_URL.
+    'client-live-test': () => {
+        STEPS['compile-tests']?.();
+        runTests(CLIENT, CLIENT_TESTS, '.live.js');
     },
     // For './bourse format'.
     format: () => {
@@ -74,18 +95,15 @@ const STEPS = /** @type {Record<string, () => void>} */ ({
     // For './bourse screenshots' and './bourse bench page'.
     tool: () => {
         const [name, ...options] = process.argv.slice(3);
-        modules();
-        npm('run', '--silent', 'test:compile');
+        STEPS['compile-tests']?.();
         run('node', [`target/test/webroot/tools/${name}.js`, ...options]);
     },
-    // For developers: the page as it is now, in front of a running Bourse. The build runs these tests in LiveMarketIT.
+    // For developers: the page as it is now, in front of a running Bourse. The build runs these tests in BrowserSuite.
     'browser-test': () => {
-        const { values, positionals } = parseArgs({ options: { name: { type: 'string' } }, allowPositionals: true });
-        const only = values.name === undefined ? [] : [`--test-name-pattern=${values.name}`];
         STEPS['page']?.();
-        npm('run', '--silent', 'test:compile');
+        STEPS['compile-tests']?.();
         process.env['BOURSE_PAGE'] = PAGE;
-        run('node', [...SUITE_FLAGS, ...only, SUITE, ...positionals.slice(1)]);
+        run('node', [...SUITE_FLAGS, SUITE, ...process.argv.slice(3)]);
     },
 });
 
@@ -151,6 +169,19 @@ function filesOf(path) {
         .flatMap((name) => filesOf(join(path, name)));
 }
 
+/**
+ * Runs test files in one process, because most of them take less time than its start.
+ *
+ * @param {string} project
+ * @param {string} folder of the compiled tests in the project
+ * @param {string} ending
+ */
+function runTests(project, folder, ending) {
+    const files = readdirSync(join(project, folder)).filter((name) => name.endsWith(ending));
+    const imports = files.map((name) => `import './${folder}/${name}';`);
+    run('node', ['--test-reporter=spec', '--input-type=module', '--eval', imports.join('')], project);
+}
+
 /** @param {string[]} args */
 function npm(...args) {
     run('npm', args);
@@ -162,8 +193,8 @@ function npx(tool, ...args) {
 }
 
 /** @param {string} command @param {string[]} args */
-function run(command, args) {
-    const { status, error } = spawnSync(command, args, { stdio: 'inherit' });
+function run(command, args, cwd = '.') {
+    const { status, error } = spawnSync(command, args, { cwd, stdio: 'inherit' });
     if (status !== 0) {
         fail(`${command} ${args.join(' ')}: ${error?.message ?? `exit code ${status}`}`);
     }

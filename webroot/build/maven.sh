@@ -1,4 +1,4 @@
-# Usage: build/maven.sh page | test | browser-test. Maven runs this script.
+# Usage: build/maven.sh STEP, with a step of maven.mjs. Maven and the integration tests run this script.
 set -eu
 cd "${0%/*}/.."
 if ! command -v node >/dev/null 2>&1 || ! command -v npm >/dev/null 2>&1; then
