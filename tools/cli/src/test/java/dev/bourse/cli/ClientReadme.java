@@ -24,6 +24,18 @@ import org.agrona.DirectBuffer;
  * @param address address of the page and of all calls
  */
 record ClientReadme(String name, Path folder, String address, int binaryPort) {
+    private static final String PACK_AS_RELEASED = """
+            TSC="$SOURCE/node_modules/.bin/tsc"
+            npm pack --silent "$SOURCE"
+            """;
+
+    /** The compiler of the page takes a tenth of the time of the client's own. */
+    private static final String PACK_QUICKLY = """
+            TSC="$SOURCE/../../webroot/node_modules/.bin/tsc"
+            "$TSC" -p "$SOURCE" --outDir client/dist
+            cp "$SOURCE/package.json" client
+            npm pack --silent --ignore-scripts ./client
+            """;
 
     /** Returns the output of the examples. The folder {@code venv} then has the client. */
     String runInPython() throws Exception {
@@ -43,10 +55,9 @@ record ClientReadme(String name, Path folder, String address, int binaryPort) {
         shell("""
             export npm_config_prefer_offline=true npm_config_audit=false
             echo '{}' > package.json
-            npm pack --silent "$SOURCE"
-            """ + examples("bash") + """
+            """ + (Boolean.getBoolean("bourse.all") ? PACK_AS_RELEASED : PACK_QUICKLY) + examples("bash") + """
             cp trade.mjs trade.mts
-            "$SOURCE/node_modules/.bin/tsc" --strict --noEmit --module nodenext --target es2023 trade.mts
+            "$TSC" --strict --noEmit --module nodenext --target es2023 trade.mts
             """);
         return shell("node trade.mjs");
     }
@@ -58,7 +69,7 @@ record ClientReadme(String name, Path folder, String address, int binaryPort) {
                 .filter(file -> file.toString().matches(".*/bourse-client-[0-9.]+(-SNAPSHOT)?\\.jar"))
                 .findFirst();
         assumeTrue(jdk.isPresent(), "there is no JDK 17 in /usr/lib/jvm, and JAVA17_HOME names none");
-        assumeTrue(jar.isPresent(), "there is no jar of the client: run this test by verify");
+        assertThat(jar).as("the jar of the client").isPresent();
         Path agrona = Path.of(DirectBuffer.class
                 .getProtectionDomain()
                 .getCodeSource()
