@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Locator } from 'playwright-core';
-import { expect, newBroker, newStock, newTrader, open, violations } from './harness/index.ts';
+import { expect, it, newBroker, newStock, newTrader, open, violations } from './harness/index.ts';
 
 async function csvOf(panel: Locator): Promise<string> {
   const [download] = await Promise.all([
@@ -12,7 +12,7 @@ async function csvOf(panel: Locator): Promise<string> {
 }
 
 describe('the panels of the account', () => {
-  it('follow orders to their end and into the history, across a lost connection', async () => {
+  it('follow orders to their end and into the history, across a lost connection @live', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     const { page, network } = await open({
       path: '?panels=orders',
@@ -72,7 +72,7 @@ describe('the panels of the account', () => {
     expect((await user.api.orders()).map(({ account }) => account)).toEqual([ada, ada]);
   });
 
-  it('show fills and exact profit from before the page was opened, and take transfers', async () => {
+  it('show fills and exact profit from before the page was opened, and take transfers @live @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     await Promise.all([stock.offer('100.00', 10), stock.offer('103.00', 20)]);
     await user.api.buy(stock.symbol, 30);

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Locator } from 'playwright-core';
 import { act, button, enter, expectUsable, part, send } from './forms.ts';
 import {
   expect,
+  it,
   newStock,
   newTrader,
   newUser,
@@ -16,7 +17,7 @@ import {
 } from './harness/index.ts';
 
 describe('an operator', () => {
-  it('lists a stock, opens it, limits its orders, halts it and delists it', async () => {
+  it('lists a stock, opens it, limits its orders, halts it and delists it @long', async () => {
     const [symbol, trader] = [unique('Z').toUpperCase(), await newTrader()];
     const { page, panel } = await openPanel('instruments');
     const row = panel.getByRole('row', { name: symbol });
@@ -47,7 +48,7 @@ describe('an operator', () => {
     await expect(row).toBeFocused();
   });
 
-  it("splits and renames a stock, and a trader's page follows without a false loss or alert", async () => {
+  it("splits and renames a stock, and a trader's page follows without a false loss or alert @live @long", async () => {
     const [stock, user, symbol] = [await newStock(), await newTrader(), unique('N').toUpperCase()];
     await stock.offer('100.00', 10);
     await user.api.buy(stock.symbol, 10, { price: '100.00' });
@@ -91,7 +92,7 @@ describe('an operator', () => {
     await expect(panel.getByRole('row', { name: 'Dividend' })).toContainText('Cancelled');
   });
 
-  it('limits and stops a trader, and finds it in the audit log', async () => {
+  it('limits and stops a trader, and finds it in the audit log @long', async () => {
     const trader = await newTrader();
     await trader.api.call('POST', '/v1/keys', { label: 'robot' });
     const { page, panel } = await openPanel('users', 'audit');
@@ -141,7 +142,7 @@ describe('an operator', () => {
     await expect(page.getByLabel('Amount')).toHaveValue('10000.00');
   });
 
-  it('proposes a booking that is refused to one operator, and a second one approves it', async () => {
+  it('proposes a booking that is refused to one operator, and a second one approves it @long', async () => {
     const [trader, second] = [await newTrader(), await newUser()];
     await (await operator()).api.call('PUT', `/v1/users/${second.name}/role`, { role: 'operator' });
     const { page, panel, network } = await openPanel('approvals');
@@ -165,7 +166,7 @@ describe('an operator', () => {
     expect((await trader.api.call('GET', '/v1/account')).balances).toMatchObject([{ available: '350000.00' }]);
   });
 
-  it('changes a setting, and reverts it from the history', async () => {
+  it('changes a setting, and reverts it from the history @live @long', async () => {
     const { page, panel } = await openPanel('configuration');
     const row = panel.getByRole('row', { name: 'gateway.max-limited' }).first();
     await panel.getByRole('searchbox').fill('gateway.max-limited');
@@ -184,7 +185,7 @@ describe('an operator', () => {
     await expect(row).toContainText('54321 → default');
   });
 
-  it('reads the trades of a stock, and saves them as a file', async () => {
+  it('reads the trades of a stock, and saves them as a file @live @long', async () => {
     const { symbol } = await newStock();
     const { api } = await operator();
     await expect

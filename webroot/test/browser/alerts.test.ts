@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { describe, it, type TestContext } from 'node:test';
+import { describe, type TestContext } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
-import { expect, expectSound, newStock, newTrader, open } from './harness/index.ts';
+import { expect, expectSound, it, newStock, newTrader, open } from './harness/index.ts';
 import { operate } from './harness/system.ts';
 
 const PANEL = '[data-panel=alerts]';
@@ -39,7 +39,7 @@ async function setAlert(page: Page, price: string): Promise<void> {
 }
 
 describe('alerts', () => {
-  it('fire while the page is closed, go to a webhook outside the own network, and are told on return', async (test) => {
+  it('fire while the page is closed, go to a webhook outside the own network, and are told on return @live @long', async (test) => {
     const [stock, user, { url, received }] = await Promise.all([newStock(), newTrader(), newReceiver(test)]);
     const path = `?panels=alerts#${stock.symbol}`;
     const { page } = await open({ path, user });
@@ -47,12 +47,14 @@ describe('alerts', () => {
     await setAlert(page, '100.50');
 
     await button(page, 'Webhook').press('Enter');
+    await expect(dialog.getByRole('textbox')).toBeFocused();
     await page.keyboard.type('https://169.254.169.254/latest');
     await page.keyboard.press('Enter');
     await expect(dialog.getByRole('alert')).toHaveText('The URL does not lead to a public address');
     await dialog.getByRole('textbox').fill(url);
     await page.keyboard.press('Enter');
     const secret = await dialog.getByRole('textbox', { name: 'Secret' }).inputValue();
+    await expect(dialog.getByRole('status')).toHaveText('Nothing was sent yet.');
     await button(page, 'Send a test').press('Enter');
     await expect(dialog.getByRole('status')).toHaveText(/Delivered.*Status 200/);
     await expectSound(page, 'dialog');
@@ -77,7 +79,7 @@ describe('alerts', () => {
     await expectSound(later, PANEL);
   });
 
-  it('are the same in two browsers, with those of 0.2.0, and sound at once', async () => {
+  it('are the same in two browsers, with those of 0.2.0, and sound at once @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     const earlier = { symbol: stock.symbol, direction: 'falls' };
     await user.api.preferences.put('alerts', {
@@ -121,7 +123,7 @@ describe('alerts', () => {
     expect(await heard.jsonValue()).toEqual(['note', 'note', message]);
   });
 
-  it('of a visitor wait in the browser, with those of 0.2.0, follow a split, and move to the server at the sign-in', async () => {
+  it('of a visitor wait in the browser, with those of 0.2.0, follow a split, and move to the server at the sign-in @live @long', async () => {
     const stock = await newStock();
     const { symbol } = stock;
     const { page } = await open({ path: `?panels=alerts#${symbol}` });
@@ -148,7 +150,7 @@ describe('alerts', () => {
     await expect(button(page, 'Webhook')).toBeVisible();
   });
 
-  it('wait for signals of engines that run, with and without a user, and for instruments that the exchange does not list', async () => {
+  it('wait for signals of engines that run, with and without a user, and for instruments that the exchange does not list @live @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     const { api } = user;
     const onSignal = { symbol: stock.symbol, type: 'signal' } as const;

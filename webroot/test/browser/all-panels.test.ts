@@ -1,6 +1,6 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Page } from 'playwright-core';
-import { clipped, expect, NARROW, newTrader, open, operator, violations, WIDE } from './harness/index.ts';
+import { clipped, expect, it, NARROW, newTrader, open, operator, violations, WIDE } from './harness/index.ts';
 import { choose, panel, panelsOf } from './harness/workspace.ts';
 
 /* The contrast of the other themes follows from their tokens, which a unit test checks. */
@@ -9,7 +9,7 @@ describe('every panel of the registry', () => {
     ['a trader', newTrader],
     ['an operator', operator],
   ] as const) {
-    it(`is accessible for ${role}, and cuts no text at 390 and 2560 pixels`, async () => {
+    it(`is accessible for ${role}, and cuts no text at 390 and 2560 pixels @live @long`, async () => {
       const { page } = await open({ path: '?panels=', user: await user(), viewport: NARROW });
       const types = await panelsOf(page, user === operator);
       expect(types.length).toBeGreaterThan(5);
@@ -30,7 +30,7 @@ describe('every panel of the registry', () => {
 });
 
 describe('the presets', () => {
-  it('cut no text from a tablet to a laptop, and the first visit is accessible', async () => {
+  it('cut no text from a tablet to a laptop, and the first visit is accessible @live @long', async () => {
     const { page } = await open({ colorScheme: 'light' });
     await expect(panel(page, 'watchlist')).toBeVisible();
     await expectFitting(page, 'Trade');
@@ -46,7 +46,7 @@ describe('the presets', () => {
     await expectFitting(page, 'Watch');
   });
 
-  it('include the console, which Tab and Enter reach', async () => {
+  it('include the console, which Tab and Enter reach @live @long', async () => {
     const { page } = await open({ path: '?panels=', user: await operator() });
     const tabTo = (label: string, key = 'Tab'): Promise<void> =>
       expect

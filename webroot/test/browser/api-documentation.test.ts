@@ -1,8 +1,8 @@
-import { describe, it } from 'node:test';
-import { expect, open } from './harness/index.ts';
+import { describe } from 'node:test';
+import { expect, it, open } from './harness/index.ts';
 
 describe('the documentation of the API', () => {
-  it('is linked from the page, lists the calls, and makes one', async () => {
+  it('is linked from the page, lists the calls, and makes one @live', async () => {
     const { page } = await open({ path: '?panels=keys' });
     await page.getByTestId('docs').click();
     await expect.poll(() => page.locator('.call').count()).toBeGreaterThan(60);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
-import { clipped, expect, expectSound, LAPTOP, newStock, newTrader, open, violations } from './harness/index.ts';
+import { clipped, expect, expectSound, it, LAPTOP, newStock, newTrader, open, violations } from './harness/index.ts';
 import { operate } from './harness/system.ts';
 
 const PANELS = ['book', 'ladder', 'trades', 'depth'];
@@ -106,7 +106,7 @@ describe('the panels of the order book', () => {
     await expect(panel(page, 'depth')).toContainText('Asks 7 up to 1.20000');
   });
 
-  it('say if an instrument has no book', async () => {
+  it('say if an instrument has no book @live', async () => {
     const { page } = await open({ path: `?panels=book,trades#${encodeURIComponent('^INDEX')}` });
 
     await expect(panel(page, 'book')).toContainText('No order book is available for ^INDEX');
@@ -131,6 +131,7 @@ describe('the ladder', () => {
       }
     };
     const dialog = page.getByRole('dialog');
+    await expect(page.getByRole('group', { name: 'Position' })).toContainText('Long 500');
     const highest = await top.innerText();
 
     await cell(page, '99.95', BID).click();
@@ -163,7 +164,7 @@ describe('the ladder', () => {
     await expect(top).not.toHaveText(highest);
   });
 
-  it('shows the position, the volume of the day, the place in the queue and stops, and gets out of them', async () => {
+  it('shows the position, the volume of the day, the place in the queue and stops, and gets out of them @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     await stock.offer('100.00', 30);
     await user.api.buy(stock.symbol, 30, { price: '100.00' });
@@ -277,7 +278,6 @@ describe('the ladder', () => {
     await operate('PUT', `/v1/accounts/${user.account}/shortLimit`, { asset: 'USD', maxShortValue: '5000' });
     const { page } = await open({ path: `?panels=ladder#${stock.symbol}`, user });
     await expect(page.getByRole('group', { name: 'Position' })).toContainText('Flat');
-    await expect(page.getByTestId('account')).toHaveAttribute('data-state', 'live');
 
     await cell(page, '100.03', ASK).click();
     await expect(page.getByRole('dialog')).toContainText('Sell short 10');

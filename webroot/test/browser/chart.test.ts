@@ -1,8 +1,9 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 import {
   expect,
   expectSound,
+  it,
   LAPTOP,
   NARROW,
   newStock,
@@ -84,7 +85,7 @@ async function answer(page: Page, tool: string | Locator, text: string): Promise
 }
 
 describe('the chart', () => {
-  it('has periods, older bars, studies and comparison, all by keyboard', async () => {
+  it('has periods, older bars, studies and comparison, all by keyboard @live @long', async () => {
     const { page } = await open({ path: '?panels=chart#AERO01/1m' });
     await expect(candles(page)).toHaveAccessibleName(/AERO01, candles of 1m, [5-8]\d\d bars/);
     const scrolled = async (): Promise<string | null> => {
@@ -156,13 +157,14 @@ describe('the chart', () => {
     await order.dragTo(candles(page), { targetPosition: { x: 300, y: 300 } });
     await button(page, 'Change').click();
     await expect.poll(bid).toMatch(/^100\.[5-9]\d$/);
+    await expect(page.locator('[data-moved]')).toHaveCount(0);
     expect(await violations(page, CHART)).toEqual([]);
 
     await order.press('Delete');
     await expect(order).toHaveCount(0);
   });
 
-  it('starts orders at a price, by mouse, keyboard and touch, in the language and zone of the user', async () => {
+  it('starts orders at a price, by mouse, keyboard and touch, in the language and zone of the user @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     await Promise.all([stock.give(user, 20), stock.trade('102.00', 3)]);
     await stock.trade('101.00', 4);
@@ -217,7 +219,7 @@ describe('the chart', () => {
     await send(3);
   });
 
-  it('drags exits out of a position with their results, on a logarithmic scale', async () => {
+  it('drags exits out of a position with their results, on a logarithmic scale @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     const { symbol } = stock;
     await stock.trade('104.00', 1);
@@ -296,7 +298,7 @@ describe('the chart', () => {
     await expect(tag('Stop loss 4')).toContainText('100.10 −');
   });
 
-  it('has no tag on a candle or on another tag, at each size, zoom and place', async () => {
+  it('has no tag on a candle or on another tag, at each size, zoom and place @long', async () => {
     const [user, symbol] = [await newTrader(), 'AERO03'];
     const { averagePrice } = await user.api.buy(symbol, 5);
     const near = (index: number): string => (Number(averagePrice) * 0.97 - index / 100).toFixed(2);
@@ -328,9 +330,10 @@ describe('the chart', () => {
     }
   });
 
-  it('keeps lines for the user, and shows an alert until it fires', async () => {
+  it('keeps lines for the user, and shows an alert until it fires @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     const { page } = await open({ path: `?panels=chart#${stock.symbol}`, user });
+    await expect(page.getByTestId('legend')).toContainText('C 100.00');
     await button(page, 'Draw').click();
     await page.getByRole('menuitem', { name: 'Trend line' }).click();
     await page.mouse.click(400, 300);

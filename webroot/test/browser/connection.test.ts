@@ -1,6 +1,6 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Page } from 'playwright-core';
-import { expect, open, type Opened, type PageOptions } from './harness/index.ts';
+import { advance, expect, it, open, type Opened, type PageOptions } from './harness/index.ts';
 
 const BRIDGE = /^\/eventbus\//;
 
@@ -15,6 +15,7 @@ describe('the connection', () => {
     await expect(page.getByTestId('market-row').first()).toBeVisible();
     const last = await page.getByTestId('market-row').allTextContents();
 
+    await advance('10s');
     network.restore();
     await expect(page.getByTestId('banner')).toBeEmpty();
     await expect.poll(() => page.getByTestId('market-row').allTextContents()).not.toEqual(last);
@@ -38,7 +39,7 @@ describe('the connection', () => {
       .not.toBe('Lost');
   });
 
-  it('connects as a new client after a lost frame', async () => {
+  it('connects as a new client after a lost frame @long', async () => {
     const { page, network } = await openLive();
     const clients = (): number => new Set(network.sent.join().match(/frames\.[\w-]+/g)).size;
     const before = clients();
@@ -52,7 +53,7 @@ describe('the connection', () => {
     await untilConnected(page);
   });
 
-  it('is stale without new prices, and lost if the server sends nothing', async () => {
+  it('is stale without new prices, and lost if the server sends nothing @long', async () => {
     const { page, network } = await openLive();
 
     network.rewrite(BRIDGE, (message) => message.replace(/(live\\?":)true/g, '$1false'));

@@ -1,10 +1,11 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Locator } from 'playwright-core';
 import type { Schema } from '../../../clients/typescript/src/bourse.ts';
 import { act, button, enter, part, send } from './forms.ts';
 import {
   expect,
   expectSound,
+  it,
   LAPTOP,
   newStock,
   newTrader,
@@ -37,7 +38,7 @@ const SESSION: Schema<'FixSession'> = {
 };
 
 describe('the overview', () => {
-  it('greets an operator, leads to what waits, and reads without entries in the audit log', async () => {
+  it('greets an operator, leads to what waits, and reads without entries in the audit log @live', async () => {
     const [user, trader, stopped] = await Promise.all([newStaff('operator'), newTrader(), newTrader()]);
     await trader.api.transfers.addDestination({ label: 'Savings', type: 'other', address: '12-345' });
     await trader.api.call('POST', '/v1/withdrawals', { asset: 'USD', amount: '30000', reference: trader.name });
@@ -74,7 +75,7 @@ describe('the overview', () => {
 });
 
 describe('the console', () => {
-  it('lists a stock in one dialog, which goes on after a refusal and after a reload', async () => {
+  it('lists a stock in one dialog, which goes on after a refusal and after a reload @long', async () => {
     const [user, trader, symbol] = [await newStaff('operator'), await newTrader(), unique('L').toUpperCase()];
     const { page, network } = await open({ path: '?panels=overview', user, device: { locale: 'de-DE' } });
     const dialog = page.getByRole('dialog', { name: 'List a stock' });
@@ -106,7 +107,7 @@ describe('the console', () => {
     await expectSound(page, '[data-panel]');
   });
 
-  it('admits a firm with accounts and a member, whose rights need a code and a second operator', async () => {
+  it('admits a firm with accounts and a member, whose rights need a code and a second operator @long', async () => {
     const name = unique('Firm ');
     const member = unique('member-');
     const { page, network } = await open({ path: '?panels=firms', user: await operator() });
@@ -178,7 +179,7 @@ describe('the console', () => {
     expect(sent).toEqual([`PUT {"account":${account},"legalName":"Ada"}`, 'DELETE ']);
   });
 
-  it('logs a FIX session out, changes a capacity, and queries the history', async () => {
+  it('logs a FIX session out, changes a capacity, and queries the history @live @long', async () => {
     // The tests of the page do not know the port of FIX.
     let sessions = [SESSION];
     const { page } = await open({
@@ -211,7 +212,25 @@ describe('the console', () => {
     await expect(panel(page, 'fix')).toContainText('No FIX client is logged on');
   });
 
-  it("shows an auditor the router's decisions, risks and firms, and no button that changes them", async () => {
+  it('keeps a symbol that is typed before the router has its first one', async () => {
+    const stock = await newStock();
+    await stock.offer('100.50', 1);
+    const { page, network } = await open({
+      path: '?panels=router',
+      user: await operator(),
+      prepare: ({ network }) => network.freeze(/^\/v1\/instruments/),
+    });
+    const venue = panel(page, 'router').getByRole('row', { name: 'Bourse' });
+
+    await enter(panel(page, 'router').getByLabel('Symbol', { exact: true }), stock.symbol);
+    await expect(venue).toContainText('100.50');
+    network.restore();
+    await stock.offer('100.25', 1);
+
+    await expect(venue).toContainText('100.25');
+  });
+
+  it("shows an auditor the router's decisions, risks and firms, and no button that changes them @live @long", async () => {
     const [user, stock, trader, broker] = await Promise.all([
       newStaff('auditor'),
       newStock(),

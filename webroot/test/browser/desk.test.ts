@@ -1,9 +1,9 @@
-import { describe, it } from 'node:test';
-import { clipped, expect, NARROW, newStock, newTrader, open, violations } from './harness/index.ts';
+import { describe } from 'node:test';
+import { clipped, expect, it, NARROW, newStock, newTrader, open, violations } from './harness/index.ts';
 import { sendNews } from './harness/news.ts';
 
 describe('the chat', () => {
-  it('lets a desk talk in a private room by keyboard, and loses nothing while disconnected', async () => {
+  it('lets a desk talk in a private room by keyboard, and loses nothing while disconnected @long', async () => {
     const [ann, bob] = await Promise.all([newTrader(), newTrader()]);
     // His first token is from before his verification.
     await bob.api.session.signIn(bob.name, bob.password);
@@ -18,6 +18,7 @@ describe('the chat', () => {
 
     await page.getByRole('button', { name: 'New room' }).press('Enter');
     await type('Name', 'Equities');
+    await expect(page.getByRole('dialog')).toBeHidden();
     await page.getByRole('button', { name: 'Members' }).press('Enter');
     await type('User name', 'nobody-at-all');
     await expect(page.getByRole('dialog')).toContainText('No user named nobody-at-all');
@@ -46,7 +47,7 @@ describe('the chat', () => {
 });
 
 describe('the news', () => {
-  it('shows the items of an instrument as plain text, and holds them under the pointer', async () => {
+  it('shows the items of an instrument as plain text, and holds them under the pointer @live @long', async () => {
     const { symbol } = await newStock();
     const { page, network } = await open({ path: `?panel=news#${symbol}`, viewport: NARROW });
     const items = page.getByTestId('news-item');

@@ -16,6 +16,16 @@ export async function enter(field: Locator, text: string): Promise<void> {
   await field.press('Enter');
 }
 
+/** Presses `Enter` once the control takes the focus. It does not while it is disabled, or behind an earlier dialog. */
+async function press(control: Locator): Promise<void> {
+  const takesFocus = (element: HTMLElement): boolean => {
+    element.focus();
+    return element === document.activeElement;
+  };
+  await expect.poll(() => control.evaluate(takesFocus), { message: `${control} takes the focus` }).toBe(true);
+  await control.press('Enter');
+}
+
 /** Fills in the open form by the names of its fields, and sends it with the keyboard. */
 export async function send(page: Page, entries: Entries = {}): Promise<void> {
   const form = page.locator('dialog[open] form').last();
@@ -30,7 +40,7 @@ export async function send(page: Page, entries: Entries = {}): Promise<void> {
 
 /** Opens the form behind a button, sends it, and waits until the server has accepted it. */
 export async function act(within: Locator, name: string, entries: Entries = {}): Promise<void> {
-  await button(within, name).press('Enter');
+  await press(button(within, name));
   await send(within.page(), entries);
   await expect(within.page().locator('dialog form')).toHaveText([]);
 }

@@ -1,8 +1,8 @@
-import { describe, it } from 'node:test';
-import { expect, expectSound, newStock, newTrader, open, reply, violations } from './harness/index.ts';
+import { describe } from 'node:test';
+import { expect, expectSound, it, newStock, newTrader, open, reply, violations } from './harness/index.ts';
 
 describe('the heat map and the chart beside it', () => {
-  it('follow a market from its first order, through phases and a lost connection', async () => {
+  it('follow a market from its first order, through phases and a lost connection @live', async () => {
     const stock = await newStock({ traded: false });
     const { page, network } = await open({ path: `?panels=heatmap,chart#${stock.symbol}` });
     const [heatmap, chart] = [page.locator('[data-panel=heatmap]'), page.locator('[data-panel=chart]')];
@@ -43,7 +43,7 @@ describe('the heat map and the chart beside it', () => {
 });
 
 describe('the heat map', () => {
-  it('shows the own position and orders, the cumulative delta and the volume of the day', async () => {
+  it('shows the own position and orders, the cumulative delta and the volume of the day @live @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     await stock.offer('100.00', 30);
     await user.api.buy(stock.symbol, 30, { price: '100.00' });
@@ -65,7 +65,7 @@ describe('the heat map', () => {
     await expectSound(page, '[data-panel=heatmap]');
   });
 
-  it('scrolls back by keys, wheel and drag, as far as the recording goes', async () => {
+  it('scrolls back by keys, wheel and drag, as far as the recording goes @live @long', async () => {
     const stock = await newStock();
     await stock.bid('99.99', 55);
     // A quiet market whose oldest book is older than the longest span.

@@ -1,8 +1,8 @@
-import { describe, it } from 'node:test';
-import { expect, expectSound, newStock, newTrader, open } from './harness/index.ts';
+import { describe } from 'node:test';
+import { expect, expectSound, it, newStock, newTrader, open } from './harness/index.ts';
 
 describe('a position with a bracket', () => {
-  it('can be sold in parts, and is in the journal of another browser, from where it opens on the chart', async () => {
+  it('can be sold in parts, and is in the journal of another browser, from where it opens on the chart @live @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     const { symbol } = stock;
     await stock.offer('100.00', 10);

@@ -1,6 +1,6 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Configuration } from '../../src/rest.ts';
-import { expect, expectSound, newStock, open } from './harness/index.ts';
+import { expect, expectSound, it, newStock, open } from './harness/index.ts';
 
 describe('the opening of the market', () => {
   it('shows its steps in place of the panels, and then the change since the previous close', async () => {

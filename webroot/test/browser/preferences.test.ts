@@ -1,11 +1,11 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Page } from 'playwright-core';
 import { split, tabs } from '../../src/workspace/layout.ts';
-import { expect, newStock, newUser, open } from './harness/index.ts';
+import { expect, it, newStock, newUser, open } from './harness/index.ts';
 import { choose } from './harness/workspace.ts';
 
 describe('two browsers of a user', () => {
-  it("keep each other's lines and layouts, also those of release 0.2.0, and bring back no deleted line", async () => {
+  it("keep each other's lines and layouts, also those of release 0.2.0, and bring back no deleted line @long", async () => {
     const [{ symbol }, user] = await Promise.all([newStock(), newUser()]);
     await user.api.preferences.put('layouts', { value: { wide: { Trade: split(1, tabs(1, 'chart')) } } });
     await user.api.preferences.put('drawings', { value: [{ id: 'old', symbol, anchors: [{ price: '100.00' }] }] });

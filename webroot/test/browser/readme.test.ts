@@ -1,12 +1,13 @@
-import { describe, it } from 'node:test';
-import { expect, open } from './harness/index.ts';
+import { describe } from 'node:test';
+import { expect, it, open } from './harness/index.ts';
 
 describe('the first thing to try in the README', () => {
-  it('works on the whole page: a demo account, a stock, and a trade with the simulated market', async () => {
+  it('works on the whole page: a demo account, a stock, and a trade with the simulated market @live', async () => {
     const { page } = await open();
     const ticket = page.locator('[data-panel=ticket]');
 
     await page.getByTestId('try-out').click();
+    await expect(page.getByTestId('equity')).toHaveText('100,000.00 USD');
     await page.getByTestId('market-row').filter({ hasText: 'AERO02' }).click();
     await ticket.locator('[name=kind]').selectOption('market');
     await ticket.locator('[name=quantity]').fill('5');

@@ -1,8 +1,8 @@
 import { createHmac } from 'node:crypto';
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import { Bourse } from '../../../clients/typescript/src/bourse.ts';
 import { act, button, expectUsable, send } from './forms.ts';
-import { expect, newTrader, newUser, open, operator, SERVER, unique } from './harness/index.ts';
+import { expect, it, newTrader, newUser, open, operator, SERVER, unique } from './harness/index.ts';
 
 const PASSWORD = 'correct horse battery';
 
@@ -18,7 +18,7 @@ function codeOf(key: string): string {
 }
 
 describe('a newcomer', () => {
-  it('registers, is rejected by an operator, sends another document, is verified and deposits money', async () => {
+  it('registers, is rejected by an operator, sends another document, is verified and deposits money @live @long', async () => {
     const user = unique('new-');
     const { page } = await open({ path: '?panels=balances' });
     const dialog = page.getByRole('dialog');
@@ -64,7 +64,7 @@ describe('a newcomer', () => {
     await expect(page.getByTestId('equity')).toContainText('2,500.00');
   });
 
-  it('sets up a second factor, and is then asked for a code for a key and at the sign-in', async () => {
+  it('sets up a second factor, and is then asked for a code for a key and at the sign-in @long', async () => {
     const user = await newUser();
     const { page } = await open({ path: '?panels=keys', user });
     const question = page.getByRole('dialog', { name: 'Enter your code' });
@@ -103,7 +103,7 @@ describe('a newcomer', () => {
     await expect(page.getByRole('dialog')).toContainText('Recovery codes left: 8');
   });
 
-  it('adds a destination, withdraws to it, cancels that, and freezes withdrawals', async () => {
+  it('adds a destination, withdraws to it, cancels that, and freezes withdrawals @long', async () => {
     const { page } = await open({ path: '?panels=transfers', user: await newTrader() });
     const panel = page.locator('[data-panel=transfers]');
     const dialog = page.getByRole('dialog');
@@ -125,7 +125,7 @@ describe('a newcomer', () => {
     await expect(panel).toContainText('Withdrawals frozen');
   });
 
-  it('creates a key for a program, revokes it, and changes the password', async () => {
+  it('creates a key for a program, revokes it, and changes the password @long', async () => {
     const user = await newUser();
     const { page } = await open({ path: '?panels=keys', user });
     const panel = page.locator('[data-panel=keys]');

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 import { Bourse } from '../../../clients/typescript/src/bourse.ts';
-import { clipped, expect, expectSound, NARROW, open, SERVER, violations } from './harness/index.ts';
+import { clipped, expect, expectSound, it, NARROW, open, SERVER, violations } from './harness/index.ts';
+import { drive, SANDBOX_TOKEN as TOKEN } from './harness/system.ts';
 
-const TOKEN = process.env['BOURSE_SANDBOX_TOKEN'];
-const BID = { symbol: 'BTCUSDT', side: 'buy', orderType: 'limit', price: '1234.56', quantity: '0.1' } as const;
+const BID = { symbol: 'AERO01', side: 'buy', orderType: 'limit', price: '1.23', quantity: '1234' } as const;
 
 describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKEN is not set' }, () => {
   it('is driven by the keyboard, and shows what a program does', async () => {
@@ -14,7 +14,7 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
     const clock = page.getByRole('timer');
     const orders = page.locator('[data-panel=orders]');
     await expect(page.getByTestId('trade-user')).toHaveText('alice');
-    await expect(page).toHaveURL(/#BTCUSDT$/);
+    await expect(page).toHaveURL(/#AERO01$/);
 
     await button(page, 'Step +10s').press('Enter');
     await expect(clock).toHaveText('01/06/2025 15:00:10');
@@ -25,13 +25,13 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
 
     await submit(page, 'Faults', 'Arm a fault…', { 'At which occasion': '1' });
     await assert.rejects(bot.call('POST', '/v1/order', BID), { code: 'unknown-outcome' });
-    await expect(orders).toContainText('1,234.56');
+    await expect(orders).toContainText(/1,234.*1\.23/s);
     await choose(page, 'Faults 1 fired', 'Show those that fired…');
     await expect(page.getByRole('dialog')).toContainText('timed out but was executed');
     assert.deepEqual(await violations(page, 'dialog'), []);
     await page.keyboard.press('Escape');
     await orders.getByRole('radio', { name: 'History' }).press('Enter');
-    await expect(orders.getByLabel('Order history').first()).toContainText('1,234.56');
+    await expect(orders.getByLabel('Order history').first()).toContainText(/1,234.*1\.23/s);
 
     await button(page, 'Step +1s').press('Enter');
     await expect(clock).toContainText('15:00:11');
@@ -57,7 +57,7 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
     const { page } = await open({ path: '?panels=watchlist,journal#token=wrong' });
 
     await expect(page.getByTestId('toast')).toHaveText('This is not the token of this sandbox.');
-    await expect(page.locator('[data-panel=watchlist]')).toContainText('BTCUSDT');
+    await expect(page.locator('[data-panel=watchlist]')).toContainText('AERO01');
     await expect(page.locator('.sandbox-bar button')).toHaveText(['Enter the token']);
     await expect(page.locator('[data-panel=journal]')).toContainText(
       'A sandbox keeps no records, so it has no journal',
@@ -68,11 +68,8 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
 
 /** Returns a program with the key of the first trader. */
 async function reset(): Promise<Bourse> {
-  const answer = await fetch(`${SERVER}/v1/sandbox/reset`, {
-    method: 'POST',
-    headers: { authorization: `Bearer ${TOKEN}` },
-  });
-  const [{ key, secret }] = ((await answer.json()) as { traders: [{ key: string; secret: string }] }).traders;
+  const { traders } = await drive<{ traders: [{ key: string; secret: string }] }>('reset');
+  const [{ key, secret }] = traders;
   return new Bourse(SERVER, { key, secret });
 }
 

@@ -1,11 +1,11 @@
-import { describe, it } from 'node:test';
-import { expect, expectSound, newTrader, open, operator, signIn, violations } from './harness/index.ts';
+import { describe } from 'node:test';
+import { expect, expectSound, it, newTrader, open, operator, signIn, violations } from './harness/index.ts';
 import { unique } from './harness/system.ts';
 
 const path = '?panels=balances';
 
 describe('the session of the page', () => {
-  it('begins with one click, survives a reload, and ends in all windows', async () => {
+  it('begins with one click, survives a reload, and ends in all windows @long', async () => {
     const { page } = await open({ path });
     await page.getByTestId('try-out').click();
     await expect(page.getByTestId('equity')).toHaveText('100,000.00 USD');
@@ -27,7 +27,7 @@ describe('the session of the page', () => {
     await other.close();
   });
 
-  it('keeps a demo account when the browser closes, and gives it a name for other browsers', async () => {
+  it('keeps a demo account when the browser closes, and gives it a name for other browsers @long', async () => {
     const [name, password] = [unique('dora'), 'a lamp beside the river'];
     const { page, network } = await open({ path });
     await page.getByTestId('try-out').click();

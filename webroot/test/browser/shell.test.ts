@@ -1,9 +1,10 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Page } from 'playwright-core';
 import {
   clipped,
   expect,
   expectSound,
+  it,
   LAPTOP,
   NARROW,
   newStock,
@@ -35,7 +36,7 @@ describe('the header', () => {
     await expect(page.getByTestId('instrument-phase')).toHaveText('Offline');
   });
 
-  it("is the one place that names the instrument on a first screen with half the font, and without engineers' words", async () => {
+  it("is the one place that names the instrument on a first screen with half the font, and without engineers' words @live @long", async () => {
     // A new profile has nothing in its cache.
     const { page } = await open({ path: '#AERO01', viewport: LAPTOP, device: {} });
     await expect(page.getByTestId('instrument-last')).toBeVisible();
@@ -64,7 +65,7 @@ describe('a part of the page that cannot be loaded', () => {
 });
 
 describe('a phone', () => {
-  it('has the list, the chart, Buy and Sell, and the position in sight', async () => {
+  it('has the list, the chart, Buy and Sell, and the position in sight @live @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     await Promise.all([stock.bid('99.00', 500), stock.offer('101.00', 500)]);
     const { page } = await open({ viewport: NARROW, user, device: { hasTouch: true } });
@@ -87,7 +88,9 @@ describe('a phone', () => {
     await panel(page, 'watchlist')
       .getByPlaceholder(/Search/)
       .fill(stock.symbol);
-    await page.locator(`[data-symbol=${stock.symbol}]`).tap();
+    // Until the search has its result, the symbol is in a row that is then used for something else.
+    await expect(page.getByTestId('market-row').filter({ visible: true })).toHaveCount(1);
+    await page.locator(`[data-symbol=${stock.symbol}]:visible`).tap();
     await expect(panel(page, 'chart')).toBeVisible();
     await expect(bar.getByRole('button', { name: 'Sell 99.00' })).toBeInViewport({ ratio: 1 });
     await bar.getByRole('button', { name: 'Buy 101.00' }).tap();

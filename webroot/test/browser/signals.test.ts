@@ -1,8 +1,8 @@
-import { describe, it } from 'node:test';
-import { expect, expectSound, newStock, open, operator, reply } from './harness/index.ts';
+import { describe } from 'node:test';
+import { expect, expectSound, it, newStock, open, operator, reply } from './harness/index.ts';
 
 describe('signals', () => {
-  it('stay under the pointer and the focus, are explained, and are marked on the chart by engine', async () => {
+  it('stay under the pointer and the focus, are explained, and are marked on the chart by engine @live @long', async () => {
     const stock = await newStock();
     await stock.trade('100.10', 7);
     const { api } = await operator();
@@ -48,7 +48,7 @@ describe('signals', () => {
     await expect.poll(() => candles.getAttribute('aria-label')).toContain(symbol);
   });
 
-  it('hide the returns to normal, and say in the language of the user what followed such signals', async () => {
+  it('hide the returns to normal, and say in the language of the user what followed such signals @live @long', async () => {
     // A market of a few minutes has too few cases.
     const outcomes = [
       { seconds: 60, cases: 40, rises: 22, falls: 16, median: 0.0012 },

@@ -1,8 +1,9 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Page } from 'playwright-core';
 import type { PanelStatus } from '../../src/workspace/panel.ts';
 import {
   expect,
+  it,
   newApplicant,
   newStock,
   open,
@@ -48,7 +49,7 @@ const BRIDGE = /^\/eventbus\//;
 type ExpectState = (state: keyof typeof MATRIX, cause?: () => unknown) => Promise<void>;
 
 describe('each panel shows each of its states', () => {
-  it('to a trader', async () => {
+  it('to a trader @live @long', async () => {
     const [stock, user] = await Promise.all([newStock({ traded: false }), newApplicant()]);
     await operate('PUT', `/v1/verifications/${user.account}`, { decision: 'verified' });
     await user.api.session.signIn(user.name, user.password);
@@ -85,7 +86,7 @@ describe('each panel shows each of its states', () => {
     });
   });
 
-  it('to an operator', async () => {
+  it('to an operator @live @long', async () => {
     const { page, network, expectState } = await openWithoutData(OF_OPERATOR, await operator());
 
     await expectState('loading');

@@ -1,11 +1,11 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Kill, SystemMap } from '../../../clients/typescript/src/bourse.ts';
 import { expectUsable } from './forms.ts';
-import { expect, newTrader, open, operator, reply } from './harness/index.ts';
+import { expect, it, newTrader, open, operator, reply } from './harness/index.ts';
 import { operate } from './harness/system.ts';
 
 describe('the running system', () => {
-  it('is a map with queues', async () => {
+  it('is a map with queues @live', async () => {
     const { page } = await open({ path: '?panels=cluster,queues', user: await operator() });
     const [cluster, queues] = [page.locator('[data-panel=cluster]'), page.locator('[data-panel=queues]')];
 
@@ -19,7 +19,7 @@ describe('the running system', () => {
     await expectUsable(page, '[data-panel=cluster]');
   });
 
-  it('asks before a kill, and shows what was lost', async () => {
+  it('asks before a kill, and shows what was lost @live @long', async () => {
     // The only process of this Bourse must not die. The gateway's tests cover the call itself.
     const failover = {
       group: 'state',
@@ -62,7 +62,7 @@ describe('the running system', () => {
     await expectUsable(page, '[data-panel=cluster]');
   });
 
-  it('shows the bursts of a hop, and the traffic around a breach of a new threshold', async (test) => {
+  it('shows the bursts of a hop, and the traffic around a breach of a new threshold @live @long', async (test) => {
     const configure = (value?: string): Promise<unknown> =>
       operate('POST', '/v1/configuration', { values: [{ key: 'latency.thresholds', value }] });
     test.after(() => configure());
@@ -80,7 +80,7 @@ describe('the running system', () => {
     await expectUsable(page, 'dialog');
   });
 
-  it('tells the program of a trader the latency of each hop of an order and of a tick', async () => {
+  it('tells the program of a trader the latency of each hop of an order and of a tick @live', async () => {
     const { api } = await newTrader();
     // The simulated traders pass no door of the gateway.
     await api.place({ symbol: 'AERO01', side: 'buy', quantity: 1, price: '1.00' });

@@ -1,9 +1,10 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 import {
   clipped,
   expect,
   expectSound,
+  it,
   LAPTOP,
   LARGE,
   NARROW,
@@ -25,9 +26,13 @@ async function openTicket(options: Parameters<typeof open>[0] = {}) {
   await Promise.all([stock.bid('99.00', 500), stock.offer('101.00', 10), stock.offer('102.00', 500)]);
   const opened = await open({ path: `?panels=ticket#${stock.symbol}`, user, viewport: NARROW, ...options });
   const ticket = opened.page.locator(TICKET);
-  await expect(ticket.getByRole('button', { name: /Ask\s*101.00/ })).toBeVisible();
-  await expect(ticket.getByRole('button', { name: /Last\s*100.00/ })).toBeVisible();
+  await expect(quote(opened.page, 'Ask')).toContainText('101.00');
+  await expect(quote(opened.page, 'Last')).toContainText('100.00');
   return { ...opened, stock, user, ticket, dialog: opened.page.getByRole('dialog') };
+}
+
+function quote(page: Page, name: 'Ask' | 'Last'): Locator {
+  return page.locator(TICKET).getByRole('button', { name: new RegExp(`^${name}`) });
 }
 
 function control(page: Page, name: string): Locator {
@@ -101,7 +106,7 @@ describe('the ticket', () => {
     await expect(control(page, 'price'), 'typing replaces a limit that has just been suggested').toHaveValue('97');
   });
 
-  it('shows cost and risk, places contingent orders, and trades by hotkeys', async () => {
+  it('shows cost and risk, places contingent orders, and trades by hotkeys @long', async () => {
     const { page, ticket, stock, user } = await openTicket();
     await stock.give(user, 100);
     await send(page, { kind: 'market', quantity: '20' }, /20 at 101.50[^]*Cost\s*2,030.00 USD/);
@@ -129,6 +134,7 @@ describe('the ticket', () => {
     await page.keyboard.press('Shift+R');
     await confirm(page, /Sell short 260 .* cancelled first/);
     await stock.offer('100.00', 130); // At 102.00, the buy would get a warning.
+    await expect(quote(page, 'Ask')).toContainText('100.00');
     await page.keyboard.press('Shift+C');
     await expect(page.getByTestId('confirm-send')).toBeFocused();
     await page.keyboard.type('HEM01');
@@ -185,7 +191,7 @@ describe('the ticket', () => {
     await user.api.sell(stock.symbol, 96, { price: '100.00', sellShort: true });
   });
 
-  it('sells short with a bracket and a size from the risk, and chart and ladder show the exit', async () => {
+  it('sells short with a bracket and a size from the risk, and chart and ladder show the exit @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     await operate('PUT', `/v1/accounts/${user.account}/shortLimit`, { asset: 'USD', maxShortValue: '10000' });
     await Promise.all([stock.bid('100.00', 50), stock.offer('100.10', 1)]);
@@ -226,7 +232,7 @@ describe('the ticket', () => {
     );
   });
 
-  it('sizes by risk with exits in ticks, in sight on a laptop, and announces each fill once', async () => {
+  it('sizes by risk with exits in ticks, in sight on a laptop, and announces each fill once @live @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     await Promise.all([stock.bid('98.00', 500), stock.offer('100.00', 49), stock.offer('100.50', 500)]);
     const { page } = await open({ path: `#${stock.symbol}`, user, viewport: LAPTOP });
@@ -256,6 +262,7 @@ describe('the ticket', () => {
     );
 
     await stock.trade('100.00', 1);
+    await expect(quote(page, 'Last')).toContainText('100.00');
     await enter(page, { size: 'quantity', quantity: '10', price: '100,50', exitUnit: 'money', takeProfitPrice: '20' });
     await page.keyboard.press('Enter');
     await expect(told.last(), 'nothing asks').toContainText('Bought 10');
@@ -271,6 +278,7 @@ describe('the ticket', () => {
     await expect(page.getByTestId('review')).toBeEnabled();
 
     await stock.offer('102.51', 50);
+    await expect(quote(page, 'Ask')).toContainText('102.51');
     await enter(page, { quantity: '3', price: '102.51' });
     await page.getByTestId('review').focus();
     await page.keyboard.type('aero01\n');
@@ -290,7 +298,7 @@ describe('the ticket', () => {
     await expect(page.getByRole('grid', { name: 'Price ladder' }).getByRole('row').nth(16)).toBeInViewport();
   });
 
-  it('comes forward for a key, and keeps a draft for its user only', async () => {
+  it('comes forward for a key, and keeps a draft for its user only @long', async () => {
     const [stock, user, other] = await Promise.all([newStock(), newTrader(), newTrader()]);
     await stock.bid('99.00', 5);
     const { page } = await open({ path: `?panels=book#${stock.symbol}`, device: { locale: 'de-DE', hasTouch: true } });
@@ -321,12 +329,13 @@ describe('the ticket', () => {
     await expect(page.getByTestId('toast').last()).toHaveText(`You have no position in ${stock.symbol}.`);
   });
 
-  it('starts algorithms for an account of a firm, which the orders show, change, pause and cancel', async () => {
+  it('starts algorithms for an account of a firm, which the orders show, change, pause and cancel @long', async () => {
     const [stock, user] = await Promise.all([newStock(), newBroker('Ada')]);
     await stock.offer('100.00', 500);
     const { page } = await open({ path: `?panels=orders,ticket#${stock.symbol}`, user });
     const orders = page.locator('[data-panel=orders]');
     const rows = orders.locator('tbody tr:not(.gone)');
+    await expect(control(page, 'price')).toHaveValue('100.00');
     await send(
       page,
       { kind: 'twap', quantity: '60', durationSeconds: '60', intervalSeconds: '600' },

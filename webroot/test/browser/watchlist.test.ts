@@ -1,6 +1,6 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Page } from 'playwright-core';
-import { expect, expectSound, newStock, newTrader, open } from './harness/index.ts';
+import { advance, expect, expectSound, it, newStock, newTrader, open } from './harness/index.ts';
 import { operate, PATIENCE, unique } from './harness/system.ts';
 import { panel } from './harness/workspace.ts';
 
@@ -56,13 +56,17 @@ describe('the watchlist', () => {
   });
 
   it('holds sorted rows under the pointer, while their values go on without animations', async () => {
+    // The stocks of other tests have traded last, and never trade again.
+    await advance('10s');
     const { page } = await open({ path: '?panel=watchlist', viewport, reducedMotion: 'no-preference' });
     await page.getByTestId('sort-time').click();
     await expect(page.locator('[aria-sort=descending]')).toHaveText('Time');
+    await advance('10s');
     await expect(page.getByTestId('waiting')).toContainText('new');
     await page.getByTestId('market-row').nth(3).hover();
     const [symbols, volumes] = [await column(page, 'symbol'), await column(page, 'volume')];
 
+    await advance('30s');
     await expect.poll(() => column(page, 'volume')).not.toEqual(volumes);
     expect(await column(page, 'symbol')).toEqual(symbols);
     expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
@@ -87,7 +91,7 @@ describe('own watchlists', () => {
     await expect(symbols(page).last()).toHaveText(symbol);
   }
 
-  it('are made by keyboard, show bid, ask and the day, and follow a new symbol and another tab', async () => {
+  it('are made by keyboard, show bid, ask and the day, and follow a new symbol and another tab @long', async () => {
     const [stock, renamed] = [await newStock(), unique('N').toUpperCase()];
     await Promise.all([stock.bid('99.50', 5), stock.offer('100.25', 5)]);
     const { page } = await open({ path, viewport });
@@ -136,7 +140,7 @@ describe('own watchlists', () => {
     await expect(page.getByTestId('count')).toContainText('instruments');
   });
 
-  it('merge the changes of two browsers, one of which was offline, and request only the rows on the screen', async () => {
+  it('merge the changes of two browsers, one of which was offline, and request only the rows on the screen @long', async () => {
     const user = await newTrader();
     const long = Array.from({ length: 100 }, (_, index) => `L${index}`);
     await user.api.preferences.put('watchlists', {

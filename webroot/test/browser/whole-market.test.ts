@@ -1,14 +1,14 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import { act, expectUsable } from './forms.ts';
-import { expect, open, operator } from './harness/index.ts';
+import { expect, it, open, operator } from './harness/index.ts';
 import { operate } from './harness/system.ts';
 import { panel } from './harness/workspace.ts';
 
 const MINUTE = 60_000_000;
 
-/* These tests stop all trading. The build runs them alone, after all others. */
+/* These tests stop all trading. They run after all others. */
 describe('the trading day', () => {
-  it('is extended, and a later one becomes a holiday', async (test) => {
+  it('is extended, and a later one becomes a holiday @live @long', async (test) => {
     const { calendar, days } = await operate('GET', '/v1/calendar');
     if (calendar === 'continuous') {
       return test.skip('the calendar has no trading hours');
@@ -26,7 +26,7 @@ describe('the trading day', () => {
     await expect(schedule(date)).toHaveText('Closed');
   });
 
-  it('is halted, resumed, closed and opened', async (test) => {
+  it('is halted, resumed, closed and opened @live @long', async (test) => {
     test.after(() =>
       Promise.allSettled([
         operate('PUT', '/v1/market', { halted: false, immediately: true }),

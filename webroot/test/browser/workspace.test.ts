@@ -1,7 +1,7 @@
-import { describe, it } from 'node:test';
+import { describe } from 'node:test';
 import type { Page } from 'playwright-core';
 import { split, tabs } from '../../src/workspace/layout.ts';
-import { expect, newUser, open, violations } from './harness/index.ts';
+import { expect, it, newUser, open, violations } from './harness/index.ts';
 import { choose, panel } from './harness/workspace.ts';
 
 /** Two light panels in place of the preset. */
@@ -13,7 +13,7 @@ const storage = {
 const OF_THE_HEADER = 1;
 
 describe('the workspace', () => {
-  it('resizes, maximises, docks and hides by keyboard, and keeps layout, theme and tips after a reload', async () => {
+  it('resizes, maximises, docks and hides by keyboard, and keeps layout, theme and tips after a reload @live @long', async () => {
     const { page } = await open({ storage });
     const width = async (): Promise<number> => (await panel(page, 'details').boundingBox())?.width ?? 0;
     await expect(page.locator('#tips li')).toHaveCount(3);
@@ -62,7 +62,7 @@ describe('the workspace', () => {
     await expectTheme('light');
   });
 
-  it("shows a user's layout in another browser", async () => {
+  it("shows a user's layout in another browser @long", async () => {
     const user = await newUser();
     const { page } = await open({ storage, user });
     const saved = async (): Promise<string> => JSON.stringify((await user.api.preferences.get('layouts')) ?? {});
@@ -95,7 +95,7 @@ describe('the workspace', () => {
     await expect(page.getByTestId('link')).toHaveText([/^\s*1\s*$/, /AERO01\s*2/]);
   });
 
-  it('shows one panel on a tablet, explains the market, and says once that a symbol is unknown', async () => {
+  it('shows one panel on a tablet, explains the market, and says once that a symbol is unknown @live', async () => {
     const messages: string[] = [];
     const { page } = await open({ path: '?layout=watch', viewport: { width: 768, height: 900 }, spoils: true });
     await expect(page.getByTestId('summary')).toContainText(

@@ -12,6 +12,13 @@ export const LARGE = { width: 2560, height: 1440 } as const;
 /** A document of the same origin that runs no script. */
 const BLANK = 'font-license.txt';
 
+/** A page of a test is gone before optimised code pays off. With fewer processes too, tests take a third less time. */
+const CHEAP = [
+  '--js-flags=--no-opt --no-maglev --no-flush-bytecode --min-semi-space-size=32',
+  '--in-process-gpu',
+  '--enable-features=NetworkServiceInProcess2',
+];
+
 /** Assertions that wait until they hold. */
 export const expect = playwrightExpect.configure({ timeout: PATIENCE });
 
@@ -64,12 +71,16 @@ export async function open(options: PageOptions = {}): Promise<Opened> {
   await page.goto(network.url + path);
   if (user !== undefined) {
     await page.getByTestId('trade-user').waitFor({ state: 'attached' });
+    // The page takes no order before it has the account. A test that prepares its network may hold the account back.
+    if (('account' in user || 'accounts' in user) && options.prepare === undefined) {
+      await page.locator('[data-testid=account][data-state=live]').waitFor({ state: 'attached' });
+    }
   }
   return { page, network };
 }
 
 async function newProfile(device: Device = {}): Promise<Opened> {
-  browser ??= launchChromium();
+  browser ??= launchChromium(CHEAP);
   const context = await (await browser).newContext({ viewport: WIDE, locale: 'en-US', timezoneId: 'UTC', ...device });
   context.setDefaultTimeout(PATIENCE);
   collectFaults(context);

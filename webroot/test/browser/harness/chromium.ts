@@ -14,10 +14,10 @@ export const CHROMIUM =
 
 export const NO_CHROMIUM = 'there is no Chromium: install it, or name it in BOURSE_CHROMIUM';
 
-export async function launchChromium(): Promise<Browser> {
+export async function launchChromium(flags: readonly string[] = []): Promise<Browser> {
   if (CHROMIUM === undefined) {
     throw new Error(NO_CHROMIUM);
   }
-  const args = ['--disable-gpu', '--disable-software-rasterizer', '--disable-quic'];
+  const args = ['--disable-gpu', '--disable-software-rasterizer', '--disable-quic', ...flags];
   return chromium.launch({ executablePath: CHROMIUM, args });
 }

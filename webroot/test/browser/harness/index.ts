@@ -4,9 +4,11 @@ export { expect, LAPTOP, LARGE, NARROW, open, picture, WIDE, type Opened, type P
 export { clipped, expectSound, violations } from './inspection.ts';
 export { refusal, reply } from './mock.ts';
 export type { Network } from './network.ts';
+export { it } from './selection.ts';
 export { signIn } from './sign-in.ts';
 export { newStock, type Stock } from './stock.ts';
 export {
+  advance,
   newApplicant,
   newBroker,
   newTrader,

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type Axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { expect, LAPTOP, LARGE, NARROW, WIDE } from './browser.ts';
+import { IS_SHORT } from './selection.ts';
 
 const AXE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8');
 
@@ -17,7 +18,8 @@ export async function expectSound(page: Page, selector = 'body'): Promise<void> 
     await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
     const faults = async (): Promise<string[]> => [
       ...(await clipped(page, selector)),
-      ...(await violations(page, selector)),
+      // The costly part. Only a run with the long tests repeats it at each size.
+      ...(IS_SHORT && size !== NARROW ? [] : await violations(page, selector)),
     ];
     await expect.poll(faults, { message: `${selector} at ${size.width} pixels` }).toEqual([]);
   }

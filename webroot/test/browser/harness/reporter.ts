@@ -1,9 +1,13 @@
 import { appendFileSync } from 'node:fs';
-import { basename } from 'node:path';
 import type { TestEvent } from 'node:test/reporters';
 import { stripVTControlCharacters } from 'node:util';
 
 const RESULTS = process.env['BOURSE_RESULTS'] ?? 'target/browser-tests.jsonl';
+
+/** The name of a test without its tags, in a form that a shell takes without quotes. */
+export function keyOf(name: string): string {
+  return name.replace(/ @\w+/g, '').replace(/\W+/g, '-');
+}
 
 /**
  * Writes a line of JSON for each test and for each suite that fails by itself, then `end`. The Java build reads them.
@@ -23,10 +27,9 @@ export default async function* results(events: AsyncIterable<TestEvent>): AsyncG
     const error: (Error & { failureType?: string }) | undefined = type === 'test:fail' ? data.details.error : undefined;
     if (data.details.type !== 'suite' || (error !== undefined && error.failureType !== 'subtestsFailed')) {
       const failure = error && stripVTControlCharacters((error.cause as Error | undefined)?.stack ?? error.message);
-      const file = basename(data.file ?? '').replace(/\..*/, '');
-      const name = [`${file}:`, ...names.slice(0, data.nesting + 1)].join(' ');
+      const name = names.slice(0, data.nesting + 1).join(' ');
       const skipped = data.skip ? String(data.skip) : undefined;
-      appendFileSync(RESULTS, `${JSON.stringify({ file, name, skipped, failure })}\n`);
+      appendFileSync(RESULTS, `${JSON.stringify({ name, key: keyOf(data.name), skipped, failure })}\n`);
     }
   }
 }

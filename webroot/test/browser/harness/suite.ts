@@ -1,15 +1,11 @@
-/* Runs the test files that the arguments name, or all of them, in this process and in one Chromium. */
+/* Runs the selected tests in this process and in one Chromium. */
 
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
 import { after, afterEach, it } from 'node:test';
 import { closeBrowser, closePages, pictureAll } from './browser.ts';
 import { CHROMIUM, NO_CHROMIUM } from './chromium.ts';
+import { FILES } from './selection.ts';
 import { SERVER } from './system.ts';
-
-const all = readdirSync('test/browser').flatMap((file) => /^(.*)\.test\.ts$/.exec(file)?.[1] ?? []);
-const chosen = process.argv.length > 2 ? process.argv.slice(2) : all;
-chosen.forEach((name) => assert.ok(all.includes(name), `'${name}' is no test file, there are: ${all.join(', ')}`));
 
 afterEach(async (test) => {
   const hasFailed = 'passed' in test && !test.passed;
@@ -30,7 +26,7 @@ if (CHROMIUM === undefined) {
 } else {
   await fetch(SERVER).catch(() => assert.fail(`no Bourse answers at ${SERVER}: see test/browser/README.md`));
   // One module imports all files, so that no test begins before the last one is known.
-  const imports = chosen.map((name) => `import ${JSON.stringify(new URL(`../${name}.test.js`, import.meta.url))};`);
+  const imports = FILES.map((name) => `import ${JSON.stringify(new URL(`../${name}.test.js`, import.meta.url))};`);
   await import(`data:text/javascript,${encodeURIComponent(imports.join(''))}`).catch((error) => {
     // Otherwise the files before the broken one would run and pass.
     console.error(error);

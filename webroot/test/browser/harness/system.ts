@@ -1,4 +1,4 @@
-import { randomInt } from 'node:crypto';
+import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { Bourse, type Method } from '../../../../clients/typescript/src/bourse.ts';
 
@@ -7,6 +7,9 @@ export const SERVER = process.env['BOURSE_SERVER'] ?? 'http://127.0.0.1:8080';
 
 /** Longest wait for anything, in milliseconds. Only a failing test waits so long. */
 export const PATIENCE = Number(process.env['BOURSE_PATIENCE'] ?? 20) * 1_000;
+
+/** Drives the server, if that is a paused sandbox. */
+export const SANDBOX_TOKEN = process.env['BOURSE_SANDBOX_TOKEN'];
 
 const PASSWORD_FILE = process.env['BOURSE_PASSWORD_FILE'] ?? '../.bourse/gateway/operator-password';
 const PASSWORD = 'a long enough password 1';
@@ -23,11 +26,42 @@ export interface Trader extends User {
   readonly account: number;
 }
 
-let firstOperator: User | undefined;
+let firstOperator: Promise<User> | undefined;
 
-/** The first operator of the exchange. */
+/** An operator of the exchange, the same in all tests. */
 export async function operator(): Promise<User> {
-  return (firstOperator ??= userOf('operator', readFileSync(PASSWORD_FILE, 'utf8').trim()));
+  if (SANDBOX_TOKEN === undefined) {
+    firstOperator ??= Promise.resolve(userOf('operator', readFileSync(PASSWORD_FILE, 'utf8').trim()));
+  }
+  return (firstOperator ??= appointOperator());
+}
+
+/** The first operator of a sandbox has no password, which the page asks for. */
+async function appointOperator(): Promise<User> {
+  const user = await newUser('operator-');
+  const { accessToken } = await drive<{ accessToken: string }>('session', { trader: 'operator' });
+  await send('PUT', `/v1/users/${user.name}/role`, accessToken, { role: 'operator' });
+  return user;
+}
+
+/** Makes a call that drives the sandbox, such as `reset`. */
+export function drive<Answer>(call: string, body: object = {}): Promise<Answer> {
+  return send('POST', `/v1/sandbox/${call}`, SANDBOX_TOKEN, body);
+}
+
+/** Lets the crowd trade for a time such as `10s`. In a whole Bourse, it does so all the time. */
+export async function advance(duration: string): Promise<void> {
+  if (SANDBOX_TOKEN !== undefined) {
+    await drive('step', { duration });
+  }
+}
+
+async function send<Answer>(method: Method, path: string, token: string | undefined, body: object): Promise<Answer> {
+  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
+  const response = await fetch(new URL(path, SERVER), { method, headers, body: JSON.stringify(body) });
+  const text = await response.text();
+  assert.ok(response.ok, `${method} ${path}: ${text}`);
+  return JSON.parse(text) as Answer;
 }
 
 /** Makes a call as the first operator. */
@@ -36,8 +70,8 @@ export async function operate<M extends Method, Path extends string>(method: M, 
 }
 
 /** Registers a trader who has no account. */
-export async function newUser(): Promise<User> {
-  const user = userOf(unique('user-'), PASSWORD);
+export async function newUser(prefix = 'user-'): Promise<User> {
+  const user = userOf(unique(prefix), PASSWORD);
   await new Bourse(SERVER).call('POST', '/v1/user', { user: user.name, password: user.password });
   return user;
 }
@@ -72,9 +106,12 @@ export async function deposit({ account }: Trader, asset: string, amount: string
   await operate('POST', '/v1/deposits', { account, asset, amount, reference: unique('deposit ') });
 }
 
-/** Returns a name that no other test has, even if the system has served earlier runs. */
+/** The build has a new server and the same names in each run. That of a developer has the names of earlier runs. */
+let serial = 10 * 36 ** 5 + (process.env['BOURSE_RESULTS'] ? 0 : Math.floor(Date.now() / 100) % 36 ** 5);
+
+/** Returns a name that no other test has. */
 export function unique(prefix: string): string {
-  return prefix + randomInt(36 ** 5, 36 ** 6).toString(36);
+  return prefix + (serial++).toString(36);
 }
 
 function userOf(name: string, password: string): User {

@@ -7,135 +7,37 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Runs the tests of webroot/test/browser, and reports each of them as a test of this build. A page rightly gives up its
- * connections if a busy machine stands still for seconds. So a file with a failure runs once more, with a warning.
+ * Runs tests of webroot/test/browser, one after another, and reports each of them as a test of this build. The system
+ * property {@code browser} selects some by their files or by parts of their names, with commas between them.
+ *
+ * @param owner the class whose method {@code thePageWorksInChromium} runs them
+ * @param filter the argument that selects the tests for its server
+ * @param environment tells the tests where the server is, and how they become its operator
  */
-final class BrowserSuite {
-    private static final Logger LOG = LoggerFactory.getLogger(BrowserSuite.class);
+record BrowserSuite(Class<?> owner, String filter, Map<String, String> environment) {
     private static final Path WEBROOT = Command.ROOT.resolve("webroot");
     private static final String HARNESS = "./target/test/webroot/test/browser/harness/";
-    private static final String SUFFIX = ".test.ts";
-    /** Stops all trading, so it runs alone and last. */
-    private static final String WHOLE_MARKET = "whole-market";
-    /** Needs a sandbox in place of a whole Bourse. */
-    private static final String SANDBOX = "sandbox";
-    /** Chromiums at a time. One works while the other one waits for a timer of the page. */
-    private static final int LANES = 2;
+    private static final long TIMEOUT_MINUTES = 45;
 
-    private static final long TIMEOUT_MINUTES = 25;
-
-    private final String logs;
-    private final Map<String, String> environment;
-    private final Map<String, Result> results = new LinkedHashMap<>();
-
-    /** A line of the harness's reporter. The reasons for a skip and for a failure are empty if there is none. */
-    private record Result(String file, String name, String skipped, String failure) {
-        static Result of(String line) {
-            JsonObject json = new JsonObject(line);
-            return new Result(
-                    json.getString("file"),
-                    json.getString("name"),
-                    json.getString("skipped", ""),
-                    json.getString("failure", ""));
-        }
-
-        boolean failed() {
-            return !failure.isEmpty();
-        }
-
-        DynamicTest asTest() {
-            return DynamicTest.dynamicTest(name, () -> {
-                Assumptions.assumeTrue(skipped.isEmpty(), skipped);
-                if (failed()) {
-                    throw new AssertionError(name + "\n" + failure);
-                }
-            });
-        }
-    }
-
-    BrowserSuite(String address, Path operatorPassword) {
-        this("browser-tests-", address, "BOURSE_PASSWORD_FILE", operatorPassword.toString());
-    }
-
-    private BrowserSuite(String logs, String address, String credential, String value) {
-        this.logs = logs;
-        environment = Map.of("BOURSE_SERVER", address, credential, value, "BOURSE_PATIENCE", "45");
-    }
-
-    /** Runs the tests of a paused sandbox. Blocks. */
-    static Stream<DynamicTest> runInSandbox(String address, String token) throws IOException, InterruptedException {
-        BrowserSuite suite = new BrowserSuite("browser-tests-sandbox-", address, "BOURSE_SANDBOX_TOKEN", token);
-        suite.run(List.of(SANDBOX), 1);
-        return suite.results.values().stream().map(Result::asTest);
+    /** Compiles the tests of the page and of the TypeScript client. It writes nothing if they are up to date. */
+    static void compile() throws IOException, InterruptedException {
+        Command.Result result =
+                Command.run(Map.of(), "sh", WEBROOT.resolve("build/maven.sh").toString(), "compile-tests");
+        assertThat(result.code()).as("%s", result).isZero();
     }
 
     /** Runs the compiled tests. Blocks until the last one has ended. */
     Stream<DynamicTest> run() throws IOException, InterruptedException {
-        try (Stream<Path> folder = Files.list(WEBROOT.resolve("test/browser"))) {
-            run(
-                    folder.map(file -> file.getFileName().toString())
-                            .filter(name -> name.endsWith(SUFFIX)
-                                    && !name.startsWith(WHOLE_MARKET)
-                                    && !name.startsWith(SANDBOX))
-                            .map(name -> name.replace(SUFFIX, ""))
-                            .sorted()
-                            .toList(),
-                    LANES);
-        }
-        run(List.of(WHOLE_MARKET), 1);
-        return results.values().stream().map(Result::asTest);
-    }
-
-    private void run(List<String> files, int lanes) throws IOException, InterruptedException {
-        attempt(files, lanes);
-        List<Result> failures = results.values().stream()
-                .filter(test -> test.failed() && files.contains(test.file()))
-                .toList();
-        if (!failures.isEmpty()) {
-            failures.forEach(test -> LOG.warn("browser test runs again: {}\n{}", test.name(), test.failure()));
-            results.values().removeAll(failures);
-            attempt(failures.stream().map(Result::file).distinct().toList(), 1);
-        }
-    }
-
-    /** Tests that have passed before keep their results. */
-    private void attempt(List<String> files, int lanes) throws IOException, InterruptedException {
-        List<ChildProcess> children = new ArrayList<>();
-        try {
-            for (int lane = 0; lane < lanes; lane++) {
-                children.add(start(
-                        lane,
-                        IntStream.iterate(lane, at -> at < files.size(), at -> at + lanes)
-                                .mapToObj(files::get)
-                                .toList()));
-            }
-            for (int lane = 0; lane < lanes; lane++) {
-                collect(lane, children.get(lane));
-            }
-        } finally {
-            children.forEach(child -> child.process().destroyForcibly());
-        }
-    }
-
-    private Path file(int lane, String extension) {
-        return WEBROOT.resolve("target/" + logs + lane + "." + extension).toAbsolutePath();
-    }
-
-    private ChildProcess start(int lane, List<String> files) throws IOException {
-        Files.writeString(file(lane, "jsonl"), "");
+        Path results = Files.writeString(file("jsonl"), "");
+        Path log = Files.writeString(file("log"), "");
         ProcessBuilder node = new ProcessBuilder(
                 "node",
                 "--enable-source-maps",
@@ -144,23 +46,48 @@ final class BrowserSuite {
                 "--test-reporter=" + HARNESS + "reporter.js",
                 "--test-reporter-destination=stderr",
                 "--test-force-exit",
-                HARNESS + "suite.js");
-        node.command().addAll(files);
+                HARNESS + "suite.js",
+                filter);
+        node.command().addAll(selection());
         node.environment().putAll(environment);
-        node.environment().put("BOURSE_RESULTS", file(lane, "jsonl").toString());
-        return ChildProcess.start(node.directory(WEBROOT.toFile()), file(lane, "log"), line -> {});
-    }
-
-    private void collect(int lane, ChildProcess child) throws IOException, InterruptedException {
-        if (!child.process().waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
-            child.process().destroyForcibly();
+        node.environment().putAll(Map.of("BOURSE_RESULTS", results.toString(), "BOURSE_PATIENCE", "45"));
+        ChildProcess child = ChildProcess.start(node.directory(WEBROOT.toFile()), log, line -> {});
+        try {
+            child.process().waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
+        } finally {
+            child.process().toHandle().destroyForcibly();
         }
         child.logged().join();
-        List<String> lines = Files.readAllLines(file(lane, "jsonl"));
+        List<String> lines = Files.readAllLines(results);
         assertThat(lines)
-                .withFailMessage("the browser tests did not run to their end:%n%s", Files.readString(file(lane, "log")))
+                .withFailMessage("no browser test has run, or not all of them:%n%s", Files.readString(log))
                 .hasSizeGreaterThan(1)
                 .endsWith("end");
-        lines.stream().limit(lines.size() - 1L).map(Result::of).forEach(test -> results.putIfAbsent(test.name(), test));
+        return lines.stream().limit(lines.size() - 1L).map(JsonObject::new).map(this::asTest);
+    }
+
+    private static List<String> selection() {
+        String named = System.getProperty("browser", "");
+        if (!named.isEmpty()) {
+            return List.of(named.split(","));
+        }
+        return Boolean.getBoolean("bourse.all") ? List.of() : List.of("--without=@long");
+    }
+
+    /** Takes a line of the harness's reporter. */
+    private DynamicTest asTest(JsonObject result) {
+        String name = result.getString("name");
+        return DynamicTest.dynamicTest(name, () -> {
+            Assumptions.assumeFalse(result.containsKey("skipped"), result.getString("skipped", ""));
+            if (result.containsKey("failure")) {
+                throw new AssertionError("%s%nRepeat it with: ./bourse test %s#thePageWorksInChromium -Dbrowser=%s%n%s"
+                        .formatted(name, owner.getSimpleName(), result.getString("key"), result.getString("failure")));
+            }
+        });
+    }
+
+    private Path file(String extension) {
+        return WEBROOT.resolve("target/" + owner.getSimpleName() + "." + extension)
+                .toAbsolutePath();
     }
 }

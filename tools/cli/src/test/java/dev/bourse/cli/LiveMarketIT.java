@@ -6,6 +6,9 @@ import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.FreePorts;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
@@ -14,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -28,10 +33,11 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the page and the clients with one process of {@code ./bourse run}. */
+/** Tests the clients, and the parts of the page that a sandbox lacks, with one process of {@code ./bourse run}. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LiveMarketIT {
-    private static final int BINARY_PORT = FreePorts.tcp();
+    /** Those that the tests name. All hundred would cost more than the tests. */
+    private static final List<String> STOCKS = List.of("AERO01", "AERO02", "BANK01", "BANK02", "TRAN10");
 
     @TempDir
     private static Path folder = Path.of("");
@@ -40,7 +46,7 @@ class LiveMarketIT {
 
     @BeforeAll
     static void start() throws Exception {
-        shell(Map.of(), "cd webroot && npm run --silent test:compile");
+        BrowserSuite.compile();
         Path settings =
                 Command.ROOT.resolve("webroot/test/browser/bourse.properties").toAbsolutePath();
         market = StandaloneProcess.start(
@@ -49,9 +55,11 @@ class LiveMarketIT {
                 "--config",
                 settings.toString(),
                 "--gateway.binary=true",
-                "--gateway.binary-port=" + BINARY_PORT,
+                "--gateway.binary-port=0",
+                "--participants.symbols=" + String.join(",", STOCKS),
+                "--participants.rate=200",
                 "--calendar=" + calendarAtNoon());
-        awaitOffers();
+        Eventually.equalSlowly(true, () -> STOCKS.stream().allMatch(LiveMarketIT::hasOffers));
     }
 
     @AfterAll
@@ -66,7 +74,8 @@ class LiveMarketIT {
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     @Order(Integer.MAX_VALUE)
     Stream<DynamicTest> thePageWorksInChromium() throws Exception {
-        return new BrowserSuite(address(), gatewayFolder().resolve("operator-password")).run();
+        Map<String, String> server = Map.of("BOURSE_SERVER", address(), "BOURSE_PASSWORD_FILE", passwordFile());
+        return new BrowserSuite(LiveMarketIT.class, "--with=@live", server).run();
     }
 
     @Test
@@ -118,14 +127,20 @@ class LiveMarketIT {
     @Test
     @DisplayName("The TypeScript client passes its tests, and each WebSocket speaks as the AsyncAPI document says")
     void theTypeScriptClientTrades() throws Exception {
-        String password = gatewayFolder().resolve("operator-password").toString();
         shell(
-                Map.of("BOURSE_URL", address(), "BOURSE_PASSWORD_FILE", password),
-                "cd clients/typescript && npm run --silent test:live");
+                Map.of("BOURSE_URL", address(), "BOURSE_PASSWORD_FILE", passwordFile()),
+                "sh webroot/build/maven.sh client-live-test");
     }
 
     private static ClientReadme client(String name) throws IOException {
-        return new ClientReadme(name, Files.createDirectory(folder.resolve(name)), address(), BINARY_PORT);
+        return new ClientReadme(name, Files.createDirectory(folder.resolve(name)), address(), binaryPort());
+    }
+
+    private static int binaryPort() throws IOException {
+        Matcher logged = Pattern.compile("listening for binary orders at \\S+:(\\d+)")
+                .matcher(Files.readString(folder.resolve("logs/bourse.log")));
+        assertThat(logged.find()).as("the log names the binary port").isTrue();
+        return Integer.parseInt(logged.group(1));
     }
 
     /** Trading hours in a zone where it is noon now. The day has a close to move, and does not end during the tests. */
@@ -135,11 +150,13 @@ class LiveMarketIT {
                 folder.resolve("noon.calendar"), "zone " + zone + "\ndays monday-sunday\nsession 01:00-23:00\n");
     }
 
-    /** Waits until the last of the simulated stocks can be bought. */
-    private static void awaitOffers() throws IOException, InterruptedException {
-        shell(
-                Map.of("BOOK", address() + "/v1/marketdata/orderBook/L2?symbol=TRAN10"),
-                "for _ in $(seq 400); do curl -s \"$BOOK\" | grep -q 'asks\":.[^]]' && exit; sleep 1; done; exit 1");
+    private static boolean hasOffers(String symbol) {
+        URI book = URI.create(address() + "/v1/marketdata/orderBook/L2?symbol=" + symbol);
+        try (InputStream answer = book.toURL().openStream()) {
+            return new String(answer.readAllBytes(), StandardCharsets.UTF_8).contains("\"asks\":[{");
+        } catch (IOException notListedYet) {
+            return false;
+        }
     }
 
     private static void shell(Map<String, String> environment, String command)
@@ -152,7 +169,7 @@ class LiveMarketIT {
         return Objects.requireNonNull(market).page();
     }
 
-    private static Path gatewayFolder() {
-        return folder.resolve(".bourse/gateway");
+    private static String passwordFile() {
+        return folder.resolve(".bourse/gateway/operator-password").toString();
     }
 }

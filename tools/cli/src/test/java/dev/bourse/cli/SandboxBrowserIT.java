@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.scenario.SandboxScenario;
+import dev.bourse.simulator.crowd.CrowdScenario;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -14,16 +17,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 
-/** The page as the remote control of a sandbox. */
+/** Runs the tests of the page that need no whole Bourse. The market is always the same, and moves only on request. */
 class SandboxBrowserIT {
+    /** As many as {@code ./bourse run} has, so that the watchlist is longer than the screen. */
+    private static final int STOCKS = 100;
+
     @TestFactory
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    Stream<DynamicTest> thePageDrivesASandboxInChromium() throws Exception {
-        Sandbox sandbox = Sandbox.start(
-                        SandboxOptions.DEFAULTS.withPaused(true).withSeed(1).withPage(true))
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    Stream<DynamicTest> thePageWorksInChromium() throws Exception {
+        BrowserSuite.compile();
+        Sandbox sandbox = Sandbox.start(SandboxOptions.DEFAULTS
+                        .withScenario(standardStocks())
+                        .withPaused(true)
+                        .withSeed(1)
+                        .withPage(true))
                 .await();
         try {
-            return BrowserSuite.runInSandbox(sandbox.url(), sandbox.token());
+            Map<String, String> server =
+                    Map.of("BOURSE_SERVER", sandbox.url(), "BOURSE_SANDBOX_TOKEN", sandbox.token());
+            return new BrowserSuite(SandboxBrowserIT.class, "--without=@live", server).run();
         } finally {
             sandbox.stop().await();
         }
@@ -35,5 +47,19 @@ class SandboxBrowserIT {
                 .contains(Stream.of(FaultKind.values())
                         .map(kind -> "'" + kind.word() + "'")
                         .toList());
+    }
+
+    private static SandboxScenario standardStocks() {
+        SandboxScenario usual = SandboxScenario.usual();
+        return new SandboxScenario(
+                CrowdScenario.standard(STOCKS),
+                Map.of(),
+                usual.calendar(),
+                usual.calendarSetting(),
+                usual.start(),
+                usual.token(),
+                usual.traders(),
+                /* hasMarket= */ true,
+                /* hasCrowd= */ true);
     }
 }
