@@ -14,10 +14,6 @@
   <name>Bourse web page</name>
   <description>The browser client. The jar carries the built page below webroot/.</description>
 
-  <properties>
-    <skipTests>false</skipTests>
-  </properties>
-
   <build>
     <!-- Where Vite writes the page, for each build. -->
     <outputDirectory>${project.basedir}/target/classes</outputDirectory>
@@ -35,6 +31,16 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <arguments><argument>page</argument></arguments>
+            </configuration>
+          </execution>
+          <!-- Before any test, because the browser tests and the unit tests run at the same time. -->
+          <execution>
+            <id>compile-tests</id>
+            <phase>test-compile</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <arguments><argument>compile-tests</argument></arguments>
             </configuration>
           </execution>
           <execution>

@@ -47,7 +47,7 @@ class ExactlyOnceIT {
     Path folder;
 
     private Vertx vertx;
-    private final String url = TestDatabase.create();
+    private final String url = TestPostgres.create();
     private Pool database;
 
     @BeforeEach
@@ -64,9 +64,9 @@ class ExactlyOnceIT {
         try (ReportingReader reader = WriterProcess.start(vertx, exchange, url)) {
             for (int crash = 1; crash <= 3; crash++) {
                 awaitOutput(crash * exchange.size() / 5);
-                TestDatabase.SERVER.kill();
+                TestPostgres.SERVER.kill();
                 exchange.trade(1_000);
-                TestDatabase.SERVER.start();
+                TestPostgres.SERVER.start();
             }
             awaitEqual(exchange);
             assertThat(reader.failure()).isEmpty();

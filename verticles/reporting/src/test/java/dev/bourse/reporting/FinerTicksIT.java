@@ -28,7 +28,7 @@ class FinerTicksIT {
     @Test
     void tradesOrdersAndCandlesKeepTheirPricesAlsoUnderANewSymbol(Vertx vertx) {
         RecordedExchange exchange = ExampleMarket.withFinerTick().renamed().exchange;
-        String url = TestDatabase.create();
+        String url = TestPostgres.create();
         Settings settings = Settings.of(Map.of("database.url", url));
         Database database = Database.of(vertx, DatabaseOptions.from(settings, "reporting"));
         database.migrate(ReportWriter.SCHEMA).await();

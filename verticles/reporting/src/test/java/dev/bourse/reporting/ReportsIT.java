@@ -65,7 +65,7 @@ class ReportsIT {
     private static HttpClientAgent http;
     private static final TestNode NODE = TestNode.alone();
     private static final ExampleMarket MARKET = ExampleMarket.create();
-    private static final String URL = TestDatabase.create();
+    private static final String URL = TestPostgres.create();
     private static @Nullable HttpServer gateway;
 
     private static final ReportingGroup GROUP =

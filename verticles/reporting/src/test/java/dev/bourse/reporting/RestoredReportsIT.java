@@ -48,7 +48,7 @@ class RestoredReportsIT {
     @BeforeAll
     static void start() {
         vertx = Vertx.vertx();
-        url = TestDatabase.create();
+        url = TestPostgres.create();
         Database opened =
                 Database.of(vertx, DatabaseOptions.from(Settings.of(Map.of("database.url", url)), "reporting"));
         opened.migrate(ReportWriter.SCHEMA).await();

@@ -137,8 +137,10 @@ record TestPlan(Path root, TestSelection selection, List<String> properties, boo
 
     /** A property of a module's pom or else of the root's, so that the tests run here as they do with Maven. */
     private String property(String module, String name) throws IOException {
-        String poms = Files.readString(root.resolve(module).resolve("pom.xml")) + Files.readString(root.resolve("pom.xml"));
-        Matcher element = Pattern.compile("<" + Pattern.quote(name) + ">([^<]*)<").matcher(poms);
+        String poms =
+                Files.readString(root.resolve(module).resolve("pom.xml")) + Files.readString(root.resolve("pom.xml"));
+        Matcher element =
+                Pattern.compile("<" + Pattern.quote(name) + ">([^<]*)<").matcher(poms);
         if (!element.find()) {
             throw new IOException("pom.xml lacks the property " + name);
         }

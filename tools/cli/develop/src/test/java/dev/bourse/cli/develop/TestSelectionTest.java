@@ -34,7 +34,10 @@ class TestSelectionTest {
             write(module + "/pom.xml", module.equals("tools/cli") ? "<forkCount>2</forkCount>" : "");
             write(module + "/target/test.classpath", "library.jar");
         }
-        write("pom.xml", "<jvm.opens>--opens</jvm.opens><jvm.tests>-ea -Xmx2g</jvm.tests>" + "<jvm.compilers>-Xint</jvm.compilers><forkCount>1</forkCount>");
+        write(
+                "pom.xml",
+                "<jvm.opens>--opens</jvm.opens><jvm.tests>-ea -Xmx2g</jvm.tests>"
+                        + "<jvm.compilers>-Xint</jvm.compilers><forkCount>1</forkCount>");
     }
 
     @Test

@@ -13,13 +13,13 @@ import java.sql.Statement;
 import org.agrona.IoUtil;
 
 /** A PostgreSQL server for all tests of this JVM, because a new database costs far less than a new server. */
-final class TestDatabase {
+final class TestPostgres {
     /** A test that kills it starts it again. */
     static final EmbeddedPostgres SERVER = start();
 
     private static int databases;
 
-    private TestDatabase() {}
+    private TestPostgres() {}
 
     /** The URL of a new database without tables, with the login of reporting. */
     static synchronized String create() {
