@@ -1,10 +1,12 @@
 package dev.bourse.platform.process;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -13,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * Hands out ports for servers that cannot bind port 0 and report the result, such as PostgreSQL, Redis and Aeron.
  *
  * <p>A port that is merely free now can be taken before its server binds it. So a process reserves a block of ports for
- * as long as it lives, by listening at the block's first TCP port, and other processes that use this class pass that
+ * as long as it lives, by binding the block's first TCP port, and other processes that use this class pass that
  * block over. The blocks lie below the ports that the system gives to clients and to servers that bind port 0.
  */
 public final class FreePorts {
@@ -21,7 +23,7 @@ public final class FreePorts {
     private static final int BLOCKS = 625;
     private static final int BLOCK = 32;
 
-    private static final List<ServerSocket> RESERVATIONS = new ArrayList<>();
+    private static final List<Socket> RESERVATIONS = new ArrayList<>();
 
     /** The port that {@link #tcp} has returned last, at first the end of a block. */
     private static int lastTcp = FIRST - 1;
@@ -62,16 +64,23 @@ public final class FreePorts {
                 "no block of " + BLOCK + " ports is free between " + FIRST + " and " + (FIRST + BLOCKS * BLOCK));
     }
 
+    /** The socket does not listen, so that nobody can connect to it and wait in vain. */
     private static boolean reserve(int first, int count) {
+        Socket reservation = new Socket();
         try {
-            ServerSocket reservation = listen(first);
+            reservation.setReuseAddress(false);
+            reservation.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), first));
             if (areFree(first, count)) {
                 return RESERVATIONS.add(reservation);
             }
+        } catch (IOException ignored) {
+            // Another process has the block.
+        }
+        try {
             reservation.close();
             return false;
-        } catch (IOException taken) {
-            return false;
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
         }
     }
 
@@ -79,7 +88,7 @@ public final class FreePorts {
     private static boolean areFree(int first, int count) {
         try {
             for (int port = first + 1; port < first + BLOCK; port++) {
-                listen(port).close();
+                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
             }
             for (int port = first; port < first + count; port++) {
                 try (DatagramSocket socket = new DatagramSocket(null)) {
@@ -91,9 +100,5 @@ public final class FreePorts {
         } catch (IOException taken) {
             return false;
         }
-    }
-
-    private static ServerSocket listen(int port) throws IOException {
-        return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
     }
 }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.BindException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -29,10 +31,12 @@ class FreePortsTest {
     }
 
     @Test
-    void theBlockOfAnUnusedPortIsReservedAgainstOtherProcesses() {
-        int port = FreePorts.tcp();
+    void theBlockOfAnUnusedPortIsReservedWithoutAcceptingConnections() {
+        int first = FreePorts.tcp() / 32 * 32;
 
-        assertThatThrownBy(() -> listen(port - port % 32).close()).isInstanceOf(BindException.class);
+        assertThatThrownBy(() -> listen(first).close()).isInstanceOf(BindException.class);
+        assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), first).close())
+                .isInstanceOf(ConnectException.class);
     }
 
     private static ServerSocket listen(int port) throws IOException {
