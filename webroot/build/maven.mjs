@@ -81,7 +81,10 @@ const STEPS = /** @type {Record<string, () => void>} */ ({
     // For LiveMarketIT, which names its Bourse in BOURSE_URL.
     'client-live-test': () => {
         STEPS['compile-tests']?.();
-        runTests(CLIENT, CLIENT_TESTS, '.live.js');
+        // Each in its own process, or a request of one file could time out while the libraries of another are loaded.
+        readdirSync(join(CLIENT, CLIENT_TESTS))
+            .filter((name) => name.endsWith('.live.js'))
+            .forEach((name) => runTests(CLIENT, CLIENT_TESTS, name));
     },
     // For './bourse format'.
     format: () => {
