@@ -21,7 +21,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 class FeedPropertyTest {
-    private static final int COMMANDS = Boolean.getBoolean("bourse.all") ? 4_000 : 800;
+    private static final int COMMANDS = Boolean.getBoolean("bourse.all") ? 4_000 : 2_000;
     private static final long STEP_NANOS = 30_000_000;
 
     /** A publisher and a receiver, connected by a link that loses some of the messages. */
