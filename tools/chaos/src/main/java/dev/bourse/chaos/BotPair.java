@@ -13,16 +13,16 @@ import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.Program;
 import dev.bourse.sandbox.SandboxOptions;
+import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultScript;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -45,69 +45,84 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
 
     private static final int SEEDS = 100;
     private static final int MAX_FAULTS = 3;
-    private static final int REPEATS = 20;
-    private static final int MIN_RECURRENCES = 19;
     private static final int JOBS = Math.min(16, 3 * Runtime.getRuntime().availableProcessors());
 
-    /** Runs the scenario, and returns whether all pairs were told apart. */
-    static boolean runAll(long firstSeed, Path folder, Consumer<String> log) {
+    /** The reason why the bots cannot run on this machine, empty if they can. */
+    static Optional<String> impossible() {
+        return Program.run("node", "--version").code() == 0 ? Optional.empty() : Optional.of("Node.js is missing");
+    }
+
+    /** Runs the scenario, and returns a sentence for each pair that was not told apart. */
+    static List<String> runAll(RunContext context) throws IOException {
         Program.runOrThrow(Application.root().resolve("clients/binance/install").toString());
-        List<Trial> trials = LongStream.range(firstSeed, firstSeed + SEEDS)
+        List<Trial> trials = LongStream.range(context.seed(), context.seed() + SEEDS)
                 .mapToObj(seed -> new Trial(seed, FaultScript.ofSeed(seed).faults(), false))
                 .toList();
-        boolean good = true;
+        List<String> faults = new ArrayList<>();
         try (SandboxPool sandboxes = new SandboxPool(SandboxOptions.DEFAULTS)) {
             for (BotPair pair : ALL) {
-                good &= pair.isCaught(
-                        pair.test(sandboxes, ".js", RunRules.DEFAULTS),
-                        trials,
-                        line -> log.accept(SCENARIO + ": " + pair.name + ".js: " + line));
-                CrashReport twin = report(pair.test(sandboxes, "-fixed.js", RunRules.DEFAULTS), trials);
-                Files.writeString(
-                        Files.createDirectories(folder.resolve(SCENARIO)).resolve(pair.name + "-fixed.html"),
-                        twin.html());
-                log.accept(SCENARIO + ": " + pair.name + "-fixed.js: " + twin.summary());
-                twin.failures().forEach(failure -> log.accept(twin.text(failure)));
-                good &= twin.exitCode() == 0;
+                pair.tellApart(sandboxes, trials, context).ifPresent(faults::add);
             }
-        } catch (IOException unwritable) {
-            throw new UncheckedIOException(unwritable);
         }
-        log.accept(SCENARIO + (good ? ": exact" : ": WRONG"));
-        return good;
+        return faults;
+    }
+
+    /** A short run tries only the seeds with the pair's kind of fault, and gives the twin the one that caught the bot. */
+    private Optional<String> tellApart(SandboxPool sandboxes, List<Trial> all, RunContext context) throws IOException {
+        boolean isShort = context.size().isShort();
+        // Runs side by side are wasted once an earlier one has failed.
+        int jobs = context.size().choose(JOBS, 1);
+        List<Trial> trials = isShort ? all.stream().filter(this::hasFault).toList() : all;
+        CrashTest bot = test(sandboxes, ".js", RunRules.DEFAULTS, jobs);
+        Baseline baseline = baseline(bot, all);
+        Optional<ShrunkFailure> found = bot.search(trials.stream(), baseline, 1, _ -> {}).stream()
+                .flatMap(seed -> seed.failure().stream())
+                .findFirst();
+        if (found.isEmpty()) {
+            return Optional.of(name + ".js was not caught");
+        }
+        if (!isReliable(found.get(), bot, baseline, context)) {
+            return Optional.of(name + ".js was not caught as it should be: " + found.get().sentence());
+        }
+        long caughtBy = found.get().run().trial().seed();
+        CrashReport twin = report(
+                test(sandboxes, "-fixed.js", RunRules.DEFAULTS, jobs),
+                trials.stream().filter(trial -> !isShort || trial.seed() == caughtBy).toList());
+        Files.writeString(context.folder().resolve(name + "-fixed.html"), twin.html());
+        context.report(name + "-fixed.js: " + twin.summary());
+        twin.failures().forEach(failure -> context.report(twin.text(failure)));
+        return twin.exitCode() == 0 ? Optional.empty() : Optional.of(name + "-fixed.js: " + twin.summary());
+    }
+
+    private boolean hasFault(Trial trial) {
+        Fault own = FaultScript.read(List.of(fault)).faults().getFirst();
+        return trial.faults().stream().anyMatch(each -> each.kind() == own.kind());
     }
 
     /** The test of the bot whose file has this ending, with the pair's expectations. */
-    CrashTest test(SandboxPool sandboxes, String ending, RunRules times) {
+    CrashTest test(SandboxPool sandboxes, String ending, RunRules times, int jobs) {
         Path bot = Application.root().resolve("clients/binance/bots/" + name + ending);
         RunRules rules = new RunRules(
                 expectations.stream().map(Expectation::parse).toList(),
                 times.startup(),
                 times.duration(),
                 times.grace());
-        return new CrashTest(sandboxes, List.of("node", bot.toString()), rules, JOBS);
+        return new CrashTest(sandboxes, List.of("node", bot.toString()), rules, jobs);
     }
 
-    private boolean isCaught(CrashTest test, List<Trial> trials, Consumer<String> log) {
-        Baseline baseline = baseline(test, trials);
-        Optional<ShrunkFailure> found =
-                test.search(trials.stream(), baseline, 1, _ -> {}).getLast().failure();
-        if (found.isEmpty()) {
-            log.accept("not caught");
-            return false;
-        }
-        ShrunkFailure failure = found.get();
+    private boolean isReliable(ShrunkFailure failure, CrashTest test, Baseline baseline, RunContext context) {
+        int repeats = context.size().choose(20, 2);
         Trial shrunk = failure.run().trial();
-        long recurred = test.runAll(Collections.nCopies(REPEATS, shrunk).stream(), baseline)
+        long recurred = test.runAll(Collections.nCopies(repeats, shrunk).stream(), baseline)
                 .filter(run -> run.finding(failure.finding().rule()).isPresent())
                 .count();
-        log.accept(failure.sentence());
-        log.accept("shrunk from " + failure.faultsAtFirst() + " faults to "
-                + shrunk.faults().size() + ", recurs in " + recurred + " of " + REPEATS);
+        context.report(name + ".js: " + failure.sentence());
+        context.report(name + ".js: shrunk from " + failure.faultsAtFirst() + " faults to "
+                + shrunk.faults().size() + ", recurs in " + recurred + " of " + repeats);
         return failure.finding().kind() == finding
                 && !shrunk.faults().isEmpty()
                 && shrunk.faults().size() <= MAX_FAULTS
-                && recurred >= MIN_RECURRENCES;
+                && recurred >= repeats - 1;
     }
 
     private static CrashReport report(CrashTest test, List<Trial> trials) {

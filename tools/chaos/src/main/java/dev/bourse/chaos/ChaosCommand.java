@@ -5,21 +5,35 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.launch.CommandLines;
+import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.platform.telemetry.Logging;
 import dev.bourse.platform.telemetry.LoggingOptions;
+import dev.bourse.platform.time.Clock;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
 /** {@code bourse chaos}: runs all or selected scenarios and prints a table. */
 @Command(
@@ -29,12 +43,20 @@ import picocli.CommandLine.Option;
         description = {
             "Kills, pauses and disconnects processes under load, and checks the results.",
             "With --seeds, it simulates whole clusters in one thread instead.",
-            "The exit code is 2 if a result is wrong."
+            "The exit code is 2 if a scenario is wrong, stalls or gives no verdict."
         })
 public final class ChaosCommand implements Callable<Integer> {
-    private static final int HEAP_MEGABYTES = 512;
+    /** The options that apply to some scenarios only. */
+    private static final List<String> SPECIFIC =
+            List.of("--seconds", "--rate", "--symbols", "--orders", "--seed", "--from");
+
+    /** The derived topics need this many. */
+    private static final int MIN_SYMBOLS = 5;
 
     private final PrintStream out = System.out;
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Option(
             names = "--only",
@@ -44,17 +66,26 @@ public final class ChaosCommand implements Callable<Integer> {
             description = "Runs only these scenarios: ${COMPLETION-CANDIDATES}.")
     private @Nullable List<String> only;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Duration of the ticks in each scenario.")
-    private int seconds = 60;
+    @Option(names = "--short", description = "Runs each scenario at its smallest useful size.")
+    private boolean isShort;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Ticks a second.")
-    private int rate = 100_000;
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description = "Duration of the ticks. By default at least 60, or what the faults need with --short.")
+    private @Nullable Integer seconds;
 
-    @Option(names = "--symbols", paramLabel = "N", description = "Instruments.")
-    private int symbols = 512;
+    @Option(names = "--rate", paramLabel = "N", description = "Ticks a second: 100000, or 2000 with --short.")
+    private @Nullable Integer rate;
 
-    @Option(names = "--orders", paramLabel = "N", description = "Orders a second, for the exchange.")
-    private int orders = 5_000;
+    @Option(names = "--symbols", paramLabel = "N", description = "Instruments: 512, or 32 with --short.")
+    private @Nullable Integer symbols;
+
+    @Option(
+            names = "--orders",
+            paramLabel = "N",
+            description = "Orders a second, for the exchange: 5000, or 1000 with --short.")
+    private @Nullable Integer orders;
 
     @Option(
             names = "--seed",
@@ -77,19 +108,18 @@ public final class ChaosCommand implements Callable<Integer> {
     @Option(
             names = "--folder",
             paramLabel = "FOLDER",
-            description = "Folder of the ticks, the expected results and all logs.")
-    private Path folder = Path.of("logs", "chaos");
+            description = "Folder in which each run keeps its logs, below the time of its start.")
+    private Path folder = Application.root().resolve("target/chaos");
+
+    /** Makes this the process of one scenario, whose folder has its name. */
+    @Option(names = "--scenario-folder", hidden = true)
+    private @Nullable Path scenarioFolder;
 
     /** The names of all scenarios. */
     static final class Names implements Iterable<String> {
-        static final List<String> ALL = Stream.of(
-                        Scenario.all(0).stream().map(Scenario::name),
-                        FixScenario.all().stream().map(FixScenario::name),
-                        SiteLoss.NAMES.stream(),
-                        ExchangeScenario.all().stream().map(ExchangeScenario::name),
-                        Stream.of(UpgradeScenario.NAME, BotPair.SCENARIO))
-                .flatMap(names -> names)
-                .toList();
+        static final List<String> ALL =
+                SuiteEntry.all(Optional.empty()).stream().map(SuiteEntry::name).toList();
+
         static final List<String> SIMULATIONS =
                 SeedSuite.ALL.stream().map(SeededSimulation::name).toList();
 
@@ -110,30 +140,93 @@ public final class ChaosCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException, InterruptedException {
         if (seeds != null || trace || (only != null && only.stream().anyMatch(Names.SIMULATIONS::contains))) {
             return simulate() ? 0 : 2;
         }
         List<String> names = Objects.requireNonNullElse(only, Names.ALL);
         requireAll(names, Names.ALL);
-        List<Scenario> ofAnalysis = Scenario.all(seed).stream()
+        List<SuiteEntry> chosen = SuiteEntry.all(Optional.ofNullable(from)).stream()
                 .filter(scenario -> names.contains(scenario.name()))
                 .toList();
-        List<ExchangeScenario> ofExchange = ExchangeScenario.all().stream()
-                .filter(scenario -> names.contains(scenario.name()))
-                .toList();
-        boolean good = ofAnalysis.isEmpty() || analysis(ofAnalysis);
-        for (FixScenario scenario : FixScenario.all()) {
-            good &= !names.contains(scenario.name()) || fix(scenario);
+        refuse(
+                SPECIFIC.stream()
+                        .filter(option ->
+                                chosen.stream().noneMatch(each -> each.options().contains(option))),
+                String.join(", ", names));
+        Size size = size();
+        if (scenarioFolder != null) {
+            runHere(chosen, scenarioFolder, size);
+            return 0;
         }
-        for (String name : SiteLoss.NAMES) {
-            good &= !names.contains(name) || SiteLoss.run(name, HEAP_MEGABYTES, folder, out::println);
+        Path logs = folder.toAbsolutePath().resolve(now("uuuu-MM-dd-HHmmss"));
+        return new Suite(logs, size.deadline(), this::scenarioCommand, out::println).run(chosen) ? 0 : 2;
+    }
+
+    private Size size() {
+        Size usual = isShort ? Size.SHORT : Size.FULL;
+        return new Size(
+                isShort,
+                seconds == null ? usual.seconds() : OptionalInt.of(atLeast(1, "--seconds", seconds)),
+                rate == null ? usual.rate() : atLeast(TickFile.MIN_RATE, "--rate", rate),
+                symbols == null ? usual.symbols() : atLeast(MIN_SYMBOLS, "--symbols", symbols),
+                orders == null ? usual.orders() : atLeast(1, "--orders", orders));
+    }
+
+    private static int atLeast(int min, String option, int value) {
+        if (value < min) {
+            throw new StartFailure(option + " must be " + min + " or more, but is " + value);
         }
-        good &= !names.contains(BotPair.SCENARIO) || BotPair.runAll(seed, folder, out::println);
-        ExchangeSuite exchange = new ExchangeSuite(HEAP_MEGABYTES, folder, orders, seed);
-        good &= !names.contains(UpgradeScenario.NAME)
-                || UpgradeScenario.run(exchange, Optional.ofNullable(from), out::println);
-        return (ofExchange.isEmpty() || exchange.run(ofExchange, out::println)) && good ? 0 : 2;
+        return value;
+    }
+
+    /** Fails if one of the options was given. */
+    private void refuse(Stream<String> options, String what) {
+        StartFailure.unlessEmpty(options.filter(parsed()::hasMatchedOption)
+                .map(option -> option + " does not apply to " + what)
+                .toList());
+    }
+
+    private ParseResult parsed() {
+        return Objects.requireNonNull(spec).commandLine().getParseResult();
+    }
+
+    /** This command again, with the same heap, for one scenario. */
+    private List<String> scenarioCommand(Path logs) {
+        List<String> flags = new ArrayList<>(isShort ? JavaCommand.QUICK_START : List.of());
+        flags.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        List<String> command = JavaCommand.of(ChaosCommand.class, flags.toArray(String[]::new));
+        command.addAll(parsed().originalArgs());
+        command.add("--scenario-folder=" + logs);
+        return command;
+    }
+
+    private void runHere(List<SuiteEntry> chosen, Path logs, Size size) {
+        SuiteEntry scenario = chosen.stream()
+                .filter(each -> logs.endsWith(each.name()))
+                .findFirst()
+                .orElseThrow();
+        Thread main = Thread.currentThread();
+        Thread.ofPlatform().daemon().name("chaos-input").start(() -> stopAtEndOfInput(main));
+        RunContext context = new RunContext(logs, size, seed, line -> out.println(now("HH:mm:ss ") + line));
+        out.println(context.verdictOf(() -> scenario.body().run(context)).line());
+    }
+
+    /** The input ends at the deadline, or with the process of the suite. */
+    private static void stopAtEndOfInput(Thread main) {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException ignored) {
+            // The input has ended in another way.
+        }
+        main.interrupt();
+        new Await().sleep(TimeUnit.SECONDS.toMillis(Suite.CLEAN_UP_SECONDS));
+        Runtime.getRuntime().halt(1);
+    }
+
+    private static String now(String pattern) {
+        return DateTimeFormatter.ofPattern(pattern, Locale.ROOT)
+                .format(Instant.ofEpochMilli(Clock.SYSTEM.millis()).atZone(ZoneOffset.UTC));
     }
 
     private static void requireAll(List<String> names, List<String> allowed) {
@@ -146,6 +239,7 @@ public final class ChaosCommand implements Callable<Integer> {
     private boolean simulate() {
         List<String> names = Objects.requireNonNullElse(only, Names.SIMULATIONS);
         requireAll(names, Names.SIMULATIONS);
+        refuse(Stream.of("--short", "--seconds", "--rate", "--symbols", "--orders", "--from", "--folder"), "simulations");
         long count = Objects.requireNonNullElse(seeds, 1L);
         if (count < 1) {
             throw new StartFailure("--seeds: '" + count + "' is not allowed, allowed is 1 or more");
@@ -155,35 +249,5 @@ public final class ChaosCommand implements Callable<Integer> {
             good &= !names.contains(simulation.name()) || new SeedSuite(out, trace).run(simulation, seed, count);
         }
         return good;
-    }
-
-    private boolean fix(FixScenario scenario) {
-        Optional<String> impossible = CppSeller.impossible();
-        if (impossible.isPresent()) {
-            out.println(scenario.name() + ": SKIPPED: " + impossible.get());
-            return true;
-        }
-        List<String> faults = scenario.run(HEAP_MEGABYTES, folder, out::println);
-        out.println(scenario.name() + (faults.isEmpty() ? ": exact" : ": WRONG: " + String.join(", ", faults)));
-        return faults.isEmpty();
-    }
-
-    private boolean analysis(List<Scenario> chosen) {
-        Suite suite = new Suite(HEAP_MEGABYTES, new TickFile(symbols, rate, seconds, seed), folder, out::println);
-        Suite.Prepared prepared = suite.prepare();
-        List<ScenarioResult> results = new ArrayList<>();
-        for (Scenario scenario : chosen) {
-            Optional<String> impossible = scenario.impossible(suite.folder());
-            if (impossible.isPresent()) {
-                out.println(scenario.name() + ": SKIPPED: " + impossible.get());
-            } else {
-                ScenarioResult result = prepared.run(scenario);
-                results.add(result);
-                Suite.table(List.of(result)).forEach(out::println);
-            }
-        }
-        out.println();
-        Suite.table(results).forEach(out::println);
-        return results.stream().allMatch(ScenarioResult::good);
     }
 }

@@ -75,7 +75,7 @@ final class ClockSteps {
 
     private void sleep() {
         expected = NIGHT;
-        run.injectFault("all nodes sleep for a night", () -> {
+        run.injectOutage("all nodes sleep for a night", () -> {
             ALL.forEach(node -> run.signal(node, "STOP"));
             set(ALL, NIGHT);
             run.sleep(SLEEP_MILLIS);
@@ -93,7 +93,7 @@ final class ClockSteps {
     }
 
     private void restartAll(String what, Duration offset, Set<String> arguments) {
-        run.injectFault(what, () -> {
+        run.injectOutage(what, () -> {
             ALL.forEach(run::kill);
             set(ALL, offset);
             ALL.forEach(node -> run.start(node, arguments.toArray(String[]::new)));

@@ -38,17 +38,16 @@ final class ClusterUnderTest implements AutoCloseable {
     private final NewsVendor news = new NewsVendor();
 
     /**
-     * @param heapMegabytes heap of each process
      * @param logs folder of the log files
      * @param settings arguments of a process by its name
      */
     ClusterUnderTest(
-            int heapMegabytes, Path logs, TestEnvironment environment, Function<String, List<String>> settings) {
+            Path logs, TestEnvironment environment, Function<String, List<String>> settings) {
         this.environment = environment;
         this.settings = settings;
         cluster = new LocalCluster(logs);
         flags = new ArrayList<>(List.of(
-                "-Xmx" + heapMegabytes + "m",
+                "-Xmx" + RunContext.HEAP_MEGABYTES + "m",
                 "-XX:+UseCompactObjectHeaders",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Dbourse.root=" + Application.root()));
@@ -73,6 +72,24 @@ final class ClusterUnderTest implements AutoCloseable {
             command.add(news.setting());
         }
         cluster.start(name, command);
+    }
+
+    /** Sends SIGKILL, and waits until the process has released its ports and files. */
+    void kill(String name) {
+        GroupProcess process = get(name);
+        process.kill();
+        if (!process.awaitEnd(RunContext.STEP_SECONDS)) {
+            throw new IllegalStateException(name + " has survived SIGKILL");
+        }
+    }
+
+    /** Fails if one of these processes has ended, so that nobody waits for it. */
+    void requireAlive(List<String> names) {
+        for (String name : names) {
+            if (!get(name).isAlive()) {
+                throw new IllegalStateException(name + " " + get(name).readiness());
+            }
+        }
     }
 
     /** The processes, which can be killed, frozen and ended. */

@@ -29,7 +29,7 @@ final class ExchangeLoad implements AutoCloseable {
     private volatile int leader = -1;
     private volatile boolean finished;
     private boolean lastSent;
-    private long lastAnswer;
+    private volatile long lastAnswer = System.nanoTime();
     private volatile String state = "not started";
 
     /** @param rate commands a second of all clients together */
@@ -72,6 +72,11 @@ final class ExchangeLoad implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(longestStall);
     }
 
+    /** For how long commands have been waiting without any answer. It also grows if the clients' thread hangs. */
+    long silentMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastAnswer);
+    }
+
     long sent() {
         return sent;
     }
@@ -93,6 +98,11 @@ final class ExchangeLoad implements AutoCloseable {
     /** The clients. Their records are complete after {@link #close}. */
     List<ExchangeTestClient> clients() {
         return clients;
+    }
+
+    /** The highest number of an output in all answers. Complete after {@link #close}. */
+    long lastOutput() {
+        return clients.stream().mapToLong(ExchangeTestClient::lastOutput).max().orElse(0);
     }
 
     /** Stops the thread and the clients. */

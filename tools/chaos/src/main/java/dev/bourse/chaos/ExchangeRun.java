@@ -18,8 +18,12 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -30,7 +34,8 @@ import org.agrona.IoUtil;
  */
 final class ExchangeRun implements AutoCloseable {
     static final int NODES = 3;
-    private static final long START_SECONDS = 300;
+    /** A failover takes about a second, so this much time without an answer is a stall even on a busy machine. */
+    private static final long MAX_SILENCE_MILLIS = 20_000;
     private static final long ANSWER_SECONDS = 90;
     /** Commands do not time out during a run. A command without an answer at the end is a fault. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(10);
@@ -41,7 +46,7 @@ final class ExchangeRun implements AutoCloseable {
 
     private final Await await = new Await();
     private final TestEnvironment environment;
-    private final Consumer<String> log;
+    private final RunContext context;
     private final ClusterUnderTest processes;
     private final NodePorts ports;
     private final Path nodes;
@@ -50,19 +55,20 @@ final class ExchangeRun implements AutoCloseable {
     private final List<OutputRecorder> recorders = new ArrayList<>();
     private final Map<String, List<Long>> stalls = new LinkedHashMap<>();
     private final List<String> faults = Collections.synchronizedList(new ArrayList<>());
+    private final ScheduledExecutorService watchdog = Executors.newSingleThreadScheduledExecutor();
+
+    /** Since when the exchange has had a majority, by the monotonic clock. Empty while it is not meant to answer. */
+    private volatile OptionalLong availableSince = OptionalLong.empty();
 
     /**
      * Starts the nodes, then the clients and the readers.
      *
-     * @param folder folder of the logs and the nodes' directories
-     * @param rate commands a second
-     * @param log receives a line for each event
+     * @param nodeSettings if there are any, the nodes also share an archive
      */
-    ExchangeRun(int heapMegabytes, Path folder, ExchangeScenario scenario, int rate, long seed, Consumer<String> log) {
-        environment = scenario.environment();
-        this.log = log;
-        nodes = folder.resolve("nodes");
-        IoUtil.delete(nodes.toFile(), true);
+    ExchangeRun(RunContext context, TestEnvironment environment, Map<String, String> nodeSettings) {
+        this.context = context;
+        this.environment = environment;
+        nodes = context.folder().resolve("nodes");
         List<String> hosts = IntStream.range(0, NODES)
                 .mapToObj(node -> location(node).host())
                 .toList();
@@ -72,13 +78,13 @@ final class ExchangeRun implements AutoCloseable {
         Keyring.make(secrets);
         Map<String, String> settings = settings();
         settings.put("exchange.secrets", secrets.toString());
-        if (!scenario.settings().isEmpty()) {
+        if (!nodeSettings.isEmpty()) {
             settings.put(
                     "exchange.archive",
                     nodes.resolve("archive").toAbsolutePath().toString());
-            settings.putAll(scenario.settings());
+            settings.putAll(nodeSettings);
         }
-        processes = new ClusterUnderTest(heapMegabytes, folder, environment, name -> arguments(settings, node(name)));
+        processes = new ClusterUnderTest(context.folder(), environment, name -> arguments(settings, node(name)));
         connection = ExchangeConnection.remote(
                 new ExchangeAddress(ports, secrets, environment.observer().host()),
                 ProcessRole.GATEWAY,
@@ -87,19 +93,35 @@ final class ExchangeRun implements AutoCloseable {
                 error -> {
                     // Errors of dead or disconnected nodes are expected.
                 });
-        load = new ExchangeLoad(connection, rate, seed);
+        load = new ExchangeLoad(connection, context.size().orders(), context.seed());
         try {
             startAll();
             load.start();
             for (int i = 0; i < 2; i++) {
                 recorders.add(new OutputRecorder(connection.aeron(), sourcesFrom(i), i == 1));
             }
-            awaitOrThrow(() -> load.answered() > ExchangeCommands.SET_UP);
-            log.accept("three nodes are running, node " + leader() + " is the leader, " + rate + " orders/s are sent");
+            await("the market is set up", () -> load.answered() > ExchangeCommands.SET_UP);
+            availableSince = OptionalLong.of(System.nanoTime());
+            var _ = watchdog.scheduleWithFixedDelay(this::checkSilence, 1, 1, TimeUnit.SECONDS);
+            context.report("three nodes are running and orders flow, node " + leader() + " is the leader");
         } catch (RuntimeException failed) {
             close();
             throw failed;
         }
+    }
+
+    /** Reports the first stall while it lasts, also between two faults, so that the thread dumps show its cause. */
+    private void checkSilence() {
+        availableSince.ifPresent(since -> {
+            long silent = Math.min(load.silentMillis(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - since));
+            if (silent > MAX_SILENCE_MILLIS && context.stalls().isEmpty()) {
+                context.stalled("no answer for " + silent + " ms: " + load.state());
+            }
+        });
+    }
+
+    Size size() {
+        return context.size();
     }
 
     TestEnvironment environment() {
@@ -112,8 +134,9 @@ final class ExchangeRun implements AutoCloseable {
 
     /** Waits until a node leads, and returns its number. */
     int leader() {
-        awaitOrThrow(() -> load.leader() >= 0);
-        return load.leader();
+        AtomicInteger leader = new AtomicInteger();
+        await("a node leads", () -> leader.updateAndGet(_ -> load.leader()) >= 0);
+        return leader.get();
     }
 
     List<Integer> followers() {
@@ -130,15 +153,28 @@ final class ExchangeRun implements AutoCloseable {
     void injectFault(String what, Runnable act) {
         load.resetStall();
         act.run();
-        long sent = load.sent();
-        if (!await.until(() -> load.answered() >= sent, ANSWER_SECONDS)) {
-            faults.add(what + ": " + (sent - load.answered()) + " commands had no answer after " + ANSWER_SECONDS
-                    + " s; " + load.state());
-        }
+        awaitAnswers(what);
         await.sleep(OBSERVATION_MILLIS);
         long stall = load.longestStallMillis();
         stalls.computeIfAbsent(what, key -> new ArrayList<>()).add(stall);
-        log.accept(what + ": no answer for " + stall + " ms, node " + load.leader() + " is the leader");
+        context.report(what + ": no answer for " + stall + " ms, node " + load.leader() + " is the leader");
+    }
+
+    /** Injects a fault that leaves no majority until the action has ended. */
+    void injectOutage(String what, Runnable act) {
+        injectFault(what, () -> {
+            availableSince = OptionalLong.empty();
+            act.run();
+            availableSince = OptionalLong.of(System.nanoTime());
+        });
+    }
+
+    /** Waits until all commands that were sent so far are answered, and at least one more. */
+    void awaitAnswers(String after) {
+        long sent = load.sent();
+        if (!await.reaches(load::answered, sent + 1, ANSWER_SECONDS)) {
+            throw context.abortAsStalled("no answer for " + ANSWER_SECONDS + " s after " + after + "; " + state());
+        }
     }
 
     GroupProcess process(int node) {
@@ -157,10 +193,7 @@ final class ExchangeRun implements AutoCloseable {
 
     /** Waits for a condition. The run fails if it does not come true. */
     void await(String what, BooleanSupplier condition) {
-        if (!await.until(condition, START_SECONDS)) {
-            throw new IllegalStateException(
-                    "waited in vain until " + what + "; " + processes.cluster().unready());
-        }
+        context.await(what, condition, this::state);
     }
 
     void require(boolean good, String otherwise) {
@@ -170,7 +203,7 @@ final class ExchangeRun implements AutoCloseable {
     }
 
     void kill(int node) {
-        processes.get(name(node)).kill();
+        processes.kill(name(node));
     }
 
     void signal(int node, String signal) {
@@ -181,8 +214,8 @@ final class ExchangeRun implements AutoCloseable {
         GroupProcess process = processes.get(name(node));
         process.terminate();
         if (!process.awaitEnd(END_SECONDS)) {
-            faults.add(name(node) + " did not end within " + END_SECONDS + " s after SIGTERM");
-            process.kill();
+            context.stalled(name(node) + " did not end within " + END_SECONDS + " s after SIGTERM");
+            kill(node);
         }
     }
 
@@ -205,7 +238,7 @@ final class ExchangeRun implements AutoCloseable {
     /** Restarts a node if it has ended, and waits until it is ready. */
     void restartIfEnded(int node) {
         if (!processes.get(name(node)).isAlive()) {
-            log.accept("node " + node + " has ended and is restarted");
+            context.report("node " + node + " has ended and is restarted");
             restart(node);
         }
         awaitReady(node);
@@ -215,10 +248,7 @@ final class ExchangeRun implements AutoCloseable {
     List<String> restartUntilEnd(int node) {
         processes.start(name(node));
         GroupProcess process = processes.get(name(node));
-        if (!process.awaitEnd(START_SECONDS)) {
-            faults.add(name(node) + " did not end");
-            process.kill();
-        }
+        await(name(node) + " ends by itself", process.ended()::isDone);
         return process.lastLines();
     }
 
@@ -227,23 +257,20 @@ final class ExchangeRun implements AutoCloseable {
         IntStream.range(0, NODES).forEach(this::awaitReady);
     }
 
-    /** Waits until all commands are answered and all outputs are read, then compares them. */
-    ExchangeResult result(String scenario) {
-        return result(scenario, CoreBuild.THIS.core());
-    }
-
-    /** @param core an empty core of the build that the nodes have at the end */
-    ExchangeResult result(String scenario, CoreBuild.Core core) {
+    /**
+     * Waits until all commands are answered and all outputs are read, then compares them.
+     *
+     * @param core an empty core of the build that the nodes have at the end
+     */
+    ExchangeResult result(CoreBuild.Core core) {
         load.finish();
-        awaitOrThrow(load::isFinished);
+        await("the last commands are answered", load::isFinished);
+        availableSince = OptionalLong.empty();
         load.close();
-        long last = load.clients().stream()
-                .mapToLong(ExchangeTestClient::lastOutput)
-                .max()
-                .orElse(0);
+        long last = load.lastOutput();
         for (OutputRecorder recorder : recorders) {
             if (!await.reaches(recorder::next, last + 1, ANSWER_SECONDS)) {
-                faults.add("a reader is at output " + recorder.next() + " of " + last + ": " + recorder.state());
+                throw context.abortAsStalled("a reader is at output " + recorder.next() + " of " + last + ": " + recorder.state());
             }
         }
         CloseHelper.closeAll(recorders);
@@ -251,11 +278,15 @@ final class ExchangeRun implements AutoCloseable {
         for (int node = 0; node < NODES; node++) {
             nodeAgrees(verifier, node, last);
         }
-        return verifier.result(scenario, stalls, core);
+        ExchangeResult result = verifier.result(stalls, core);
+        context.report(result.summary());
+        return result;
     }
 
     @Override
     public void close() {
+        availableSince = OptionalLong.empty();
+        watchdog.close();
         CloseHelper.quietCloseAll(recorders);
         CloseHelper.quietClose(load);
         processes.close();
@@ -265,7 +296,6 @@ final class ExchangeRun implements AutoCloseable {
             IoUtil.delete(options.driverDirectory().toFile(), true);
         }
         IoUtil.delete(nodes.toFile(), true);
-        environment.close();
     }
 
     /** Compares all outputs of one node, including the hash of the state at the end. */
@@ -274,24 +304,24 @@ final class ExchangeRun implements AutoCloseable {
         OutputRecorder own = new OutputRecorder(
                 connection.aeron(), List.of(connection.outputs().get(node)), false);
         boolean complete = await.reaches(own::next, last + 1, ANSWER_SECONDS);
+        if (!complete) {
+            context.stalled("node " + node + " sends no further outputs");
+        }
         own.close();
         verifier.node(node, own, complete);
     }
 
-    /** Waits until a node is ready. It is a fault if it ends instead. */
+    /** Waits until a node is ready. The scenario fails if it ends instead. */
     void awaitReady(int node) {
-        GroupProcess process = processes.get(name(node));
-        if (!await.until(() -> process.isReady() || !process.isAlive(), START_SECONDS) || !process.isAlive()) {
-            faults.add(name(node) + " is not ready: " + process.readiness());
-        }
+        await(name(node) + " is ready", () -> {
+            processes.requireAlive(List.of(name(node)));
+            return process(node).isReady();
+        });
     }
 
-    private void awaitOrThrow(BooleanSupplier condition) {
-        if (!await.until(condition, START_SECONDS)) {
-            throw new IllegalStateException(
-                    "the exchange is not available: " + load.answered() + " of " + load.sent() + " commands answered, "
-                            + load.state() + "; " + processes.cluster().unready());
-        }
+    private String state() {
+        return load.answered() + " of " + load.sent() + " commands answered, " + load.state() + "; "
+                + processes.cluster().unready();
     }
 
     private List<OutputSource> sourcesFrom(int by) {

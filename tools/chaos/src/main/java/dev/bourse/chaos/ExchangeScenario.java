@@ -22,7 +22,7 @@ record ExchangeScenario(
         Supplier<TestEnvironment> environments,
         Map<String, String> settings,
         Consumer<ExchangeRun> script) {
-    private static final int KILLS = 6;
+    
     private static final long PAUSE_MILLIS = 2_000;
     private static final long DEAD_MILLIS = 1_000;
     private static final long FROZEN_MILLIS = 3_000;
@@ -55,7 +55,7 @@ record ExchangeScenario(
 
     private static List<ExchangeScenario> ofProcesses() {
         return List.of(
-                new ExchangeScenario("exchange-kill-leader", false, run -> killLeader(run, KILLS)),
+                new ExchangeScenario("exchange-kill-leader", false, run -> killLeader(run, run.size().choose(6, 2))),
                 new ExchangeScenario("exchange-freeze-leader", false, ExchangeScenario::freezeLeader),
                 new ExchangeScenario("exchange-cut-leader", true, ExchangeScenario::disconnectLeader),
                 LostAnswers.scenario(),
@@ -72,13 +72,13 @@ record ExchangeScenario(
         });
     }
 
-    /** The reason why the scenario cannot run on this machine, empty if it can. */
-    Optional<String> impossible() {
-        return obstacle.get();
-    }
-
-    TestEnvironment environment() {
-        return environments.get();
+    /** Runs the scenario with three new nodes. */
+    ExchangeResult run(RunContext context) {
+        try (TestEnvironment environment = environments.get();
+                ExchangeRun run = new ExchangeRun(context, environment, settings)) {
+            script.accept(run);
+            return run.result(CoreBuild.THIS.core());
+        }
     }
 
     private static void killLeader(ExchangeRun run, int times) {
@@ -95,7 +95,9 @@ record ExchangeScenario(
     }
 
     private static void freezeLeader(ExchangeRun run) {
-        freeze(run, FROZEN_MILLIS);
+        if (!run.size().isShort()) {
+            freeze(run, FROZEN_MILLIS);
+        }
         run.snapshot();
         freeze(run, FROZEN_MILLIS);
         freeze(run, LONG_FROZEN_MILLIS);
@@ -107,6 +109,7 @@ record ExchangeScenario(
         run.injectFault("SIGSTOP of the leader", () -> {
             run.signal(leader, "STOP");
             run.sleep(millis);
+            run.awaitAnswers("SIGSTOP of the leader");
             run.signal(leader, "CONT");
         });
         run.awaitReady(leader);
@@ -114,7 +117,7 @@ record ExchangeScenario(
 
     private static void disconnectLeader(ExchangeRun run) {
         if (run.environment() instanceof ThreeMachines machines) {
-            for (int i = 0; i < 3; i++) {
+            for (int i = 0; i < run.size().choose(3, 1); i++) {
                 run.sleep(PAUSE_MILLIS);
                 run.snapshot();
                 int leader = run.leader();
@@ -129,7 +132,7 @@ record ExchangeScenario(
     }
 
     private static void followers(ExchangeRun run) {
-        for (int node : run.followers()) {
+        for (int node : run.followers().subList(0, run.size().choose(2, 1))) {
             run.sleep(PAUSE_MILLIS);
             run.injectFault("SIGKILL of a follower", () -> run.kill(node));
             run.snapshot();
@@ -145,11 +148,11 @@ record ExchangeScenario(
     }
 
     private static void killAll(ExchangeRun run) {
-        for (int i = 0; i < 2; i++) {
+        for (int i = 0; i < run.size().choose(2, 1); i++) {
             run.sleep(PAUSE_MILLIS);
             run.snapshot();
             run.sleep(PAUSE_MILLIS);
-            run.injectFault("SIGKILL of all nodes and restart", () -> {
+            run.injectOutage("SIGKILL of all nodes and restart", () -> {
                 for (int node = 0; node < ExchangeRun.NODES; node++) {
                     run.kill(node);
                 }

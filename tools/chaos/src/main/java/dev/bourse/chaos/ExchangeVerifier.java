@@ -40,7 +40,7 @@ final class ExchangeVerifier {
      *
      * @return result of the run
      */
-    ExchangeResult result(String scenario, Map<String, List<Long>> stalls, CoreBuild.Core core) {
+    ExchangeResult result(Map<String, List<Long>> stalls, CoreBuild.Core core) {
         for (OutputRecorder recorder : recorders) {
             faults.addAll(recorder.faults());
             same("a reader", recorder.hashes());
@@ -48,7 +48,6 @@ final class ExchangeVerifier {
         clients.forEach(this::answers);
         same("an uninterrupted core", applied(core));
         return new ExchangeResult(
-                scenario,
                 clients.stream().mapToLong(ExchangeTestClient::sent).sum(),
                 outputs.size(),
                 recorders.stream().mapToLong(OutputRecorder::changes).sum(),

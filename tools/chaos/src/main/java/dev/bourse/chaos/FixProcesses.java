@@ -1,7 +1,6 @@
 package dev.bourse.chaos;
 
 import dev.bourse.cli.cluster.GroupName;
-import dev.bourse.cli.cluster.GroupProcess;
 import dev.bourse.cli.cluster.LocalCluster;
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.client.NodePorts;
@@ -16,16 +15,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 
 /** The processes on the way of a FIX order, and a gateway for users and keys. */
 final class FixProcesses implements AutoCloseable {
-    private static final long START_SECONDS = 180;
+    
 
     private final String password = UUID.randomUUID().toString();
-    private final Consumer<String> log;
+    private final RunContext context;
     private final Path data;
     private final int nodes;
     private final int acceptors;
@@ -36,14 +34,14 @@ final class FixProcesses implements AutoCloseable {
     private final EmbeddedPostgres database;
     private final ClusterUnderTest processes;
 
-    FixProcesses(int heapMegabytes, Path folder, int nodes, int acceptors, Consumer<String> log) {
-        this.log = log;
+    FixProcesses(RunContext context, int nodes, int acceptors) {
+        this.context = context;
         this.nodes = nodes;
         this.acceptors = acceptors;
-        data = folder.resolve("data");
+        data = context.folder().resolve("data");
         exchangePort = FreePorts.firstOf(nodes * NodePorts.OF_A_NODE);
         database = EmbeddedPostgres.at(data.resolve("postgres"), gatewayPort + 1);
-        processes = new ClusterUnderTest(heapMegabytes, folder, TestEnvironment.PLAIN, this::arguments);
+        processes = new ClusterUnderTest(context.folder(), TestEnvironment.PLAIN, this::arguments);
     }
 
     /** Starts all processes and opens the market. */
@@ -52,16 +50,15 @@ final class FixProcesses implements AutoCloseable {
         IntStream.range(0, nodes).forEach(node -> processes.start("exchange-" + node));
         startDatabase();
         processes.start("gateway-0");
-        log.accept("waiting until all processes are ready");
-        await(() -> Files.exists(data.resolve("secret")));
+        await("the gateway has its secret", () -> Files.exists(data.resolve("secret")));
         IntStream.range(0, acceptors).forEach(acceptor -> processes.start("fix-" + acceptor));
-        await(cluster()::allReady);
+        await("all processes are ready", cluster()::allReady);
         return new FixMarket(gatewayPort, password);
     }
 
     /** After a crash, PostgreSQL forces each of its files to the disk before it accepts connections. */
     void startDatabase() {
-        log.accept("waiting until PostgreSQL has started");
+        context.report("waiting until PostgreSQL has started");
         database.start();
         if (EmbeddedPostgres.running(data.resolve("postgres")).isEmpty()) {
             throw new IllegalStateException("PostgreSQL has ended during its start");
@@ -72,9 +69,14 @@ final class FixProcesses implements AutoCloseable {
         return processes.cluster();
     }
 
-    /** Starts a process again that was killed. */
+    void kill(String name) {
+        processes.kill(name);
+    }
+
+    /** Starts a process again that was killed, and waits until it is ready. */
     void restart(String name) {
         processes.start(name);
+        await(name + " is ready", processes.get(name)::isReady);
     }
 
     EmbeddedPostgres database() {
@@ -96,11 +98,11 @@ final class FixProcesses implements AutoCloseable {
 
     @Override
     public void close() {
-        log.accept("waiting until all processes have ended");
+        context.report("waiting until all processes have ended");
         processes.close();
         database.close();
         keepLogOfDatabase();
-        log.accept("waiting until their data are deleted");
+        context.report("waiting until their data are deleted");
         for (int node = 0; node < nodes; node++) {
             NodeOptions options = NodeOptions.local(data.resolve("exchange-" + node), node, nodes, exchangePort);
             IoUtil.delete(options.driverDirectory().toFile(), true);
@@ -112,18 +114,19 @@ final class FixProcesses implements AutoCloseable {
         try {
             Files.copy(data.resolve("postgres/postgres.log"), data.resolveSibling("postgres.log"));
         } catch (IOException none) {
-            log.accept("cannot keep the log of PostgreSQL: " + none);
+            context.report("cannot keep the log of PostgreSQL: " + none);
         }
     }
 
-    private void await(BooleanSupplier condition) {
-        BooleanSupplier died =
-                () -> !processes.names().stream().map(processes::get).allMatch(GroupProcess::isAlive);
-        if (!new Await().until(() -> died.getAsBoolean() || condition.getAsBoolean(), START_SECONDS)
-                || died.getAsBoolean()) {
-            throw new IllegalStateException(
-                    "the processes did not start: " + cluster().unready());
-        }
+    private void await(String what, BooleanSupplier condition) {
+        context.report("waiting until " + what);
+        context.await(
+                what,
+                () -> {
+                    processes.requireAlive(processes.names());
+                    return condition.getAsBoolean();
+                },
+                cluster()::unready);
     }
 
     private List<String> arguments(String name) {

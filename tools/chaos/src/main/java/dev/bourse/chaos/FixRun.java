@@ -1,11 +1,9 @@
 package dev.bourse.chaos;
 
-import dev.bourse.cli.cluster.GroupProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /** Injects faults while orders and reports are in flight. One thread. */
 final class FixRun {
@@ -16,13 +14,13 @@ final class FixRun {
     private final Await await = new Await();
     private final FixProcesses processes;
     private final List<FixTrader> traders;
-    private final Consumer<String> log;
+    private final RunContext context;
     private long shares;
 
-    FixRun(FixProcesses processes, List<FixTrader> traders, Consumer<String> log) {
+    FixRun(FixProcesses processes, List<FixTrader> traders, RunContext context) {
         this.processes = processes;
         this.traders = traders;
-        this.log = log;
+        this.context = context;
     }
 
     /** Trades before and after a fault, and throws an exception unless each report arrives exactly once. */
@@ -31,29 +29,30 @@ final class FixRun {
         long start = System.nanoTime();
         fault.run();
         trade();
-        log.accept("waiting until the reports have arrived after " + what);
+        context.report("waiting until the reports have arrived after " + what);
         BooleanSupplier settled =
                 () -> traders.stream().allMatch(trader -> trader.reports().isSettled());
         for (int second = 0; second < SECONDS && !await.until(settled, 1); second++) {
             traders.forEach(FixTrader::sendHeartbeat);
         }
+        if (!settled.getAsBoolean()) {
+            throw context.abortAsStalled("reports are missing " + SECONDS + " s after " + what + ": " + faults() + " "
+                    + processes.cluster().unready());
+        }
         if (!faults().isEmpty()) {
             throw new IllegalStateException("after " + what + ": " + faults() + " "
                     + processes.cluster().unready());
         }
-        log.accept(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) + " ms after " + what + ", all "
+        context.report(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) + " ms after " + what + ", all "
                 + traders.stream().mapToInt(trader -> trader.reports().count()).sum() + " reports are exact");
     }
 
     void kill(String name) {
-        GroupProcess process = processes.cluster().get(name);
-        process.kill();
-        require(name + " has ended", () -> !process.isAlive());
+        processes.kill(name);
     }
 
     void restart(String name) {
         processes.restart(name);
-        require(name + " is ready", processes.cluster().get(name)::isReady);
     }
 
     void killAndRestart(String name) {
@@ -88,11 +87,8 @@ final class FixRun {
     }
 
     void require(String what, BooleanSupplier condition) {
-        log.accept("waiting until " + what);
-        if (!await.until(condition, SECONDS)) {
-            throw new IllegalStateException("not true after " + SECONDS + " s: " + what + ". "
-                    + processes.cluster().unready());
-        }
+        context.report("waiting until " + what);
+        context.await(what, condition, processes.cluster()::unready);
     }
 
     private void trade() {

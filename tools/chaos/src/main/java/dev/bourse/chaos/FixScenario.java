@@ -1,12 +1,9 @@
 package dev.bourse.chaos;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.agrona.IoUtil;
 import quickfix.ConfigError;
 
 /**
@@ -50,22 +47,16 @@ record FixScenario(String name, int nodes, int acceptors, Consumer<FixRun> scrip
     }
 
     /** Runs the scenario, and returns the faults in its result. */
-    List<String> run(int heapMegabytes, Path folder, Consumer<String> log) {
-        Path logs = folder.resolve(name).toAbsolutePath();
-        long began = System.nanoTime();
-        Consumer<String> steps = line ->
-                log.accept(name + " at " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began) + " s: " + line);
-        steps.accept("starting, logs in " + logs);
-        IoUtil.delete(logs.toFile(), true);
-        try (FixProcesses processes =
-                new FixProcesses(heapMegabytes, Files.createDirectories(logs), nodes, acceptors, steps)) {
+    List<String> run(RunContext context) throws IOException, ConfigError {
+        Path logs = context.folder();
+        try (FixProcesses processes = new FixProcesses(context, nodes, acceptors)) {
             Path program = CppSeller.build(logs);
             FixMarket market = processes.start();
             FixMarket.Login buyerLogin = market.trader("buyer");
             FixMarket.Login sellerLogin = market.trader("seller");
             try (BanzaiBuyer buyer = new BanzaiBuyer(buyerLogin, processes.ports(), logs);
                     CppSeller seller = new CppSeller(program, sellerLogin, processes.ports(), logs)) {
-                FixRun run = new FixRun(processes, List.of(buyer, seller), steps);
+                FixRun run = new FixRun(processes, List.of(buyer, seller), context);
                 run.tradeThrough("the logons", () -> {});
                 script.accept(run);
                 run.require("Banzai shows each execution once", () -> buyer.shownExecutions() == run.shares());
@@ -73,11 +64,9 @@ record FixScenario(String name, int nodes, int acceptors, Consumer<FixRun> scrip
                         "the balances agree with the reports",
                         () -> market.hasGained(buyerLogin, run.shares())
                                 && market.hasGained(sellerLogin, -run.shares()));
-                steps.accept("waiting until the clients have stopped");
+                context.report("waiting until the clients have stopped");
                 return run.faults();
             }
-        } catch (IOException | ConfigError | RuntimeException failed) {
-            return List.of(failed.toString());
         }
     }
 }

@@ -27,18 +27,18 @@ import org.jspecify.annotations.Nullable;
 final class MarketSite implements AutoCloseable {
     private static final List<String> SERVERS = List.of("gateway", "fix", "marketdata", "reporting", "history");
     private static final int TIMEOUT_MILLIS = 120_000;
-    private static final int SECONDS = 400;
+    
 
     private final Path folder;
-    private final int heapMegabytes;
+    private final RunContext context;
     /** The first port of the range holds the others for this process. */
     private final int port = FreePorts.firstOf(SERVERS.size() + 1) + 1;
 
     private @Nullable Process market;
 
-    MarketSite(Path folder, int heapMegabytes) throws IOException {
+    MarketSite(Path folder, RunContext context) throws IOException {
         this.folder = Files.createDirectories(folder);
-        this.heapMegabytes = heapMegabytes;
+        this.context = context;
     }
 
     Path resolve(String name) {
@@ -53,6 +53,7 @@ final class MarketSite implements AutoCloseable {
     /** Runs a command, and returns what it has printed. Fails if it has another exit code. */
     String run(int code, Object... arguments) throws IOException {
         List<String> words = Stream.of(arguments).map(String::valueOf).toList();
+        context.report("bourse " + words.getFirst() + " in " + folder.getFileName());
         Program.Result result = Program.run(command(words));
         Files.writeString(
                 log("commands"),
@@ -86,6 +87,7 @@ final class MarketSite implements AutoCloseable {
         List.of("gateway", "marketdata", "reporting", "history")
                 .forEach(group -> words.add("--" + group + ".snapshot-interval=5s"));
         Collections.addAll(words, settings);
+        context.report("starting the market in " + folder.getFileName());
         Process started =
                 ChildProcess.start(command(words), log("market"), line -> {}).process();
         market = started;
@@ -109,9 +111,7 @@ final class MarketSite implements AutoCloseable {
     }
 
     void await(String what, BooleanSupplier condition) {
-        if (!new Await().until(condition, SECONDS)) {
-            throw new IllegalStateException("not true in " + folder + " after " + SECONDS + " s: " + what);
-        }
+        context.await(what, condition, () -> "see " + log("market"));
     }
 
     /** Kills all processes of the market, as a loss of the machine does. */
@@ -146,7 +146,7 @@ final class MarketSite implements AutoCloseable {
     }
 
     private ProcessBuilder command(List<String> words) {
-        List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx" + 2 * heapMegabytes + "m"));
+        List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx" + 2 * RunContext.HEAP_MEGABYTES + "m"));
         command.addAll(words);
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("BOURSE_") && !name.equals("BOURSE_POSTGRES"));

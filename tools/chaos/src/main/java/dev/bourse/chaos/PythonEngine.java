@@ -47,6 +47,6 @@ final class PythonEngine {
                 .process()
                 .children()
                 .forEach(python -> Program.run("kill", "-" + signal, String.valueOf(python.pid())));
-        run.awaitOrThrow(() -> run.processes().metric(RESTARTS) > before);
+        run.await("Python is replaced", () -> run.processes().metric(RESTARTS) > before);
     }
 }

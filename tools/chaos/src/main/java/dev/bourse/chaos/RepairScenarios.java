@@ -70,7 +70,7 @@ final class RepairScenarios {
                 () -> Files.exists(run.directory(leader).resolve("fetching/archive"))
                         || Files.exists(run.directory(leader).resolve("archive")));
         run.kill(leader);
-        restart(leader);
+        run.restart(leader);
         withTheOnlyOtherCopyDown();
         twoEmptyBesideOne();
     }
@@ -81,24 +81,24 @@ final class RepairScenarios {
         int stale = run.followers().getFirst();
         int empty = run.followers().getLast();
         run.injectFault("SIGKILL of a follower", () -> run.kill(stale));
-        run.injectFault("an empty node meets a stale one", () -> {
+        run.injectOutage("an empty node meets a stale one", () -> {
             run.kill(leader);
             wipe(empty);
             run.start(stale);
             run.start(empty);
             requireWaiting(empty, "node " + stale + " has a journal");
             run.require(!run.process(stale).isReady(), "a node that lacks answered orders was elected");
-            restart(leader);
+            run.restart(leader);
         });
-        awaitReady(empty);
-        awaitReady(stale);
+        run.awaitReady(empty);
+        run.awaitReady(stale);
         requireCopy(empty);
     }
 
     private void twoEmptyBesideOne() {
         List<Integer> two = run.followers();
         int survivor = run.leader();
-        run.injectFault("two empty nodes meet a survivor", () -> {
+        run.injectOutage("two empty nodes meet a survivor", () -> {
             two.forEach(run::kill);
             two.forEach(node -> move(run.directory(node), unmounted(node)));
             two.forEach(run::start);
@@ -108,10 +108,10 @@ final class RepairScenarios {
             int found = two.getFirst();
             wipe(found);
             move(unmounted(found), run.directory(found));
-            restart(found);
+            run.restart(found);
         });
-        awaitReady(two.getLast());
-        awaitReady(survivor);
+        run.awaitReady(two.getLast());
+        run.awaitReady(survivor);
         requireCopy(two.getLast());
     }
 
@@ -119,7 +119,7 @@ final class RepairScenarios {
         int dead = run.followers().getFirst();
         run.injectFault("SIGKILL of a follower", () -> run.kill(dead));
         leaveBehind(dead);
-        run.injectFault("a follower returns", () -> restart(dead));
+        run.injectFault("a follower returns", () -> run.restart(dead));
         requireCopy(dead);
 
         int frozen = run.leader();
@@ -170,7 +170,7 @@ final class RepairScenarios {
                 .map(directory::resolve)
                 .filter(Files::exists)
                 .forEach(RepairScenarios::flip);
-        restart(node);
+        run.restart(node);
         run.require(metric(node, "repairs") >= 4, "node " + node + " has not repaired all of its files");
 
         run.injectFault("SIGKILL of a follower", () -> run.kill(node));
@@ -178,7 +178,7 @@ final class RepairScenarios {
         flip(directory.resolve("cluster/catalog.copy"), 106);
         flip(directory.resolve("cluster/seal.dat"), 3);
         flipSecret(node);
-        restart(node);
+        run.restart(node);
         requireCopy(node);
         failOver();
     }
@@ -200,7 +200,7 @@ final class RepairScenarios {
     private void failOver() {
         int leader = run.leader();
         run.injectFault("SIGKILL of the leader", () -> run.kill(leader));
-        restart(leader);
+        run.restart(leader);
     }
 
     /** Takes snapshots until both other nodes have deleted the journal that a node needs. */
@@ -237,31 +237,15 @@ final class RepairScenarios {
                 "node " + node + " has joined without the journal");
     }
 
-    private void restart(int node) {
-        run.start(node);
-        awaitReady(node);
-    }
-
-    /** Each step builds on the one before, so the scenario ends here if the node does not get ready. */
-    private void awaitReady(int node) {
-        GroupProcess process = run.process(node);
-        run.await("node " + node + " is ready", () -> {
-            if (!process.isAlive()) {
-                throw new IllegalStateException("node " + node + " " + process.lastLines());
-            }
-            return process.isReady();
-        });
-    }
-
     private void requireCopy(int node) {
         run.await("node " + node + " fetches a copy", () -> metric(node, "copies") > 0);
-        awaitReady(node);
+        run.awaitReady(node);
     }
 
     private void requireQuietAndWhole() {
         for (int node = 0; node < ExchangeRun.NODES; node++) {
             int each = node;
-            awaitReady(node);
+            run.awaitReady(node);
             double passes = metric(node, "scrub_passes");
             run.await("node " + node + " checks all its files", () -> metric(each, "scrub_passes") > passes + 1);
             run.require(metric(node, "damaged_files") == 0, "node " + node + " still has damaged files");

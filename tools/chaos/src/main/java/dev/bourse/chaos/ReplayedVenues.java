@@ -26,14 +26,8 @@ final class ReplayedVenues implements TestEnvironment {
             .map(dialect ->
                     ReplayVenue.start(vertx, Tape.generated(dialect, 0, 0)).await())
             .toList();
-    private final Path folder;
-
-    ReplayedVenues(Path folder) {
-        this.folder = folder;
-    }
-
     @Override
-    public List<String> feedSettings(Path file) {
+    public List<String> prepareFeed(TickFile ticks, Path file) {
         return ReplayVenue.settings(venues).entrySet().stream()
                 .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())
                 .toList();
@@ -50,15 +44,15 @@ final class ReplayedVenues implements TestEnvironment {
     }
 
     @Override
-    public Optional<ExpectedResult> ownResult(Path file) throws IOException {
+    public ExpectedResult expectedResult(Path file, Path folder) throws IOException {
         Stream<String> rows = venues.stream()
                 .flatMap(venue -> rows(venue.tape()).stream())
                 .sorted(Comparator.comparing(row -> row.substring(0, row.indexOf(','))));
         Path sent = Files.write(
-                folder.resolve("sent.csv"),
+                file,
                 Stream.concat(Stream.of("timestamp,symbol,kind,price,size,side"), rows)
                         .toList());
-        return Optional.of(ExpectedResult.of(sent, folder.resolve("answer"), Optional.empty()));
+        return ExpectedResult.of(sent, folder, Optional.empty());
     }
 
     @Override

@@ -1,25 +1,31 @@
 package dev.bourse.chaos;
 
 import dev.bourse.cli.cluster.GroupName;
+import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.Program;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A fault scenario for the cluster.
  *
  * @param name name on the command line
  * @param needs requirements for the machine
+ * @param seconds the time that the faults of a short run need on two idle processors
  * @param start injects faults while processes start, before there are ticks
  * @param script injects faults while ticks arrive
  */
-record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<ScenarioRun> script) {
-    private static final long DOWN_MILLIS = 2_000;
+record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> start, Consumer<ScenarioRun> script) {
+    
     private static final long FROZEN_MILLIS = 9_000;
     /** The other members wait for heartbeats for 5 s. One pause is shorter, the other slightly longer. */
     private static final long SHORT_MILLIS = 4_000;
@@ -30,12 +36,11 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     private static final long WATERMARK_MILLIS = 8_000;
     private static final int HUNDRED = 100;
 
-    /** Average time between a restart and the next kill. */
-    private static final long SOAK_MILLIS = 20_000;
+    
 
     /** A scenario without faults during the start. */
-    Scenario(String name, Needs needs, Consumer<ScenarioRun> script) {
-        this(name, needs, starting -> {}, script);
+    Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> script) {
+        this(name, needs, seconds, starting -> {}, script);
     }
 
     /** Requirements of a scenario for the machine. */
@@ -49,34 +54,35 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     }
 
     /** All scenarios. */
-    static List<Scenario> all(long seed) {
+    static List<Scenario> all() {
         List<Scenario> all = new ArrayList<>();
-        all.add(new Scenario("calm", Needs.NOTHING, run -> run.awaitShare(1)));
+        all.add(new Scenario("calm", Needs.NOTHING, 5, run -> {}));
         for (String group : List.of("data", "state", "classification", "web")) {
-            all.add(new Scenario("kill-" + group, Needs.NOTHING, run -> kill(run, group)));
+            all.add(new Scenario("kill-" + group, Needs.NOTHING, 18, run -> kill(run, group)));
         }
-        all.add(new Scenario("kill-python", Needs.PYTHON, StoredEngine::awaitInUse, Scenario::killPython));
-        all.add(new Scenario("kill-onnx", Needs.ONNX, StoredEngine::awaitInUse, run -> kill(run, "classification")));
-        all.add(new Scenario("kill-venue-feed", Needs.VENUES, Scenario::killVenueFeed));
-        all.add(new Scenario("kill-random", Needs.NOTHING, run -> killAtRandom(run, new Random(seed))));
+        all.add(new Scenario("kill-python", Needs.PYTHON, 25, StoredEngine::awaitInUse, Scenario::killPython));
+        all.add(new Scenario(
+                "kill-onnx", Needs.ONNX, 18, StoredEngine::awaitInUse, run -> kill(run, "classification")));
+        all.add(new Scenario("kill-venue-feed", Needs.VENUES, 18, Scenario::killVenueFeed));
+        all.add(new Scenario("kill-random", Needs.NOTHING, 18, Scenario::killAtRandom));
         for (String group : List.of("data", "state", "classification")) {
-            all.add(new Scenario("freeze-" + group, Needs.NOTHING, run -> freeze(run, group)));
+            all.add(new Scenario("freeze-" + group, Needs.NOTHING, 18, run -> freeze(run, group)));
         }
-        all.add(new Scenario("freeze-at-start", Needs.NOTHING, Scenario::freezeAtStart, run -> run.awaitShare(1)));
-        all.add(new Scenario("freeze-failover", Needs.NOTHING, Scenario::freezeInFailover));
-        all.add(new Scenario("freeze-twice", Needs.NOTHING, Scenario::freezeTwice));
-        all.add(new Scenario("cut", Needs.NETWORK, Scenario::disconnect));
-        all.add(new Scenario("full-disk", Needs.DISK, Scenario::fillDisk));
-        all.add(new Scenario("rolling-restart", Needs.NOTHING, Scenario::restartAll));
-        all.add(new Scenario("grow-and-shrink", Needs.NOTHING, Scenario::growAndShrink));
-        all.add(new Scenario("kill-hundred", Needs.NOTHING, Scenario::killHundred));
-        all.add(new Scenario("soak", Needs.NOTHING, run -> soak(run, new Random(seed))));
+        all.add(new Scenario("freeze-at-start", Needs.NOTHING, 5, Scenario::freezeAtStart, run -> {}));
+        all.add(new Scenario("freeze-failover", Needs.NOTHING, 15, Scenario::freezeInFailover));
+        all.add(new Scenario("freeze-twice", Needs.NOTHING, 35, Scenario::freezeTwice));
+        all.add(new Scenario("cut", Needs.NETWORK, 35, Scenario::disconnect));
+        all.add(new Scenario("full-disk", Needs.DISK, 12, Scenario::fillDisk));
+        all.add(new Scenario("rolling-restart", Needs.NOTHING, 40, Scenario::restartAll));
+        all.add(new Scenario("grow-and-shrink", Needs.NOTHING, 50, Scenario::growAndShrink));
+        all.add(new Scenario("kill-hundred", Needs.NOTHING, 20, Scenario::killHundred));
+        all.add(new Scenario("soak", Needs.NOTHING, 20, Scenario::soak));
         return List.copyOf(all);
     }
 
     /** Kills one process of each group in the same cluster, without restarting it. Short enough for a test. */
     static Scenario brief() {
-        return new Scenario("brief", Needs.NOTHING, run -> {
+        return new Scenario("brief", Needs.NOTHING, 20, run -> {
             for (String name : List.of("state-1", "data-1", "classification-1", "web-1")) {
                 run.injectFault("SIGKILL " + GroupName.of(name), () -> run.kill(name));
                 run.remove(name);
@@ -84,8 +90,21 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
         });
     }
 
+    /** Runs the scenario in a new cluster. */
+    ScenarioResult run(RunContext context) throws IOException, ExecutionException, InterruptedException {
+        try (TestEnvironment environment = environment(context.folder());
+                ScenarioRun run = new ScenarioRun(context, clusterXml(context.folder()), environment)) {
+            start.accept(run);
+            run.startFeed(seconds);
+            script.accept(run);
+            ScenarioResult result = run.result();
+            context.report(result.summary());
+            return result;
+        }
+    }
+
     /** The reason why the scenario cannot run on this machine, empty if it can. */
-    Optional<String> impossible(Path folder) {
+    Optional<String> impossible() {
         return switch (needs) {
             case NOTHING, ONNX, VENUES -> Optional.empty();
             case PYTHON ->
@@ -93,25 +112,31 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
             case NETWORK ->
                 TwoMachines.possible() ? Optional.empty() : Optional.of("only root can create network namespaces");
             case DISK ->
-                SmallDisk.possible(folder) ? Optional.empty() : Optional.of("only root can mount a small disk");
+                SmallDisk.possible() ? Optional.empty() : Optional.of("only root can mount a small disk");
         };
     }
 
     /**
-     * The heartbeat timeout of the cluster in seconds. Scenarios that depend on it use the value of
-     * {@code cluster.xml}. The others use a longer one, because nine processes that start at the same time may miss
-     * heartbeats.
+     * Writes the repository's {@code cluster.xml} with the time after which a silent member is removed. Scenarios that
+     * depend on it keep its value. The others use a longer one, because nine processes that start at the same time may
+     * miss heartbeats.
      */
-    int heartbeatTimeoutSeconds() {
-        return name.startsWith("freeze") || needs == Needs.NETWORK ? 5 : 30;
+    private Path clusterXml(Path folder) throws IOException {
+        int timeoutSeconds = name.startsWith("freeze") || needs == Needs.NETWORK ? 5 : 30;
+        Matcher timeout = Pattern.compile("(<property name=\"hazelcast.max.no.heartbeat.seconds\">)\\d+<")
+                .matcher(Files.readString(Application.root().resolve("cluster.xml")));
+        if (!timeout.find()) {
+            throw new IOException("cluster.xml does not set hazelcast.max.no.heartbeat.seconds");
+        }
+        return Files.writeString(folder.resolve("cluster.xml"), timeout.replaceFirst("$1" + timeoutSeconds + "<"));
     }
 
-    TestEnvironment environment(Path folder) throws IOException {
+    private TestEnvironment environment(Path folder) throws IOException {
         return switch (needs) {
             case NOTHING -> TestEnvironment.PLAIN;
             case PYTHON -> new StoredEngine(folder, PythonEngine.write(folder));
             case ONNX -> new StoredEngine(folder, StoredEngine.writeModel(folder));
-            case VENUES -> new ReplayedVenues(folder);
+            case VENUES -> new ReplayedVenues();
             case NETWORK -> new TwoMachines();
             case DISK -> new SmallDisk(folder.resolve("disk"));
         };
@@ -146,21 +171,23 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
         run.restart(name);
     }
 
-    private static void killAtRandom(ScenarioRun run, Random random) {
+    private static void killAtRandom(ScenarioRun run) {
+        Random random = new Random(run.context().seed());
         List<String> names = run.processes().names();
-        for (double share = 0.1; share < 0.9; share += 0.2) {
-            run.awaitShare(share);
+        for (int kill = 0; kill < run.context().size().choose(5, 2); kill++) {
+            run.awaitShare(0.1 + 0.15 * kill);
             killAndRestart(run, names.get(random.nextInt(names.size())));
         }
     }
 
-    /** Kills one process after another while there are ticks. */
+    /** Kills one process after another while there are ticks. Each is of another group than the one before. */
     private static void killHundred(ScenarioRun run) {
         run.awaitShare(0.01);
-        List<String> names = run.processes().names();
-        for (int kill = 0; kill < HUNDRED && run.isBefore(0.97); kill++) {
-            killAndRestart(run, names.get(kill % names.size()));
-        }
+        int groups = ScenarioRun.GROUPS.size();
+        int kill = 0;
+        do {
+            killAndRestart(run, ScenarioRun.GROUPS.get(kill % groups) + "-" + (kill / groups % 2 + 1));
+        } while (++kill < HUNDRED && run.recoversInTime());
     }
 
     private static void freeze(ScenarioRun run, String group) {
@@ -228,9 +255,10 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
     private static void restartAll(ScenarioRun run) {
         run.awaitShare(0.05);
         for (String name : run.processes().names()) {
-            run.injectFault("clean restart", () -> run.terminate(name));
-            run.sleep(DOWN_MILLIS);
-            run.restart(name);
+            if (name.endsWith("-1") || !run.context().size().isShort()) {
+                run.injectFault("clean restart", () -> run.terminate(name));
+                run.restart(name);
+            }
         }
     }
 
@@ -238,14 +266,16 @@ record Scenario(String name, Needs needs, Consumer<ScenarioRun> start, Consumer<
      * Kills the second process of a random group again and again while there are ticks. The first processes keep
      * running and show how much memory they need over time.
      */
-    private static void soak(ScenarioRun run, Random random) {
+    private static void soak(ScenarioRun run) {
+        Random random = new Random(run.context().seed());
+        int pauseMillis = run.context().size().choose(20_000, 500);
         ResourceTrend trend = new ResourceTrend();
         run.awaitShare(0.02);
-        while (run.isBefore(0.97)) {
+        do {
             trend.add(run.processes().sample());
             killAndRestart(run, ScenarioRun.GROUPS.get(random.nextInt(ScenarioRun.GROUPS.size())) + "-2");
-            run.sleep(random.nextLong(SOAK_MILLIS / 2, SOAK_MILLIS * 3 / 2));
-        }
+            run.sleep(random.nextLong(pauseMillis / 2, pauseMillis * 3L / 2));
+        } while (run.recoversInTime());
         trend.report().forEach(run::report);
     }
 

@@ -8,7 +8,6 @@ import java.util.Map;
 /**
  * The result of a run.
  *
- * @param name name of the scenario
  * @param signals expected signals
  * @param lost signals that did not arrive
  * @param repeated batches of signals that arrived twice
@@ -18,7 +17,6 @@ import java.util.Map;
  * @param faults differences from the expected result, one sentence each
  */
 record ScenarioResult(
-        String name,
         long signals,
         long lost,
         long repeated,
@@ -52,18 +50,13 @@ record ScenarioResult(
         faults = List.copyOf(faults);
     }
 
-    boolean good() {
-        return faults.isEmpty();
-    }
-
-    /** A run that could not be completed. */
-    static ScenarioResult failed(String name, ExpectedResult expectedResult, Exception failure) {
-        return new ScenarioResult(
-                name, expectedResult.signalCount(), 0, 0, 0, 0, Map.of(), List.of(String.valueOf(failure)));
+    /** The figures in one line. */
+    String summary() {
+        return "%d signals, %d lost, %d batches repeated, %d ticks lost, %d ticks twice%s"
+                .formatted(signals, lost, repeated, ticksLost, ticksTwice, StallReport.text("stalled", stalls));
     }
 
     static ScenarioResult of(
-            String name,
             ExpectedResult expectedResult,
             Observer observer,
             Map<String, String> states,
@@ -88,7 +81,6 @@ record ScenarioResult(
             check(faults, count == 0, metric + " is " + count);
         }
         return new ScenarioResult(
-                name,
                 expected,
                 Math.max(0, expected - seen.signals()),
                 seen.repeated(),

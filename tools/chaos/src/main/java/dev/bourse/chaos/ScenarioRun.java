@@ -11,6 +11,8 @@ import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,9 +23,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 
 /**
  * Runs one scenario: a cluster with two processes of each group, an observer in it, and a file of ticks. One thread.
@@ -32,44 +34,42 @@ final class ScenarioRun implements AutoCloseable {
     static final List<String> GROUPS = List.of("state", "classification", "web", "data");
 
     static final int PARTITIONS = 16;
-    private static final long START_SECONDS = 180;
+    /** The time in which the first six processes start on two idle processors. */
+    private static final double IDLE_START_SECONDS = 15;
+
+    private static final int FULL_SECONDS = 60;
     /** Each partition sends states at least once a second. */
     private static final long MAX_PAUSE_MILLIS = 1_500;
 
-    private static final long MIN_OBSERVATION_MILLIS = 3_000;
+    private static final long MIN_OBSERVATION_MILLIS = 2_000;
     private static final long MAX_OBSERVATION_SECONDS = 40;
     private static final long END_SECONDS = 20;
     private static final long RECOVERY_SECONDS = 60;
 
     private final Await await = new Await();
     private final TestEnvironment environment;
-    private final TickFile ticks;
+    private final RunContext context;
+    private final Path file;
+    private final long began = System.nanoTime();
     private final ClusterUnderTest processes;
     private final Membership membership;
     private final Observer observer;
-    private final Consumer<String> log;
+    
     private final Map<String, List<Long>> stalls = new LinkedHashMap<>();
+    private List<String> feedSettings = List.of();
+    private int seconds;
     private long feedStart;
 
     /**
      * Starts all processes except those of data, without waiting for them.
      *
-     * @param folder folder of the logs
      * @param clusterXml configuration of the cluster
-     * @param log receives a line for each event
      */
-    ScenarioRun(
-            int heapMegabytes,
-            Path file,
-            TickFile ticks,
-            Path folder,
-            Path clusterXml,
-            TestEnvironment environment,
-            Consumer<String> log)
+    ScenarioRun(RunContext context, Path clusterXml, TestEnvironment environment)
             throws ExecutionException, InterruptedException {
-        this.ticks = ticks;
+        this.context = context;
         this.environment = environment;
-        this.log = log;
+        file = context.folder().resolve("ticks.csv");
         Map<String, String> cluster = LocalCluster.isolated(environment.hosts());
         cluster.put("cluster.config", clusterXml.toAbsolutePath().toString());
 
@@ -79,8 +79,7 @@ final class ScenarioRun implements AutoCloseable {
         // Large enough for the observer to read every signal, even if it was busy for half a minute.
         cluster.put("log.signals-megabytes", "4");
         cluster.put("cluster.minimum", String.valueOf((2 * GROUPS.size() + 1) / 2 + 1));
-        processes = new ClusterUnderTest(
-                heapMegabytes, folder, environment, process -> settings(cluster, process, file, folder));
+        processes = new ClusterUnderTest(context.folder(), environment, process -> settings(cluster, process));
         try {
             membership = join(cluster, environment.observer());
             observer = get(Observer.on(membership.node()));
@@ -91,10 +90,10 @@ final class ScenarioRun implements AutoCloseable {
         }
     }
 
-    private List<String> settings(Map<String, String> cluster, String process, Path file, Path folder) {
+    private List<String> settings(Map<String, String> cluster, String process) {
         List<String> settings = SettingSources.asArguments(cluster);
         if (GroupName.of(process) == GroupName.DATA) {
-            settings.addAll(environment.feedSettings(file));
+            settings.addAll(feedSettings);
             environment.disk().ifPresent(disk -> settings.add("--data.rejects.file=" + disk.resolve(process)));
         }
         if (GroupName.of(process) == GroupName.CLASSIFICATION) {
@@ -110,11 +109,11 @@ final class ScenarioRun implements AutoCloseable {
         if (GroupName.of(process) == GroupName.STATE) {
             settings.addAll(List.of("--" + ExpectedResult.DERIVED, "--" + ExpectedResult.DERIVED_INTERVAL));
         }
-        settings.add("--log.file=" + environment.disk().orElse(folder).resolve(process + "-own.log"));
+        settings.add("--log.file=" + environment.disk().orElse(context.folder()).resolve(process + "-own.log"));
         return settings;
     }
 
-    private static Membership join(Map<String, String> cluster, ProcessLocation location)
+    private Membership join(Map<String, String> cluster, ProcessLocation location)
             throws ExecutionException, InterruptedException {
         Map<String, String> settings = new LinkedHashMap<>(cluster);
         settings.put("cluster.host", location.host());
@@ -133,28 +132,43 @@ final class ScenarioRun implements AutoCloseable {
                 .toList();
     }
 
-    /** Starts the processes of data after all others have joined the cluster. */
-    void startFeed() {
+    /**
+     * Starts the processes of data after all others have joined the cluster.
+     *
+     * @param idleSeconds the time that the faults of a short run need on two idle processors
+     */
+    void startFeed(int idleSeconds) {
         namesExceptData().forEach(this::awaitJoined);
+        Size size = context.size();
+        // If the start was slow, the restarts will be slow too, and the ticks must last through them.
+        double slowness = Math.max(1, (System.nanoTime() - began) / 1e9 / IDLE_START_SECONDS);
+        seconds = size.seconds()
+                .orElse(size.choose(Math.max(FULL_SECONDS, 3 * idleSeconds), (int) (idleSeconds * slowness)));
+        report("the cluster is waiting for " + seconds + " s of ticks");
+        feedSettings = environment.prepareFeed(new TickFile(size.symbols(), size.rate(), seconds, context.seed()), file);
         start("data-1");
         start("data-2");
-        awaitOrThrow(processes.cluster()::allReady);
-        environment.startFeed(ticks.seconds());
-        awaitOrThrow(() -> observer.count().signals() > 0);
+        await("all processes are ready", processes.cluster()::allReady);
+        environment.startFeed(seconds);
+        await("signals arrive", () -> observer.count().signals() > 0);
         feedStart = Clock.SYSTEM.millis();
-        processes.news().start(processes.cluster()::pages, ticks.seconds());
+        processes.news().start(processes.cluster()::pages, seconds);
         report("all processes are running and signals arrive");
     }
 
     void awaitJoined(String name) {
-        awaitOrThrow(() -> processes.get(name).management().isPresent());
+        await(name + " has joined", () -> processes.get(name).management().isPresent());
     }
 
-    void awaitOrThrow(BooleanSupplier condition) {
-        if (!await.until(condition, START_SECONDS)) {
-            throw new IllegalStateException(
-                    "the cluster did not start: " + processes.cluster().unready());
-        }
+    /** Waits for a condition, while all processes must be alive. */
+    void await(String what, BooleanSupplier condition) {
+        context.await(
+                what,
+                () -> {
+                    processes.requireAlive(processes.names());
+                    return condition.getAsBoolean();
+                },
+                processes.cluster()::unready);
     }
 
     void start(String name) {
@@ -163,7 +177,7 @@ final class ScenarioRun implements AutoCloseable {
 
     /** Waits until a share of the feed's duration has passed. */
     void awaitShare(double share) {
-        await.sleep(Math.max(0, feedStart + (long) (share * ticks.seconds() * 1_000) - Clock.SYSTEM.millis()));
+        await.sleep(Math.max(0, feedStart + (long) (share * seconds * 1_000) - Clock.SYSTEM.millis()));
     }
 
     void sleep(long millis) {
@@ -175,30 +189,47 @@ final class ScenarioRun implements AutoCloseable {
      * cover one failure at a time.
      */
     void injectFault(String what, Runnable act) {
+        awaitBackups();
+        if (millisLeft() <= 0) {
+            throw new Verdict.Abort(
+                    Verdict.Kind.NONE, "the ticks ended before " + what + ", --seconds must be more than " + seconds);
+        }
+        long injected = Clock.SYSTEM.millis();
+        act.run();
+        await.sleep(MIN_OBSERVATION_MILLIS);
+        if (!await.until(this::allPartitionsWork, MAX_OBSERVATION_SECONDS)) {
+            context.stalled("a partition sent no states for " + MAX_OBSERVATION_SECONDS + " s after " + what);
+        }
+        long stall = observer.longestPauseSince(injected);
+        stalls.computeIfAbsent(what, first -> new ArrayList<>()).add(stall);
+        report(what + ": the slowest partition stalled for " + stall + " ms" + failovers(injected));
+    }
+
+    private void awaitBackups() {
         if (!await.until(
                 () -> membership.node().hazelcast().getPartitionService().isClusterSafe(), RECOVERY_SECONDS)) {
             report("some data has no backup after " + RECOVERY_SECONDS + " s, continuing without it");
         }
-        long began = Clock.SYSTEM.millis();
-        act.run();
-        await.sleep(MIN_OBSERVATION_MILLIS);
-        await.until(() -> observer.longestCurrentPause() < MAX_PAUSE_MILLIS, MAX_OBSERVATION_SECONDS);
-        long stall = observer.longestPauseSince(began);
-        stalls.computeIfAbsent(what, first -> new ArrayList<>()).add(stall);
-        report(what + ": the slowest partition stalled for " + stall + " ms" + failovers(began));
+    }
+
+    private boolean allPartitionsWork() {
+        return observer.longestCurrentPause() < MAX_PAUSE_MILLIS;
     }
 
     /** Waits until all partitions work again, so that a previous stall does not count for the next fault. */
     void awaitRecovery() {
-        await.until(
-                () -> observer.longestCurrentPause() < MAX_PAUSE_MILLIS
-                        && processes.cluster().allReady(),
-                RECOVERY_SECONDS);
+        await("the cluster has recovered", () -> allPartitionsWork() && processes.cluster().allReady());
     }
 
-    /** Whether a share of the feed's duration has not passed yet. */
-    boolean isBefore(double share) {
-        return Clock.SYSTEM.millis() < feedStart + (long) (share * ticks.seconds() * 1_000);
+    /** Waits until the cluster can take another fault, and returns whether enough ticks are left for one. */
+    boolean recoversInTime() {
+        awaitRecovery();
+        awaitBackups();
+        return millisLeft() > 2 * MIN_OBSERVATION_MILLIS;
+    }
+
+    private long millisLeft() {
+        return feedStart + seconds * 1_000L - Clock.SYSTEM.millis();
     }
 
     /** The failovers since a moment. */
@@ -225,7 +256,7 @@ final class ScenarioRun implements AutoCloseable {
     }
 
     void kill(String name) {
-        processes.get(name).kill();
+        processes.kill(name);
     }
 
     /** Restarts a process that was killed or has ended, and waits until it is ready. */
@@ -235,15 +266,13 @@ final class ScenarioRun implements AutoCloseable {
     }
 
     void awaitReady(String name) {
-        if (!await.until(() -> processes.get(name).isReady(), START_SECONDS)) {
-            report(name + " is not ready: " + processes.get(name).readiness());
-        }
+        await(name + " is ready", processes.get(name)::isReady);
     }
 
     void terminate(String name) {
         processes.get(name).terminate();
         if (!processes.get(name).awaitEnd(END_SECONDS)) {
-            report(name + " did not end within " + END_SECONDS + " s after SIGTERM and is killed");
+            context.stalled(name + " did not end within " + END_SECONDS + " s after SIGTERM");
             kill(name);
         }
     }
@@ -257,39 +286,52 @@ final class ScenarioRun implements AutoCloseable {
         return environment;
     }
 
+    RunContext context() {
+        return context;
+    }
+
     void report(String what) {
-        log.accept(what);
+        context.report(what);
     }
 
     /** Waits for all results of the feed and compares them with the expected ones. */
-    ScenarioResult result(String name, ExpectedResult expectedResult) throws ExecutionException, InterruptedException {
-        long timeoutSeconds = 3L * ticks.seconds() + 90;
-        await.until(() -> observer.count().signals() >= expectedResult.signalCount(), timeoutSeconds);
-        report("the results of " + ticks.seconds() + " s of ticks arrived " + (Clock.SYSTEM.millis() - feedStart)
-                + " ms after the first signal");
+    ScenarioResult result() throws IOException, ExecutionException, InterruptedException {
+        awaitShare(1);
+        Path answer = Files.createDirectories(context.folder().resolve("answer"));
+        ExpectedResult expectedResult = environment.expectedResult(file, answer);
+        if (!await.reaches(() -> observer.count().signals(), expectedResult.signalCount(), RECOVERY_SECONDS)) {
+            context.stalled("signals are missing, and none has arrived for " + RECOVERY_SECONDS + " s");
+        }
         processes.news().close();
         report(processes.news().accepted() + " news items were accepted");
         // Repeated signals would arrive now. Restarted partitions answer after they are up to date.
         await.sleep(3_000);
-        await.until(processes.cluster()::allReady, RECOVERY_SECONDS);
+        await("all processes are ready", processes.cluster()::allReady);
         long missed = processes.metric("bourse_batches_lost_total{stage=\"signals\"");
         if (missed > 0) {
             report("web processes missed " + missed + " batches of signals that are no longer in the log");
         }
-        return ScenarioResult.of(name, expectedResult, observer, get(observer.newestStates()), processes, stalls);
+        ScenarioResult result =
+                ScenarioResult.of(expectedResult, observer, get(observer.newestStates()), processes, stalls);
+        if (result.faults().isEmpty()) {
+            // They can have gigabytes.
+            IoUtil.delete(answer.toFile(), true);
+            Files.delete(file);
+        }
+        return result;
     }
 
-    private static <T> T get(Future<T> future) throws ExecutionException, InterruptedException {
+    private <T> T get(Future<T> future) throws ExecutionException, InterruptedException {
         try {
             return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
-            throw new IllegalStateException("the cluster did not answer the observer", late);
+            throw context.abortAsStalled("the cluster did not answer the observer");
         }
     }
 
     @Override
     public void close() {
         processes.close();
-        membership.end().onComplete(ended -> environment.close());
+        await.until(membership.end()::isComplete, END_SECONDS);
     }
 }

@@ -27,7 +27,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +48,7 @@ final class SiteLoss {
     private final boolean cluster;
     private final Path folder;
     private final Path backups;
-    private final int heapMegabytes;
-    private final Consumer<String> log;
+    private final RunContext context;
     private final List<MarketSite> sites = new ArrayList<>();
 
     /** All ids that the exchange has ever given. */
@@ -60,29 +58,21 @@ final class SiteLoss {
 
     private Map<String, String> tokens = Map.of();
 
-    private SiteLoss(String name, Path folder, int heapMegabytes, Consumer<String> log) {
-        this.folder = folder;
-        this.heapMegabytes = heapMegabytes;
-        this.log = line -> log.accept(name + ": " + line);
+    private SiteLoss(String name, RunContext context) {
+        this.context = context;
+        folder = context.folder();
         cluster = name.equals(OF_CLUSTER);
         backups = folder.resolve("backups");
     }
 
-    /** Runs a scenario, prints its result, and returns whether it is exact. */
-    static boolean run(String name, int heapMegabytes, Path logs, Consumer<String> log) {
-        Path folder = logs.resolve(name).toAbsolutePath();
-        IoUtil.delete(folder.toFile(), true);
-        SiteLoss scenario = new SiteLoss(name, folder, heapMegabytes, log);
-        scenario.log.accept("starting, logs in " + folder);
+    /** Runs a scenario. It fails with an exception at the first fault, so the list of faults is empty. */
+    static List<String> run(String name, RunContext context) throws IOException {
+        SiteLoss scenario = new SiteLoss(name, context);
         try {
             scenario.loseAllButTheDatabase(scenario.loseEverything());
             scenario.damageTheBackup();
             scenario.sites.forEach(site -> site.destroy(scenario.nodes()));
-            scenario.log.accept("exact");
-            return true;
-        } catch (IOException | RuntimeException failed) {
-            scenario.log.accept("WRONG: " + failed);
-            return false;
+            return List.of();
         } finally {
             scenario.sites.forEach(MarketSite::close);
         }
@@ -157,7 +147,7 @@ final class SiteLoss {
         require(
                 accounts.size() == 3 && accounts.get(1).endsWith(ofBuyer),
                 "the buyer has lost " + ofBuyer + ": " + accounts);
-        log.accept("the list of losses has all " + listed.size() + " executions and the deposit");
+        context.report("the list of losses has all " + listed.size() + " executions and the deposit");
         third.close();
         third.run(0, "backup", backups, "--keep=2");
         require(
@@ -210,7 +200,7 @@ final class SiteLoss {
             site.await("the trader has stopped", () -> !trader.isAlive());
         }
         require(failure.get() == null, "all orders during the backup are answered: " + failure.get());
-        log.accept("backed up after " + before + " trades, while " + (trades.get() - before) + " more were made");
+        context.report("backed up after " + before + " trades, while " + (trades.get() - before) + " more were made");
         return before;
     }
 
@@ -266,7 +256,7 @@ final class SiteLoss {
                 () -> site.call("reporting", "/reports/reconciliation", token("operator"), "")
                         .filter(answer -> answer.getJsonArray("rows").isEmpty())
                         .isPresent());
-        log.accept("timeline " + timeline + " has kept " + restored.size() + " of " + outputs.size() + " outputs and "
+        context.report("timeline " + timeline + " has kept " + restored.size() + " of " + outputs.size() + " outputs and "
                 + kept + " of " + reported.size() / 2 + " trades, with exact reports and history, and new ids");
         return kept;
     }
@@ -396,7 +386,7 @@ final class SiteLoss {
     }
 
     private MarketSite site(String name) throws IOException {
-        sites.add(new MarketSite(folder.resolve(name), heapMegabytes));
+        sites.add(new MarketSite(folder.resolve(name), context));
         return sites.getLast();
     }
 

@@ -26,17 +26,16 @@ final class SmallDisk implements TestEnvironment {
     }
 
     /** Whether such a disk can be mounted on this machine. */
-    static boolean possible(Path folder) {
-        Path disk = folder.resolve("try");
+    static boolean possible() {
         try {
-            Files.createDirectories(disk);
+            Path disk = Files.createTempDirectory("bourse-disk");
+            Program.Result mount = Program.run("mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs", disk.toString());
+            Program.run("umount", disk.toString());
+            Files.delete(disk);
+            return mount.code() == 0;
         } catch (IOException unmade) {
             return false;
         }
-        boolean possible = Program.run("mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs", disk.toString())
-                        .code()
-                == 0;
-        return possible && Program.run("umount", disk.toString()).code() == 0;
     }
 
     /** Fills the disk completely. */

@@ -1,6 +1,7 @@
 package dev.bourse.chaos;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -10,6 +11,13 @@ final class StallReport {
     private static final int FEW = 10;
 
     private StallReport() {}
+
+    /** A line for the stalls of each fault, to be appended to another one. */
+    static String text(String label, Map<String, List<Long>> stalls) {
+        return stalls.entrySet().stream()
+                .map(stall -> "\n  " + label + " after " + stall.getKey() + ": " + text(stall.getValue()))
+                .collect(Collectors.joining());
+    }
 
     static String text(List<Long> millis) {
         if (millis.size() <= FEW) {

@@ -56,7 +56,8 @@ final class StoredEngine implements TestEnvironment {
 
     /** Waits until all partitions use the engine, so that it gets the first tick. */
     static void awaitInUse(ScenarioRun run) {
-        run.awaitOrThrow(
+        run.await(
+                "all partitions use the engine",
                 () -> run.processes().metric("bourse_classification_registry_changes_total") >= ScenarioRun.PARTITIONS);
     }
 
@@ -69,8 +70,8 @@ final class StoredEngine implements TestEnvironment {
     }
 
     @Override
-    public Optional<ExpectedResult> ownResult(Path file) throws IOException {
-        return Optional.of(ExpectedResult.of(file, folder.resolve("answer"), Optional.of(payload)));
+    public ExpectedResult expectedResult(Path file, Path answer) {
+        return ExpectedResult.of(file, answer, Optional.of(payload));
     }
 
     @Override

@@ -1,106 +1,98 @@
 package dev.bourse.chaos;
 
-import dev.bourse.platform.launch.Application;
+import dev.bourse.platform.process.ChildProcess;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The ticks and the cluster configuration with which scenarios run, each in a new cluster.
+ * Runs scenarios one after another, and sums them up. Each has a process of its own, so that one which hangs or crashes
+ * can be stopped, and leaves nothing behind for the next.
  *
- * @param heapMegabytes heap of each process
- * @param ticks generated ticks
- * @param folder folder of the ticks, the expected result and all logs
- * @param log receives a line for each event
+ * @param folder gets a folder with the logs of each scenario
+ * @param deadline the time after which a scenario counts as stalled
+ * @param command the process that runs the scenario whose folder it is given. It prints a {@link Verdict#line}, and
+ *     ends early if its input is closed
  */
-record Suite(int heapMegabytes, TickFile ticks, Path folder, Consumer<String> log) {
+record Suite(Path folder, Duration deadline, Function<Path, List<String>> command, Consumer<String> out) {
+    /** The time in which a stopped scenario removes its networks, disks and shared memory. */
+    static final long CLEAN_UP_SECONDS = 30;
 
-    /** Writes the ticks and computes the expected result. */
-    Prepared prepare() {
-        try {
-            Files.createDirectories(folder);
-            log.accept("writing " + ticks.rows() + " ticks of " + ticks.symbols() + " symbols, seed " + ticks.seed());
-            Path file = ticks.write(folder.resolve("ticks.csv"));
-            ExpectedResult expectedResult =
-                    ExpectedResult.of(file, Files.createDirectories(folder.resolve("answer")), Optional.empty());
-            log.accept(expectedResult.signalCount() + " signals are expected");
-            return new Prepared(this, file, expectedResult);
-        } catch (IOException unwritable) {
-            throw new UncheckedIOException(unwritable);
-        }
-    }
+    private static final String ROW = "%-24s %-10s %7s  %s";
 
-    /**
-     * A suite that is ready to run.
-     *
-     * @param suite its configuration
-     * @param file file of the ticks
-     * @param expectedResult expected result
-     */
-    record Prepared(Suite suite, Path file, ExpectedResult expectedResult) {
-        /** Runs one scenario in a new cluster. */
-        ScenarioResult run(Scenario scenario) {
-            Path logs = suite.folder().resolve(scenario.name());
-            suite.log().accept(scenario.name() + ": starting, logs in " + logs);
-            try {
-                Files.createDirectories(logs);
-                try (ScenarioRun run = new ScenarioRun(
-                        suite.heapMegabytes(),
-                        file,
-                        suite.ticks(),
-                        logs,
-                        clusterXml(logs, scenario.heartbeatTimeoutSeconds()),
-                        scenario.environment(logs),
-                        line -> suite.log().accept(scenario.name() + ": " + line))) {
-                    scenario.start().accept(run);
-                    run.startFeed();
-                    scenario.script().accept(run);
-                    return run.result(
-                            scenario.name(), run.environment().ownResult(file).orElse(expectedResult));
-                }
-            } catch (IOException | ExecutionException | InterruptedException | RuntimeException failed) {
-                return ScenarioResult.failed(scenario.name(), expectedResult, failed);
+    /** Returns whether no scenario has failed. */
+    boolean run(List<SuiteEntry> scenarios) throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        List<String> summary = new ArrayList<>(List.of("", row("SCENARIO", "VERDICT", "SECONDS", "")));
+        List<String> failed = new ArrayList<>();
+        Map<Verdict.Kind, Integer> counts = new EnumMap<>(Verdict.Kind.class);
+        for (SuiteEntry scenario : scenarios) {
+            long start = System.nanoTime();
+            Optional<String> obstacle = scenario.obstacle().get();
+            Verdict verdict = obstacle.isPresent() ? new Verdict(Verdict.Kind.SKIPPED, obstacle.get()) : run(scenario);
+            summary.add(row(scenario.name(), verdict.kind().label(), secondsSince(start), verdict.reason()));
+            out.accept(summary.getLast());
+            counts.merge(verdict.kind(), 1, Integer::sum);
+            if (verdict.kind().isFailure()) {
+                failed.add("The logs of " + scenario.name() + " are in " + folder.resolve(scenario.name()));
             }
         }
+        summary.add(counts.entrySet().stream()
+                .map(count -> count.getValue() + " " + count.getKey().label())
+                .collect(Collectors.joining(", ", "In total: ", ", in " + secondsSince(began) + " s")));
+        summary.addAll(failed);
+        summary.forEach(out);
+        Files.write(Files.createDirectories(folder).resolve("summary.txt"), summary);
+        return failed.isEmpty();
     }
 
-    /** The results as a table, followed by the faults. */
-    static List<String> table(List<ScenarioResult> results) {
-        java.util.ArrayList<String> lines = new java.util.ArrayList<>();
-        String form = "%-16s %-6s %10s %6s %9s %10s %11s  %s";
-        lines.add(String.format(
-                form, "SCENARIO", "RESULT", "SIGNALS", "LOST", "REPEATED", "TICKS LOST", "TICKS TWICE", "STALLS"));
-        results.forEach(result -> lines.add(String.format(
-                form,
-                result.name(),
-                result.good() ? "exact" : "WRONG",
-                result.signals(),
-                result.lost(),
-                result.repeated(),
-                result.ticksLost(),
-                result.ticksTwice(),
-                String.join(
-                        ", ",
-                        result.stalls().entrySet().stream()
-                                .map(stall -> stall.getKey() + " " + StallReport.text(stall.getValue()))
-                                .toList()))));
-        results.forEach(result -> result.faults().forEach(fault -> lines.add(result.name() + ": " + fault)));
-        return lines;
-    }
-
-    /** Writes the repository's {@code cluster.xml} with another time after which a silent member is removed. */
-    private static Path clusterXml(Path folder, int heartbeatTimeoutSeconds) throws IOException {
-        String before = Files.readString(Application.root().resolve("cluster.xml"));
-        String after = before.replaceFirst(
-                "(<property name=\"hazelcast.max.no.heartbeat.seconds\">)\\d+<", "$1" + heartbeatTimeoutSeconds + "<");
-        if (after.equals(before) && !before.contains(">" + heartbeatTimeoutSeconds + "<")) {
-            throw new IOException("cluster.xml does not set hazelcast.max.no.heartbeat.seconds");
+    private Verdict run(SuiteEntry scenario) throws IOException, InterruptedException {
+        Path logs = Files.createDirectories(folder.resolve(scenario.name()));
+        Consumer<String> log = line -> out.accept(scenario.name() + ": " + line);
+        log.accept("starting, logs in " + logs);
+        AtomicReference<@Nullable Verdict> verdict = new AtomicReference<>();
+        ChildProcess child = ChildProcess.start(
+                new ProcessBuilder(command.apply(logs)),
+                logs.resolve("scenario.log"),
+                line -> Verdict.parse(line).ifPresentOrElse(verdict::set, () -> log.accept(line)));
+        Process process = child.process();
+        if (!process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
+            ThreadDumps.write(process.toHandle(), logs, log);
+            stop(process);
+            return new Verdict(Verdict.Kind.STALLED, "it did not end within " + deadline.toSeconds() + " s");
         }
-        return Files.writeString(folder.resolve("cluster.xml"), after);
+        new Await().until(child.logged()::isDone, CLEAN_UP_SECONDS);
+        return Objects.requireNonNullElse(
+                verdict.get(), new Verdict(Verdict.Kind.NONE, "its process ended with code " + process.exitValue()));
+    }
+
+    private static void stop(Process process) throws IOException, InterruptedException {
+        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
+        process.getOutputStream().close();
+        process.waitFor(CLEAN_UP_SECONDS, TimeUnit.SECONDS);
+        all.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    private static String row(String name, String verdict, String seconds, String reason) {
+        return ROW.formatted(name, verdict, seconds, reason).stripTrailing();
+    }
+
+    private static String secondsSince(long nanos) {
+        return String.valueOf(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - nanos));
     }
 }

@@ -22,17 +22,17 @@ interface TestEnvironment extends AutoCloseable {
         return ProcessLocation.LOCAL;
     }
 
-    /** The settings with which the data processes get their ticks. */
-    default List<String> feedSettings(Path file) {
-        return List.of("--data.feed=" + file.toAbsolutePath(), "--data.file.speed=1x");
+    /** Writes the ticks, and returns the settings with which the data processes get them. */
+    default List<String> prepareFeed(TickFile ticks, Path file) {
+        return List.of("--data.feed=" + ticks.write(file), "--data.file.speed=1x");
     }
 
     /** Called when all processes are ready, with the duration of the ticks. */
     default void startFeed(int seconds) {}
 
-    /** The expected result, if it differs from that of the built-in engines for the file. Called after the faults. */
-    default Optional<ExpectedResult> ownResult(Path file) throws IOException {
-        return Optional.empty();
+    /** Computes the expected result in a folder. Called after the faults. */
+    default ExpectedResult expectedResult(Path file, Path folder) throws IOException {
+        return ExpectedResult.of(file, folder, Optional.empty());
     }
 
     /** Further settings of the classification processes. */

@@ -17,11 +17,13 @@ import java.util.Random;
  * large sizes. The same seed gives the same file.
  *
  * @param symbols number of symbols, which are equally frequent
- * @param rate ticks a second, 1,000 or more
+ * @param rate ticks a second, {@value #MIN_RATE} or more
  * @param seconds duration of a replay at the recorded speed
  * @param seed seed of all random values
  */
 record TickFile(int symbols, int rate, int seconds, long seed) {
+    static final int MIN_RATE = 1_000;
+
     private static final long START = 1_700_000_000_000L;
     private static final int FLUSH_CHARS = 1 << 16;
     private static final int KINDS = 8;

@@ -43,44 +43,20 @@ final class UpgradeScenario implements TestEnvironment {
                         CoreBuild.halfFees("state.version.since(" + (DataVersion.NEWEST + 1) + ")"));
     }
 
-    /**
-     * Runs the scenario, and returns whether its result is exact.
-     *
-     * @param release the folder of an unpacked release, from which to upgrade to this build
-     */
-    static boolean run(ExchangeSuite suite, Optional<Path> release, Consumer<String> out) {
-        Consumer<String> log = line -> out.accept(NAME + ": " + line);
-        Optional<String> impossible = CoreBuild.impossible();
-        if (impossible.isPresent()) {
-            log.accept("SKIPPED: " + impossible.get());
-            return true;
+    /** @param release the folder of an unpacked release, from which to upgrade to this build */
+    static ExchangeResult run(RunContext context, Optional<Path> release) throws IOException {
+        UpgradeScenario scenario = new UpgradeScenario(context.folder(), release, context::report);
+        // The cluster of the analysis would switch its own version as soon as the last earlier node restarts.
+        try (ExchangeRun run = new ExchangeRun(context, scenario, Map.of("cluster.join", "false"))) {
+            scenario.changeWithoutVersion(run);
+            scenario.upgrade(run, DataVersion.NEWEST + (release.isPresent() ? 0 : 1));
+            return run.result(scenario.later.core());
         }
-        Path folder = suite.folder().resolve(NAME);
-        log.accept("starting, logs in " + folder);
-        ExchangeResult result;
-        try {
-            UpgradeScenario scenario = new UpgradeScenario(Files.createDirectories(folder), release, log);
-            try (ExchangeRun run = new ExchangeRun(
-                    suite.heapMegabytes(), folder, scenario.withoutAnalysis(), suite.rate(), suite.seed(), log)) {
-                scenario.changeWithoutVersion(run);
-                scenario.upgrade(run, DataVersion.NEWEST + (release.isPresent() ? 0 : 1));
-                result = run.result(NAME, scenario.later.core());
-            }
-        } catch (IOException | RuntimeException failed) {
-            result = ExchangeResult.failed(NAME, failed);
-        }
-        ExchangeResult.table(List.of(result)).forEach(out);
-        return result.good();
     }
 
     @Override
     public String classPathOf(String name) {
         return builds.getOrDefault(name, earlier).classPath();
-    }
-
-    /** The cluster of the analysis would switch its own version as soon as the last earlier node restarts. */
-    private ExchangeScenario withoutAnalysis() {
-        return new ExchangeScenario(NAME, Optional::empty, () -> this, Map.of("cluster.join", "false"), run -> {});
     }
 
     private void changeWithoutVersion(ExchangeRun run) throws IOException {

@@ -42,8 +42,8 @@ class BotPairsIT {
     void oneFaultCatchesTheBotAndSparesItsTwin(BotPair pair) {
         Trial trial = new Trial(1, FaultScript.read(List.of(pair.fault())).faults(), true);
 
-        TrialResult twin = pair.test(SANDBOXES, "-fixed.js", PATIENT).run(trial, FINITE);
-        TrialResult bot = pair.test(SANDBOXES, ".js", pair.finding() == CrashFinding.Kind.HUNG ? BRIEF : PATIENT)
+        TrialResult twin = pair.test(SANDBOXES, "-fixed.js", PATIENT, 1).run(trial, FINITE);
+        TrialResult bot = pair.test(SANDBOXES, ".js", pair.finding() == CrashFinding.Kind.HUNG ? BRIEF : PATIENT, 1)
                 .run(trial, FINITE);
 
         assertThat(twin.findings()).as(CrashReport.lastOutput(twin)).isEmpty();
