@@ -28,6 +28,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,6 +50,8 @@ public final class ChaosCommand implements Callable<Integer> {
     /** The options that apply to some scenarios only. */
     private static final List<String> SPECIFIC =
             List.of("--seconds", "--rate", "--symbols", "--orders", "--seed", "--from");
+
+    private static final String CLASSES = "classes";
 
     /** The derived topics need this many. */
     private static final int MIN_SYMBOLS = 5;
@@ -75,7 +78,7 @@ public final class ChaosCommand implements Callable<Integer> {
             description = "Duration of the ticks. By default at least 60, or what the faults need with --short.")
     private @Nullable Integer seconds;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Ticks a second: 100000, or 2000 with --short.")
+    @Option(names = "--rate", paramLabel = "N", description = "Ticks a second: 100000, or 1000 with --short.")
     private @Nullable Integer rate;
 
     @Option(names = "--symbols", paramLabel = "N", description = "Instruments: 512, or 32 with --short.")
@@ -84,7 +87,7 @@ public final class ChaosCommand implements Callable<Integer> {
     @Option(
             names = "--orders",
             paramLabel = "N",
-            description = "Orders a second, for the exchange: 5000, or 1000 with --short.")
+            description = "Orders a second, for the exchange: 5000, or 300 with --short.")
     private @Nullable Integer orders;
 
     @Option(
@@ -160,7 +163,11 @@ public final class ChaosCommand implements Callable<Integer> {
             return 0;
         }
         Path logs = folder.toAbsolutePath().resolve(now("uuuu-MM-dd-HHmmss"));
-        return new Suite(logs, size.deadline(), this::scenarioCommand, out::println).run(chosen) ? 0 : 2;
+        try {
+            return new Suite(logs, size.deadline(), this::scenarioCommand, out::println).run(chosen) ? 0 : 2;
+        } finally {
+            IoUtil.delete(logs.resolve(CLASSES).toFile(), true);
+        }
     }
 
     private Size size() {
@@ -195,6 +202,7 @@ public final class ChaosCommand implements Callable<Integer> {
     private List<String> scenarioCommand(Path logs) {
         List<String> flags = new ArrayList<>(isShort ? JavaCommand.QUICK_START : List.of());
         flags.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        flags.addAll(archives(logs).flags(kindOfSuite(logs)));
         List<String> command = JavaCommand.of(ChaosCommand.class, flags.toArray(String[]::new));
         command.addAll(parsed().originalArgs());
         command.add("--scenario-folder=" + logs);
@@ -208,8 +216,21 @@ public final class ChaosCommand implements Callable<Integer> {
                 .orElseThrow();
         Thread main = Thread.currentThread();
         Thread.ofPlatform().daemon().name("chaos-input").start(() -> stopAtEndOfInput(main));
-        RunContext context = new RunContext(logs, size, seed, line -> out.println(now("HH:mm:ss ") + line));
-        out.println(context.verdictOf(() -> scenario.body().run(context)).line());
+        RunContext context = new RunContext(logs, size, seed, archives(logs), line -> out.println(now("HH:mm:ss ") + line));
+        Verdict verdict = context.verdictOf(() -> scenario.body().run(context));
+        out.println(verdict.line());
+        if (verdict.equals(Verdict.EXACT)) {
+            context.archives().save(kindOfSuite(logs), ProcessHandle.current());
+        }
+    }
+
+    private static ClassArchives archives(Path logs) {
+        return new ClassArchives(Optional.of(logs.resolveSibling(CLASSES)));
+    }
+
+    /** A scenario of the analysis loads other classes than the rest, because its process is a member of the cluster. */
+    private static String kindOfSuite(Path logs) {
+        return Scenario.all().stream().map(Scenario::name).anyMatch(logs::endsWith) ? "observer" : "client";
     }
 
     /** The input ends at the deadline, or with the process of the suite. */

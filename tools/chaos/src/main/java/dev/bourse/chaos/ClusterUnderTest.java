@@ -32,20 +32,21 @@ final class ClusterUnderTest implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final LocalCluster cluster;
+    private final ClassArchives archives;
     private final List<String> flags;
     private final TestEnvironment environment;
     private final Function<String, List<String>> settings;
     private final NewsVendor news = new NewsVendor();
 
     /**
-     * @param logs folder of the log files
      * @param settings arguments of a process by its name
      */
     ClusterUnderTest(
-            Path logs, TestEnvironment environment, Function<String, List<String>> settings) {
+            RunContext context, TestEnvironment environment, Function<String, List<String>> settings) {
         this.environment = environment;
         this.settings = settings;
-        cluster = new LocalCluster(logs);
+        archives = context.archives();
+        cluster = new LocalCluster(context.folder());
         flags = new ArrayList<>(List.of(
                 "-Xmx" + RunContext.HEAP_MEGABYTES + "m",
                 "-XX:+UseCompactObjectHeaders",
@@ -61,6 +62,7 @@ final class ClusterUnderTest implements AutoCloseable {
         ProcessLocation location = environment.locationOf(name);
         List<String> command = GroupName.of(name).command(flags, settings.apply(name));
         command.set(command.indexOf("-cp") + 1, environment.classPathOf(name));
+        command.addAll(1, archives.flags(kind(name)));
         command.addAll(0, location.command());
         command.add("--management.host=" + location.host());
         command.add("--management.port=0");
@@ -72,6 +74,18 @@ final class ClusterUnderTest implements AutoCloseable {
             command.add(news.setting());
         }
         cluster.start(name, command);
+    }
+
+    /** Lets the processes of later scenarios start faster. Call it when these have done their work. */
+    void archiveClasses() {
+        cluster.processes().stream()
+                .filter(process -> environment.classPathOf(process.name()).equals(CoreBuild.THIS.classPath()))
+                .filter(GroupProcess::isAlive)
+                .forEach(process -> archives.save(kind(process.name()), process.process().toHandle()));
+    }
+
+    private static String kind(String name) {
+        return GroupName.of(name).toString();
     }
 
     /** Sends SIGKILL, and waits until the process has released its ports and files. */

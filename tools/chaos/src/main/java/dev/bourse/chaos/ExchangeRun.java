@@ -84,7 +84,7 @@ final class ExchangeRun implements AutoCloseable {
                     nodes.resolve("archive").toAbsolutePath().toString());
             settings.putAll(nodeSettings);
         }
-        processes = new ClusterUnderTest(context.folder(), environment, name -> arguments(settings, node(name)));
+        processes = new ClusterUnderTest(context, environment, name -> arguments(settings, node(name)));
         connection = ExchangeConnection.remote(
                 new ExchangeAddress(ports, secrets, environment.observer().host()),
                 ProcessRole.GATEWAY,
@@ -280,6 +280,7 @@ final class ExchangeRun implements AutoCloseable {
         }
         ExchangeResult result = verifier.result(stalls, core);
         context.report(result.summary());
+        processes.archiveClasses();
         return result;
     }
 
@@ -332,6 +333,8 @@ final class ExchangeRun implements AutoCloseable {
 
     private Map<String, String> settings() {
         Map<String, String> settings = LocalCluster.isolated(ports.hosts());
+        // The nodes agree with each other without Hazelcast, which takes half of the time of their start.
+        settings.put("cluster.join", String.valueOf(!size().isShort()));
         settings.put("exchange.members", String.valueOf(NODES));
         settings.put("exchange.hosts", String.join(",", ports.hosts()));
         settings.put("exchange.port", String.valueOf(ports.base()));

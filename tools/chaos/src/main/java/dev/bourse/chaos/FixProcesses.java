@@ -41,7 +41,7 @@ final class FixProcesses implements AutoCloseable {
         data = context.folder().resolve("data");
         exchangePort = FreePorts.firstOf(nodes * NodePorts.OF_A_NODE);
         database = EmbeddedPostgres.at(data.resolve("postgres"), gatewayPort + 1);
-        processes = new ClusterUnderTest(context.folder(), TestEnvironment.PLAIN, this::arguments);
+        processes = new ClusterUnderTest(context, TestEnvironment.PLAIN, this::arguments);
     }
 
     /** Starts all processes and opens the market. */
@@ -77,6 +77,10 @@ final class FixProcesses implements AutoCloseable {
     void restart(String name) {
         processes.start(name);
         await(name + " is ready", processes.get(name)::isReady);
+    }
+
+    void archiveClasses() {
+        processes.archiveClasses();
     }
 
     EmbeddedPostgres database() {

@@ -64,6 +64,7 @@ record FixScenario(String name, int nodes, int acceptors, Consumer<FixRun> scrip
                         "the balances agree with the reports",
                         () -> market.hasGained(buyerLogin, run.shares())
                                 && market.hasGained(sellerLogin, -run.shares()));
+                processes.archiveClasses();
                 context.report("waiting until the clients have stopped");
                 return run.faults();
             }

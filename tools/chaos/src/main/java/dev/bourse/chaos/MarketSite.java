@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** A folder in which the commands of {@code bourse} run as an operator would call them. Methods block. */
 final class MarketSite implements AutoCloseable {
     private static final List<String> SERVERS = List.of("gateway", "fix", "marketdata", "reporting", "history");
+    private static final String KIND = "site";
     private static final int TIMEOUT_MILLIS = 120_000;
     
 
@@ -101,6 +102,7 @@ final class MarketSite implements AutoCloseable {
                 return false;
             }
         });
+        context.archives().save(KIND, started.toHandle());
     }
 
     /** Calls a group, and returns its answer if it has succeeded. */
@@ -147,6 +149,7 @@ final class MarketSite implements AutoCloseable {
 
     private ProcessBuilder command(List<String> words) {
         List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx" + 2 * RunContext.HEAP_MEGABYTES + "m"));
+        command.addAll(1, context.archives().flags(KIND));
         command.addAll(words);
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("BOURSE_") && !name.equals("BOURSE_POSTGRES"));

@@ -21,6 +21,7 @@ final class RunContext {
     private final Path folder;
     private final Size size;
     private final long seed;
+    private final ClassArchives archives;
     private final Consumer<String> log;
     private final List<String> stalls = new CopyOnWriteArrayList<>();
 
@@ -29,9 +30,14 @@ final class RunContext {
      * @param log receives a line for each event
      */
     RunContext(Path folder, Size size, long seed, Consumer<String> log) {
+        this(folder, size, seed, ClassArchives.NONE, log);
+    }
+
+    RunContext(Path folder, Size size, long seed, ClassArchives archives, Consumer<String> log) {
         this.folder = folder.toAbsolutePath();
         this.size = size;
         this.seed = seed;
+        this.archives = archives;
         this.log = log;
     }
 
@@ -45,6 +51,10 @@ final class RunContext {
 
     long seed() {
         return seed;
+    }
+
+    ClassArchives archives() {
+        return archives;
     }
 
     void report(String line) {

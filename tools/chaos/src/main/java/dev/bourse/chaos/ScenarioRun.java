@@ -35,7 +35,7 @@ final class ScenarioRun implements AutoCloseable {
 
     static final int PARTITIONS = 16;
     /** The time in which the first six processes start on two idle processors. */
-    private static final double IDLE_START_SECONDS = 15;
+    private static final double IDLE_START_SECONDS = 10;
 
     private static final int FULL_SECONDS = 60;
     /** Each partition sends states at least once a second. */
@@ -79,7 +79,7 @@ final class ScenarioRun implements AutoCloseable {
         // Large enough for the observer to read every signal, even if it was busy for half a minute.
         cluster.put("log.signals-megabytes", "4");
         cluster.put("cluster.minimum", String.valueOf((2 * GROUPS.size() + 1) / 2 + 1));
-        processes = new ClusterUnderTest(context.folder(), environment, process -> settings(cluster, process));
+        processes = new ClusterUnderTest(context, environment, process -> settings(cluster, process));
         try {
             membership = join(cluster, environment.observer());
             observer = get(Observer.on(membership.node()));
@@ -317,6 +317,7 @@ final class ScenarioRun implements AutoCloseable {
             // They can have gigabytes.
             IoUtil.delete(answer.toFile(), true);
             Files.delete(file);
+            processes.archiveClasses();
         }
         return result;
     }

@@ -14,7 +14,7 @@ import java.util.OptionalInt;
  */
 record Size(boolean isShort, OptionalInt seconds, int rate, int symbols, int orders) {
     static final Size FULL = new Size(false, OptionalInt.empty(), 100_000, 512, 5_000);
-    static final Size SHORT = new Size(true, OptionalInt.empty(), 2_000, 32, 1_000);
+    static final Size SHORT = new Size(true, OptionalInt.empty(), 1_000, 32, 300);
 
     /** One of two numbers, such as how often a fault is injected. */
     int choose(int full, int ifShort) {

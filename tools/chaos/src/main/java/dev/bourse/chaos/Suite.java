@@ -68,7 +68,11 @@ record Suite(Path folder, Duration deadline, Function<Path, List<String>> comman
         ChildProcess child = ChildProcess.start(
                 new ProcessBuilder(command.apply(logs)),
                 logs.resolve("scenario.log"),
-                line -> Verdict.parse(line).ifPresentOrElse(verdict::set, () -> log.accept(line)));
+                line -> {
+                    if (verdict.get() == null) {
+                        Verdict.parse(line).ifPresentOrElse(verdict::set, () -> log.accept(line));
+                    }
+                });
         Process process = child.process();
         if (!process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
             ThreadDumps.write(process.toHandle(), logs, log);

@@ -1,7 +1,6 @@
 package dev.bourse.chaos;
 
 import dev.bourse.platform.process.ChildProcess;
-import dev.bourse.platform.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +18,7 @@ final class ThreadDumps {
 
     /** Appends the threads of a process and of its descendants to a file {@code threads-PID.txt} for each. Blocks. */
     static void write(ProcessHandle root, Path folder, Consumer<String> log) {
-        String jcmd = Path.of(JavaCommand.java()).resolveSibling("jcmd").toString();
+        String jcmd = ClassArchives.jcmd();
         List<ProcessHandle> jvms = Stream.concat(Stream.of(root), root.descendants())
                 .filter(process -> process.info().command().orElse("").endsWith("/java"))
                 .toList();
