@@ -33,8 +33,11 @@ class BotPairsIT {
         SANDBOXES.close();
     }
 
+    /** Each run starts Node.js with ccxt, so the default tier has one pair. The referee's own tests have all findings. */
     static List<BotPair> pairs() {
-        return BotPair.ALL;
+        return BotPair.ALL.stream()
+                .filter(pair -> Boolean.getBoolean("bourse.all") || pair.name().equals("retry"))
+                .toList();
     }
 
     @ParameterizedTest

@@ -13,18 +13,19 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SeedsIT {
-    private static final int SEEDS = 8;
+    private static final long FIRST_SEED = Long.getLong("bourse.seed", 1);
+    private static final int SEEDS = Boolean.getBoolean("bourse.all") ? 8 : 1;
 
     /** Another JVM has other identity hashes, and another order in {@code Set.of} and {@code Map.copyOf}. */
     @Test
     void theCommandRepeatsTheSeedsOfEverySimulationInAnotherJvm() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(JavaCommand.of(ChaosCommand.class, JavaCommand.quick()));
-        command.add("--seeds=" + SEEDS);
+        command.addAll(List.of("--seed=" + FIRST_SEED, "--seeds=" + SEEDS));
         Process other = ChildProcess.withoutLog(new ProcessBuilder(command).redirectErrorStream(true));
         try {
             ByteArrayOutputStream here = new ByteArrayOutputStream();
             SeedSuite suite = new SeedSuite(new PrintStream(here, true, StandardCharsets.UTF_8), false);
-            SeedSuite.ALL.forEach(simulation -> suite.run(simulation, 1, SEEDS));
+            SeedSuite.ALL.forEach(simulation -> suite.run(simulation, FIRST_SEED, SEEDS));
 
             String there = new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 

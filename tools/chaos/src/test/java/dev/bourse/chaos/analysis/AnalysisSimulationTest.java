@@ -8,13 +8,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AnalysisSimulationTest {
+    /** The faults that were put back to prove the simulation all showed within the first 22 seeds. */
+    private static final int FEW_SEEDS = 40;
+
+    private static final long FIRST_SEED = Long.getLong("bourse.seed", 1);
     private static final int SEEDS = 200;
     private static final SeededSimulation ANALYSIS = new AnalysisSimulation();
 
     @Test
+    void theStatesAndSignalsAreThoseOfAnUndisturbedRun() {
+        LongStream.range(0, FEW_SEEDS).forEach(seed -> Outcome.of(ANALYSIS, FIRST_SEED + seed).orThrow());
+    }
+
+    @Test
+    @Tag("long")
     void underAllFaultsTheStatesAndSignalsAreThoseOfAnUndisturbedRun() {
         Set<String> reached = new TreeSet<>();
         for (long seed = 1; seed <= SEEDS; seed++) {

@@ -8,14 +8,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OutputsSimulationTest {
+    /** The faults that were put back to prove the simulation all showed within the first 22 seeds. */
+    private static final int FEW_SEEDS = 40;
+
+    private static final int FEW_FIX_SEEDS = 4;
+    private static final long FIRST_SEED = Long.getLong("bourse.seed", 1);
     private static final int SEEDS = 200;
     private static final int FIX_SEEDS = 15;
     private static final SeededSimulation OUTPUTS = new OutputsSimulation();
 
     @Test
+    void eachCommandCountsOnceAndAllFollowersEndWithTheSurvivingHistory() {
+        LongStream.range(0, FEW_SEEDS).forEach(seed -> Outcome.of(OUTPUTS, FIRST_SEED + seed).orThrow());
+    }
+
+    @Test
+    void fixSessionsAnswerEachRequestOnceAndGiveEachNumberToOneMessage() {
+        LongStream.range(0, FEW_FIX_SEEDS).forEach(seed -> Outcome.of(new FixSimulation(), FIRST_SEED + seed).orThrow());
+    }
+
+    @Test
+    @Tag("long")
     void underAllFaultsEachCommandCountsOnceAndAllFollowersEndWithTheSurvivingHistory() {
         Set<String> reached = new TreeSet<>();
         for (long seed = 1; seed <= SEEDS; seed++) {
@@ -42,6 +60,7 @@ class OutputsSimulationTest {
     }
 
     @Test
+    @Tag("long")
     void underAllFaultsFixSessionsAnswerEachRequestOnceAndGiveEachNumberToOneMessage() {
         Set<String> reached = new TreeSet<>();
         for (long seed = 1; seed <= FIX_SEEDS; seed++) {
