@@ -12,6 +12,7 @@ import dev.bourse.state.StateGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The analysis in four processes, one for each group. The generator of data makes ticks at a fixed rate. */
@@ -87,7 +88,11 @@ final class AnalysisProcesses implements AutoCloseable {
 
     /** Waits until the state has applied a number of ticks. */
     void awaitTicks(int ticks) {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(10);
         while (applied() < ticks) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException("only " + applied() + " of " + ticks + " ticks were applied in time");
+            }
             Pause.millis(250);
         }
     }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -79,6 +80,9 @@ public final class CacheBench implements Callable<Integer> {
             long began = System.nanoTime();
             redis.start();
             while (run.cached() < written + INSTRUMENTS) {
+                if (System.nanoTime() - began > TimeUnit.SECONDS.toNanos(PipelineRun.STEP_SECONDS)) {
+                    throw new IllegalStateException("only " + (run.cached() - written) + " instruments were written");
+                }
                 run.pass(POLL_SECONDS);
             }
             out.printf(Locale.ROOT, "complete %.1f s after a start of Redis%n", (System.nanoTime() - began) / 1e9);

@@ -1,5 +1,6 @@
 package dev.bourse.bench.pipeline;
 
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
@@ -45,7 +46,9 @@ final class Feeder extends VerticleBase {
         this.partition = partition;
         this.batch = batch;
         this.ticksPerNano = ticksPerSecond / 1e9;
+        // The state group adds its derived topics to the instruments, and they have no feed.
         int[] own = node.instruments().universe().instruments().stream()
+                .filter(instrument -> !Instrument.isDerived(instrument.symbol()))
                 .mapToInt(instrument -> instrument.id())
                 .filter(id -> node.partitions().of(id) == partition)
                 .toArray();

@@ -30,8 +30,7 @@ record JetComparison(int instruments, int batch, int rounds) {
         try (JetContender jet = new JetContender()) {
             for (int run = 0; run <= RUNS; run++) {
                 WindowResults expected = new WindowResults(instruments, rounds);
-                jet.run(expected);
-                ofJet.add(expected.await());
+                ofJet.add(jet.run(expected));
                 whole.add(runBourse(Map.of(), expected));
                 lean.add(runBourse(Map.of("state.lookbacks", ""), expected));
             }

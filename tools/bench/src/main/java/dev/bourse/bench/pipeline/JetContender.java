@@ -3,11 +3,14 @@ package dev.bourse.bench.pipeline;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.jet.Job;
 import com.hazelcast.jet.pipeline.BatchSource;
 import com.hazelcast.jet.pipeline.Pipeline;
 import com.hazelcast.jet.pipeline.Sink;
 import com.hazelcast.jet.pipeline.SinkBuilder;
 import com.hazelcast.jet.pipeline.SourceBuilder;
+import dev.bourse.bench.pipeline.PipelineRun.Passed;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -44,8 +47,8 @@ final class JetContender implements AutoCloseable {
         return Hazelcast.newHazelcastInstance(config);
     }
 
-    /** Computes the windows of all ticks that the results expect. */
-    void run(WindowResults outputs) {
+    /** Computes the windows of all ticks that the results expect, and returns the time that it took. */
+    Passed run(WindowResults outputs) {
         OUTPUTS.set(outputs);
         Pipeline pipeline = Pipeline.create();
 
@@ -56,7 +59,10 @@ final class JetContender implements AutoCloseable {
                 .mapStateful(JetWindows::new, (windows, instrument, tick) -> windows.apply(tick))
                 .rebalance(WindowValues::instrument)
                 .writeTo(sink(cores));
-        member.getJet().newJob(pipeline).join();
+        Job job = member.getJet().newJob(pipeline);
+        Passed passed = outputs.await();
+        PipelineRun.await(Future.fromCompletionStage(job.getFuture()));
+        return passed;
     }
 
     private static BatchSource<Tick> source(int cores) {

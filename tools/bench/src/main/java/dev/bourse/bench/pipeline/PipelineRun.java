@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,6 +37,9 @@ final class PipelineRun implements AutoCloseable {
 
     /** Timeout for batches in flight when a run ends. */
     private static final int DRAIN_SECONDS = 30;
+
+    /** The longest wait for any one step. */
+    static final int STEP_SECONDS = 300;
 
     private static final OperatingSystemMXBean PROCESS =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
@@ -150,7 +154,7 @@ final class PipelineRun implements AutoCloseable {
     Passed pass(double seconds) {
         long began = System.nanoTime();
         long cpuBegan = cpuNanos();
-        await(vertx.timer((long) (seconds * 1e3), TimeUnit.MILLISECONDS));
+        await(vertx.timer((long) (seconds * 1e3), TimeUnit.MILLISECONDS), (long) seconds + STEP_SECONDS);
         return new Passed((System.nanoTime() - began) / 1e9, cpuNanos() - cpuBegan);
     }
 
@@ -179,6 +183,14 @@ final class PipelineRun implements AutoCloseable {
     }
 
     static <T> T await(Future<T> future) {
-        return future.toCompletionStage().toCompletableFuture().join();
+        return await(future, STEP_SECONDS);
+    }
+
+    private static <T> T await(Future<T> future, long seconds) {
+        try {
+            return future.await(seconds, TimeUnit.SECONDS);
+        } catch (TimeoutException late) {
+            throw new IllegalStateException("a step of the pipeline did not end within " + seconds + " s", late);
+        }
     }
 }

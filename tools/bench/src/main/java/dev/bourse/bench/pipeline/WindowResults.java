@@ -5,17 +5,19 @@ import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateField;
 import io.vertx.core.Future;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /**
  * The number and a checksum of each instrument's outputs, and the time from the first tick to the last output. The
  * outputs of an instrument come from one thread at a time.
  */
 final class WindowResults {
-    private static final int TIMEOUT_SECONDS = 300;
+    private static final int STALL_SECONDS = 20;
 
     /** Longs for each instrument, so that two threads do not write to one cache line. */
     private static final int STRIDE = 16;
@@ -74,9 +76,25 @@ final class WindowResults {
         }
     }
 
-    /** Waits until all outputs have arrived. */
+    /** Waits until all outputs have arrived. Fails if they stop before. */
     Passed await() {
-        return PipelineRun.await(Future.fromCompletionStage(passed.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)));
+        for (long before = -1; before < received(); ) {
+            before = received();
+            Optional<Passed> result = PipelineRun.await(Future.fromCompletionStage(passed.thenApply(Optional::of)
+                    .completeOnTimeout(Optional.empty(), STALL_SECONDS, TimeUnit.SECONDS)));
+            if (result.isPresent()) {
+                return result.get();
+            }
+        }
+        throw new IllegalStateException("no output for " + STALL_SECONDS + " s, after " + received() + " of "
+                + (long) instruments() * rounds + ". " + unfinished + " instruments are incomplete");
+    }
+
+    /** Another thread may be counting, so it can be a little behind. */
+    private long received() {
+        return IntStream.range(0, instruments())
+                .mapToLong(instrument -> sums[instrument * STRIDE + 1])
+                .sum();
     }
 
     void requireSame(WindowResults other) {

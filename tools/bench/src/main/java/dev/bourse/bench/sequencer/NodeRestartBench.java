@@ -69,6 +69,9 @@ final class NodeRestartBench implements Callable<Integer> {
         long began = System.nanoTime();
         try (SequencerNode node = BenchNode.start(BenchNode.Kind.EXCHANGE, options)) {
             while (!node.isServing() || node.counts().commandNumber() < last) {
+                if (node.ended() != null) {
+                    throw new IllegalStateException("the node has ended: " + node.ended());
+                }
                 idle.idle();
             }
             double serving = seconds(began);
