@@ -67,7 +67,9 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
         return faults;
     }
 
-    /** A short run tries only the seeds with the pair's kind of fault, and gives the twin the one that caught the bot. */
+    /**
+     * A short run tries only the seeds with the pair's kind of fault, and gives the twin the one that caught the bot.
+     */
     private Optional<String> tellApart(SandboxPool sandboxes, List<Trial> all, RunContext context) throws IOException {
         boolean isShort = context.size().isShort();
         // Runs side by side are wasted once an earlier one has failed.
@@ -82,12 +84,15 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
             return Optional.of(name + ".js was not caught");
         }
         if (!isReliable(found.get(), bot, baseline, context)) {
-            return Optional.of(name + ".js was not caught as it should be: " + found.get().sentence());
+            return Optional.of(
+                    name + ".js was not caught as it should be: " + found.get().sentence());
         }
         long caughtBy = found.get().run().trial().seed();
         CrashReport twin = report(
                 test(sandboxes, "-fixed.js", RunRules.DEFAULTS, jobs),
-                trials.stream().filter(trial -> !isShort || trial.seed() == caughtBy).toList());
+                trials.stream()
+                        .filter(trial -> !isShort || trial.seed() == caughtBy)
+                        .toList());
         Files.writeString(context.folder().resolve(name + "-fixed.html"), twin.html());
         context.report(name + "-fixed.js: " + twin.summary());
         twin.failures().forEach(failure -> context.report(twin.text(failure)));

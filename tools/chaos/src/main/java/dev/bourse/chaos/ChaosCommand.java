@@ -216,7 +216,8 @@ public final class ChaosCommand implements Callable<Integer> {
                 .orElseThrow();
         Thread main = Thread.currentThread();
         Thread.ofPlatform().daemon().name("chaos-input").start(() -> stopAtEndOfInput(main));
-        RunContext context = new RunContext(logs, size, seed, archives(logs), line -> out.println(now("HH:mm:ss ") + line));
+        RunContext context =
+                new RunContext(logs, size, seed, archives(logs), line -> out.println(now("HH:mm:ss ") + line));
         Verdict verdict = context.verdictOf(() -> scenario.body().run(context));
         out.println(verdict.line());
         if (verdict.equals(Verdict.EXACT)) {
@@ -260,7 +261,9 @@ public final class ChaosCommand implements Callable<Integer> {
     private boolean simulate() {
         List<String> names = Objects.requireNonNullElse(only, Names.SIMULATIONS);
         requireAll(names, Names.SIMULATIONS);
-        refuse(Stream.of("--short", "--seconds", "--rate", "--symbols", "--orders", "--from", "--folder"), "simulations");
+        refuse(
+                Stream.of("--short", "--seconds", "--rate", "--symbols", "--orders", "--from", "--folder"),
+                "simulations");
         long count = Objects.requireNonNullElse(seeds, 1L);
         if (count < 1) {
             throw new StartFailure("--seeds: '" + count + "' is not allowed, allowed is 1 or more");

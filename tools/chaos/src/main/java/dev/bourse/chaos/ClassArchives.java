@@ -33,7 +33,9 @@ record ClassArchives(Optional<Path> folder) {
         file(kind).filter(Files::notExists).ifPresent(file -> {
             try {
                 Path part = Files.createDirectories(folder.orElseThrow()).resolve(kind + ".part");
-                if (Program.run(jcmd(), "" + jvm.pid(), "VM.cds", "dynamic_dump", part.toString()).code() == 0
+                if (Program.run(jcmd(), "" + jvm.pid(), "VM.cds", "dynamic_dump", part.toString())
+                                        .code()
+                                == 0
                         && Files.exists(part)) {
                     AtomicFiles.rename(part, file);
                 }

@@ -26,7 +26,7 @@ final class ClockSteps {
 
     /** libfaketime has one lock for all readings of a clock, so on a busy machine whole nodes stall. */
     private static final Map<String, String> SETTINGS =
-            Map.of("exchange.heartbeat-timeout", "2s", "exchange.election-timeout", "1s", "cluster.join", "true");
+            Map.of("exchange.heartbeat-timeout", "2s", "exchange.election-timeout", "1s");
 
     private final ExchangeRun run;
     private final FakeClocks clocks;

@@ -38,11 +38,8 @@ final class ClusterUnderTest implements AutoCloseable {
     private final Function<String, List<String>> settings;
     private final NewsVendor news = new NewsVendor();
 
-    /**
-     * @param settings arguments of a process by its name
-     */
-    ClusterUnderTest(
-            RunContext context, TestEnvironment environment, Function<String, List<String>> settings) {
+    /** @param settings arguments of a process by its name */
+    ClusterUnderTest(RunContext context, TestEnvironment environment, Function<String, List<String>> settings) {
         this.environment = environment;
         this.settings = settings;
         archives = context.archives();
@@ -81,7 +78,8 @@ final class ClusterUnderTest implements AutoCloseable {
         cluster.processes().stream()
                 .filter(process -> environment.classPathOf(process.name()).equals(CoreBuild.THIS.classPath()))
                 .filter(GroupProcess::isAlive)
-                .forEach(process -> archives.save(kind(process.name()), process.process().toHandle()));
+                .forEach(process ->
+                        archives.save(kind(process.name()), process.process().toHandle()));
     }
 
     private static String kind(String name) {

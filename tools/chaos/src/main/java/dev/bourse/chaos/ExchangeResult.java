@@ -32,6 +32,12 @@ record ExchangeResult(
     String summary() {
         return "%d commands, %d outputs, %d repeated, %d lost, %d answered twice, %d changes of readers%s"
                 .formatted(
-                        commands, outputs, repeated, lost, doubled, changes, StallReport.text("without service", stalls));
+                        commands,
+                        outputs,
+                        repeated,
+                        lost,
+                        doubled,
+                        changes,
+                        StallReport.text("without service", stalls));
     }
 }

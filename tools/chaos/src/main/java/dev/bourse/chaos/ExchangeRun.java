@@ -36,6 +36,7 @@ final class ExchangeRun implements AutoCloseable {
     static final int NODES = 3;
     /** A failover takes about a second, so this much time without an answer is a stall even on a busy machine. */
     private static final long MAX_SILENCE_MILLIS = 20_000;
+
     private static final long ANSWER_SECONDS = 90;
     /** Commands do not time out during a run. A command without an answer at the end is a fault. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(10);
@@ -270,7 +271,8 @@ final class ExchangeRun implements AutoCloseable {
         long last = load.lastOutput();
         for (OutputRecorder recorder : recorders) {
             if (!await.reaches(recorder::next, last + 1, ANSWER_SECONDS)) {
-                throw context.abortAsStalled("a reader is at output " + recorder.next() + " of " + last + ": " + recorder.state());
+                throw context.abortAsStalled(
+                        "a reader is at output " + recorder.next() + " of " + last + ": " + recorder.state());
             }
         }
         CloseHelper.closeAll(recorders);
@@ -333,8 +335,6 @@ final class ExchangeRun implements AutoCloseable {
 
     private Map<String, String> settings() {
         Map<String, String> settings = LocalCluster.isolated(ports.hosts());
-        // The nodes agree with each other without Hazelcast, which takes half of the time of their start.
-        settings.put("cluster.join", String.valueOf(!size().isShort()));
         settings.put("exchange.members", String.valueOf(NODES));
         settings.put("exchange.hosts", String.join(",", ports.hosts()));
         settings.put("exchange.port", String.valueOf(ports.base()));

@@ -22,7 +22,7 @@ record ExchangeScenario(
         Supplier<TestEnvironment> environments,
         Map<String, String> settings,
         Consumer<ExchangeRun> script) {
-    
+
     private static final long PAUSE_MILLIS = 2_000;
     private static final long DEAD_MILLIS = 1_000;
     private static final long FROZEN_MILLIS = 3_000;
@@ -55,7 +55,10 @@ record ExchangeScenario(
 
     private static List<ExchangeScenario> ofProcesses() {
         return List.of(
-                new ExchangeScenario("exchange-kill-leader", false, run -> killLeader(run, run.size().choose(6, 2))),
+                new ExchangeScenario(
+                        "exchange-kill-leader",
+                        false,
+                        run -> killLeader(run, run.size().choose(6, 2))),
                 new ExchangeScenario("exchange-freeze-leader", false, ExchangeScenario::freezeLeader),
                 new ExchangeScenario("exchange-cut-leader", true, ExchangeScenario::disconnectLeader),
                 LostAnswers.scenario(),

@@ -20,7 +20,6 @@ import org.agrona.IoUtil;
 
 /** The processes on the way of a FIX order, and a gateway for users and keys. */
 final class FixProcesses implements AutoCloseable {
-    
 
     private final String password = UUID.randomUUID().toString();
     private final RunContext context;

@@ -28,7 +28,6 @@ final class MarketSite implements AutoCloseable {
     private static final List<String> SERVERS = List.of("gateway", "fix", "marketdata", "reporting", "history");
     private static final String KIND = "site";
     private static final int TIMEOUT_MILLIS = 120_000;
-    
 
     private final Path folder;
     private final RunContext context;
@@ -148,7 +147,8 @@ final class MarketSite implements AutoCloseable {
     }
 
     private ProcessBuilder command(List<String> words) {
-        List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx" + 2 * RunContext.HEAP_MEGABYTES + "m"));
+        List<String> command =
+                JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx" + 2 * RunContext.HEAP_MEGABYTES + "m"));
         command.addAll(1, context.archives().flags(KIND));
         command.addAll(words);
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());

@@ -26,6 +26,7 @@ final class ReplayedVenues implements TestEnvironment {
             .map(dialect ->
                     ReplayVenue.start(vertx, Tape.generated(dialect, 0, 0)).await())
             .toList();
+
     @Override
     public List<String> prepareFeed(TickFile ticks, Path file) {
         return ReplayVenue.settings(venues).entrySet().stream()

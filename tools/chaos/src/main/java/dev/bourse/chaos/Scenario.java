@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * @param script injects faults while ticks arrive
  */
 record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> start, Consumer<ScenarioRun> script) {
-    
+
     private static final long FROZEN_MILLIS = 9_000;
     /** The other members wait for heartbeats for 5 s. One pause is shorter, the other slightly longer. */
     private static final long SHORT_MILLIS = 4_000;
@@ -35,8 +35,6 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
     private static final long DISCONNECTED_MILLIS = 15_000;
     private static final long WATERMARK_MILLIS = 8_000;
     private static final int HUNDRED = 100;
-
-    
 
     /** A scenario without faults during the start. */
     Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> script) {
@@ -111,8 +109,7 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
                 Program.run("python3", "-V").code() == 0 ? Optional.empty() : Optional.of("python3 is missing");
             case NETWORK ->
                 TwoMachines.possible() ? Optional.empty() : Optional.of("only root can create network namespaces");
-            case DISK ->
-                SmallDisk.possible() ? Optional.empty() : Optional.of("only root can mount a small disk");
+            case DISK -> SmallDisk.possible() ? Optional.empty() : Optional.of("only root can mount a small disk");
         };
     }
 

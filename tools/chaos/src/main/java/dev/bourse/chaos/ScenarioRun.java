@@ -54,7 +54,7 @@ final class ScenarioRun implements AutoCloseable {
     private final ClusterUnderTest processes;
     private final Membership membership;
     private final Observer observer;
-    
+
     private final Map<String, List<Long>> stalls = new LinkedHashMap<>();
     private List<String> feedSettings = List.of();
     private int seconds;
@@ -145,7 +145,8 @@ final class ScenarioRun implements AutoCloseable {
         seconds = size.seconds()
                 .orElse(size.choose(Math.max(FULL_SECONDS, 3 * idleSeconds), (int) (idleSeconds * slowness)));
         report("the cluster is waiting for " + seconds + " s of ticks");
-        feedSettings = environment.prepareFeed(new TickFile(size.symbols(), size.rate(), seconds, context.seed()), file);
+        feedSettings =
+                environment.prepareFeed(new TickFile(size.symbols(), size.rate(), seconds, context.seed()), file);
         start("data-1");
         start("data-2");
         await("all processes are ready", processes.cluster()::allReady);
@@ -218,7 +219,9 @@ final class ScenarioRun implements AutoCloseable {
 
     /** Waits until all partitions work again, so that a previous stall does not count for the next fault. */
     void awaitRecovery() {
-        await("the cluster has recovered", () -> allPartitionsWork() && processes.cluster().allReady());
+        await(
+                "the cluster has recovered",
+                () -> allPartitionsWork() && processes.cluster().allReady());
     }
 
     /** Waits until the cluster can take another fault, and returns whether enough ticks are left for one. */

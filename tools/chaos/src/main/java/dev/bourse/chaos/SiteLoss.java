@@ -256,8 +256,9 @@ final class SiteLoss {
                 () -> site.call("reporting", "/reports/reconciliation", token("operator"), "")
                         .filter(answer -> answer.getJsonArray("rows").isEmpty())
                         .isPresent());
-        context.report("timeline " + timeline + " has kept " + restored.size() + " of " + outputs.size() + " outputs and "
-                + kept + " of " + reported.size() / 2 + " trades, with exact reports and history, and new ids");
+        context.report(
+                "timeline " + timeline + " has kept " + restored.size() + " of " + outputs.size() + " outputs and "
+                        + kept + " of " + reported.size() / 2 + " trades, with exact reports and history, and new ids");
         return kept;
     }
 

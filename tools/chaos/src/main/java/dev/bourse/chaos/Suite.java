@@ -65,10 +65,8 @@ record Suite(Path folder, Duration deadline, Function<Path, List<String>> comman
         Consumer<String> log = line -> out.accept(scenario.name() + ": " + line);
         log.accept("starting, logs in " + logs);
         AtomicReference<@Nullable Verdict> verdict = new AtomicReference<>();
-        ChildProcess child = ChildProcess.start(
-                new ProcessBuilder(command.apply(logs)),
-                logs.resolve("scenario.log"),
-                line -> {
+        ChildProcess child =
+                ChildProcess.start(new ProcessBuilder(command.apply(logs)), logs.resolve("scenario.log"), line -> {
                     if (verdict.get() == null) {
                         Verdict.parse(line).ifPresentOrElse(verdict::set, () -> log.accept(line));
                     }

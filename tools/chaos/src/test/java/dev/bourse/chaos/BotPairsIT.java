@@ -33,7 +33,7 @@ class BotPairsIT {
         SANDBOXES.close();
     }
 
-    /** Each run starts Node.js with ccxt, so the default tier has one pair. The referee's own tests have all findings. */
+    /** Each run starts Node.js with ccxt, so the default tier has one pair. */
     static List<BotPair> pairs() {
         return BotPair.ALL.stream()
                 .filter(pair -> Boolean.getBoolean("bourse.all") || pair.name().equals("retry"))

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Kills a process of each group while ticks arrive, and expects the results
- * that {@code analyse} computes from the same file.
+ * Kills a process of each group while ticks arrive, and expects the results that {@code analyse} computes from the same
+ * file.
  */
 @Tag("long")
 class ChaosIT {

@@ -19,10 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 class SuiteIT {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Map<String, String> SCRIPTS = Map.of(
-            "right", "echo '" + Verdict.EXACT.line() + "'",
-            "wrong", "echo a step; echo '" + new Verdict(Verdict.Kind.WRONG, "an order: lost").line() + "'",
-            "crashes", "exit 7",
-            "hangs", "cat");
+            "right",
+            "echo '" + Verdict.EXACT.line() + "'",
+            "wrong",
+            "echo a step; echo '" + new Verdict(Verdict.Kind.WRONG, "an order: lost").line() + "'",
+            "crashes",
+            "exit 7",
+            "hangs",
+            "cat");
 
     private final List<String> out = new CopyOnWriteArrayList<>();
 

@@ -22,7 +22,8 @@ class AnalysisSimulationTest {
 
     @Test
     void theStatesAndSignalsAreThoseOfAnUndisturbedRun() {
-        LongStream.range(0, FEW_SEEDS).forEach(seed -> Outcome.of(ANALYSIS, FIRST_SEED + seed).orThrow());
+        LongStream.range(0, FEW_SEEDS)
+                .forEach(seed -> Outcome.of(ANALYSIS, FIRST_SEED + seed).orThrow());
     }
 
     @Test

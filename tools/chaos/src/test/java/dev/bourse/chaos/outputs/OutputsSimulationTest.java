@@ -24,12 +24,15 @@ class OutputsSimulationTest {
 
     @Test
     void eachCommandCountsOnceAndAllFollowersEndWithTheSurvivingHistory() {
-        LongStream.range(0, FEW_SEEDS).forEach(seed -> Outcome.of(OUTPUTS, FIRST_SEED + seed).orThrow());
+        LongStream.range(0, FEW_SEEDS)
+                .forEach(seed -> Outcome.of(OUTPUTS, FIRST_SEED + seed).orThrow());
     }
 
     @Test
     void fixSessionsAnswerEachRequestOnceAndGiveEachNumberToOneMessage() {
-        LongStream.range(0, FEW_FIX_SEEDS).forEach(seed -> Outcome.of(new FixSimulation(), FIRST_SEED + seed).orThrow());
+        LongStream.range(0, FEW_FIX_SEEDS)
+                .forEach(seed ->
+                        Outcome.of(new FixSimulation(), FIRST_SEED + seed).orThrow());
     }
 
     @Test
