@@ -140,10 +140,7 @@ final class ScenarioRun implements AutoCloseable {
     void startFeed(int idleSeconds) {
         namesExceptData().forEach(this::awaitJoined);
         Size size = context.size();
-        // If the start was slow, the restarts will be slow too, and the ticks must last through them.
-        double slowness = Math.max(1, (System.nanoTime() - began) / 1e9 / IDLE_START_SECONDS);
-        seconds = size.seconds()
-                .orElse(size.choose(Math.max(FULL_SECONDS, 3 * idleSeconds), (int) (idleSeconds * slowness)));
+        seconds = size.seconds().orElse(size.choose(Math.max(FULL_SECONDS, 4 * idleSeconds), stretched(idleSeconds)));
         report("the cluster is waiting for " + seconds + " s of ticks");
         feedSettings =
                 environment.prepareFeed(new TickFile(size.symbols(), size.rate(), seconds, context.seed()), file);
@@ -155,6 +152,15 @@ final class ScenarioRun implements AutoCloseable {
         feedStart = Clock.SYSTEM.millis();
         processes.news().start(processes.cluster()::pages, seconds);
         report("all processes are running and signals arrive");
+    }
+
+    /**
+     * If the start was slow, the restarts will be slow too, and the ticks must last through them. They take about half
+     * of a scenario's time. The result is even, so that the ticks end with a whole bar of two seconds.
+     */
+    private int stretched(int idleSeconds) {
+        double slowness = Math.max(1, (System.nanoTime() - began) / 1e9 / IDLE_START_SECONDS);
+        return 2 * (int) Math.ceil(idleSeconds * (1 + slowness) / 4);
     }
 
     void awaitJoined(String name) {
@@ -320,8 +326,8 @@ final class ScenarioRun implements AutoCloseable {
             // They can have gigabytes.
             IoUtil.delete(answer.toFile(), true);
             Files.delete(file);
-            processes.archiveClasses();
         }
+        processes.archiveClasses();
         return result;
     }
 
