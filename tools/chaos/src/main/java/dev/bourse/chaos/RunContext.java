@@ -95,7 +95,7 @@ final class RunContext {
             }
             return stalls.isEmpty() ? Verdict.EXACT : new Verdict(Verdict.Kind.STALLED, stalls.getFirst());
         } catch (Verdict.Abort aborted) {
-            return aborted.verdict();
+            return stalls.isEmpty() ? aborted.verdict() : new Verdict(Verdict.Kind.STALLED, stalls.getFirst());
         } catch (Exception | AssertionError failed) {
             StringWriter trace = new StringWriter();
             failed.printStackTrace(new PrintWriter(trace));

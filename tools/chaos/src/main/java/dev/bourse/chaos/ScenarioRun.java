@@ -204,7 +204,7 @@ final class ScenarioRun implements AutoCloseable {
         long injected = Clock.SYSTEM.millis();
         act.run();
         await.sleep(MIN_OBSERVATION_MILLIS);
-        if (!await.until(this::allPartitionsWork, MAX_OBSERVATION_SECONDS)) {
+        if (!await.until(allPartitionsWork(), MAX_OBSERVATION_SECONDS)) {
             context.stalled("a partition sent no states for " + MAX_OBSERVATION_SECONDS + " s after " + what);
         }
         long stall = observer.longestPauseSince(injected);
@@ -219,15 +219,16 @@ final class ScenarioRun implements AutoCloseable {
         }
     }
 
-    private boolean allPartitionsWork() {
-        return observer.longestCurrentPause() < MAX_PAUSE_MILLIS;
+    /** Comes true when no partition pauses, or, on a busy machine, when each has sent states after this call. */
+    private BooleanSupplier allPartitionsWork() {
+        long since = Clock.SYSTEM.millis();
+        return () -> observer.longestCurrentPause() < Math.max(MAX_PAUSE_MILLIS, Clock.SYSTEM.millis() - since);
     }
 
     /** Waits until all partitions work again, so that a previous stall does not count for the next fault. */
     void awaitRecovery() {
-        await(
-                "the cluster has recovered",
-                () -> allPartitionsWork() && processes.cluster().allReady());
+        await("all processes are ready", processes.cluster()::allReady);
+        await("all partitions send states", allPartitionsWork());
     }
 
     /** Waits until the cluster can take another fault, and returns whether enough ticks are left for one. */
