@@ -32,8 +32,6 @@ record Suite(Path folder, Duration deadline, Function<Path, List<String>> comman
     /** The time in which a stopped scenario removes its networks, disks and shared memory. */
     static final long CLEAN_UP_SECONDS = 30;
 
-    private static final String ROW = "%-24s %-10s %7s  %s";
-
     /** Returns whether no scenario has failed. */
     boolean run(List<SuiteEntry> scenarios) throws IOException, InterruptedException {
         long began = System.nanoTime();
@@ -91,7 +89,7 @@ record Suite(Path folder, Duration deadline, Function<Path, List<String>> comman
     }
 
     private static String row(String name, String verdict, String seconds, String reason) {
-        return ROW.formatted(name, verdict, seconds, reason).stripTrailing();
+        return "%-24s %-10s %7s  %s".formatted(name, verdict, seconds, reason).stripTrailing();
     }
 
     private static String secondsSince(long nanos) {
