@@ -15,8 +15,8 @@ import java.util.concurrent.ThreadLocalRandom;
  * Hands out ports for servers that cannot bind port 0 and report the result, such as PostgreSQL, Redis and Aeron.
  *
  * <p>A port that is merely free now can be taken before its server binds it. So a process reserves a block of ports for
- * as long as it lives, by binding the block's first TCP port, and other processes that use this class pass that
- * block over. The blocks lie below the ports that the system gives to clients and to servers that bind port 0.
+ * as long as it lives, by binding the block's first TCP port, and other processes that use this class pass that block
+ * over. The blocks lie below the ports that the system gives to clients and to servers that bind port 0.
  */
 public final class FreePorts {
     private static final int FIRST = 12_000;
