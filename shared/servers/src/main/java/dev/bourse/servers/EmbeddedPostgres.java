@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -162,7 +163,36 @@ public final class EmbeddedPostgres implements AutoCloseable {
         }
     }
 
+    /**
+     * No server starts while a child of a killed one has the shared memory. A child that was recovering from an earlier
+     * crash keeps it for a minute. Each child works in the data folder, which only Linux shows.
+     */
+    private void killOrphans() {
+        try {
+            String owner = Files.readAllLines(data.resolve("postmaster.pid")).getFirst();
+            if (ProcessHandle.of(Long.parseLong(owner.strip())).isPresent()) {
+                return;
+            }
+        } catch (IOException | NoSuchElementException | NumberFormatException noCrash) {
+            return;
+        }
+        List<ProcessHandle> orphans =
+                ProcessHandle.allProcesses().filter(this::worksOnTheData).toList();
+        orphans.forEach(ProcessHandle::destroyForcibly);
+        orphans.forEach(orphan -> ServerProcess.staysAlive(orphan.pid()));
+    }
+
+    private boolean worksOnTheData(ProcessHandle process) {
+        try {
+            return Files.isSameFile(Path.of("/proc/" + process.pid() + "/cwd"), data)
+                    && process.info().command().orElse("").endsWith("/postgres");
+        } catch (IOException hidden) {
+            return false;
+        }
+    }
+
     private ServerProcess launch() {
+        killOrphans();
         List<String> command = new ArrayList<>(List.of(program("postgres"), "-D", ServerUser.pathOf(data)));
         List.of(
                         "port=" + port,

@@ -1,12 +1,15 @@
 package dev.bourse.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.process.Program;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,28 @@ class RestartsIT {
             killTwice(server::pid);
         }
         assertThat(listens()).isFalse();
+    }
+
+    @Test
+    void aChildThatOutlivesPostgresDoesNotKeepTheNextOneFromStarting() {
+        assumeTrue(Files.exists(Path.of("/proc/self/cwd")), "only Linux shows the folders of processes");
+        try (EmbeddedPostgres server = EmbeddedPostgres.at(folder, port).start()) {
+            ProcessHandle child = ProcessHandle.of(server.pid())
+                    .orElseThrow()
+                    .children()
+                    .findFirst()
+                    .orElseThrow();
+            try {
+                Program.runOrThrow("/bin/sh", "-c", "kill -STOP " + child.pid());
+                server.kill();
+
+                server.start();
+
+                assertThat(listens()).isTrue();
+            } finally {
+                child.destroyForcibly();
+            }
+        }
     }
 
     private void killTwice(LongSupplier pid) {
