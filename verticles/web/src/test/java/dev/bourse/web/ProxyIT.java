@@ -225,6 +225,24 @@ class ProxyIT {
     }
 
     @Test
+    @DisplayName("A signed read whose answer is lost is unavailable, and its client is not blamed for the nonce")
+    void signedReadOnAClosedConnection() throws Exception {
+        WebGroup web = new WebGroup();
+        try (ClosingServer gateway = new ClosingServer(vertx, "{}")) {
+            Map<String, String> settings =
+                    Map.of("web.port", "0", "web.gateway", gateway.origin().text());
+            web.deploy(cluster.node(), Settings.of(settings)).await();
+
+            Answer answer = call(web, HttpMethod.GET, "/v1/order", Map.of("Bourse-Nonce", "12345678"), "");
+
+            assertThat(answer.status()).isEqualTo(503);
+            assertThat(answer.body().getString("code")).isEqualTo("unavailable");
+        } finally {
+            web.stop().await();
+        }
+    }
+
+    @Test
     @DisplayName("A WebSocket carries messages in both directions, and the reason for closing it")
     void sockets() throws Exception {
         WebSocket client = connect("/v1/marketdata/stream");

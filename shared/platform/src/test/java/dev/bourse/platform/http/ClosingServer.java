@@ -7,7 +7,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Closes the connection of its first request without an answer, and answers all later ones. To a client, that is a
- * server which has closed an idle connection just as it was reused.
+ * server which has closed an idle connection just as it was reused. A repeated signed request gets 401, as at the
+ * gateway.
  */
 public final class ClosingServer implements AutoCloseable {
     private final List<String> received = new CopyOnWriteArrayList<>();
@@ -19,6 +20,8 @@ public final class ClosingServer implements AutoCloseable {
                     received.add(request.method() + " " + request.path());
                     if (received.size() == 1) {
                         request.connection().close();
+                    } else if (request.headers().contains("Bourse-Nonce")) {
+                        request.response().setStatusCode(401).end("the nonce was used before");
                     } else {
                         request.response().end(answer);
                     }

@@ -33,6 +33,7 @@ import io.vertx.httpproxy.ProxyResponse;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
 /**
@@ -190,11 +191,28 @@ public final class ApiProxy {
                     request.setBody(Body.body(body));
                     return context.sendRequest();
                 }
-                return SafeRequests.send(vertx, () -> {
-                    request.setBody(body.length() == 0 ? null : Body.body(body));
-                    return context.sendRequest();
-                });
+                return sendSafely(context, body);
             });
+        }
+
+        /** If a signed request has arrived before its connection broke, the gateway refuses the repeated nonce. */
+        private Future<ProxyResponse> sendSafely(ProxyContext context, Buffer body) {
+            ProxyRequest request = context.request();
+            AtomicInteger attempts = new AtomicInteger();
+            return SafeRequests.send(vertx, () -> {
+                        attempts.incrementAndGet();
+                        request.setBody(body.length() == 0 ? null : Body.body(body));
+                        return context.sendRequest();
+                    })
+                    .compose(response -> {
+                        if (attempts.get() > 1
+                                && response.getStatusCode() == 401
+                                && request.headers().contains("Bourse-Nonce")) {
+                            response.release();
+                            return Future.failedFuture("the answer to a signed request is lost");
+                        }
+                        return Future.succeededFuture(response);
+                    });
         }
 
         private static ProxyResponse refuse(ProxyResponse response, Problem problem) {
