@@ -146,6 +146,19 @@ class ExactlyOnceIT {
     }
 
     @Test
+    @Tag("long")
+    @DisplayName("with two writing processes, of which the first is killed")
+    void oneOfTwoWritersKilled() throws IOException {
+        RecordedExchange exchange = new RecordedExchange(3).trade(COMMANDS);
+        Process first = writer(3);
+        Process second = writer(3);
+        awaitOutput(exchange.size() / 3);
+        first.destroyForcibly().onExit().join();
+        awaitEqual(exchange);
+        second.destroyForcibly().onExit().join();
+    }
+
+    @Test
     @DisplayName("with two writers, of which the second replaces the first")
     void twoWriters() {
         RecordedExchange exchange = new RecordedExchange(3).trade(2_000);
