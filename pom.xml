@@ -394,6 +394,7 @@
           <argLine>${jvm.opens} ${jvm.tests} ${jvm.compilers} -Dbourse.unit-test=true</argLine>
           <excludes>
             <exclude>**/*IT.java</exclude>
+            <exclude>**/*$*</exclude>
           </excludes>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>

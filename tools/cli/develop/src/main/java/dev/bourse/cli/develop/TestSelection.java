@@ -41,7 +41,13 @@ final class TestSelection {
      */
     record Chosen(String module, String selector, int bytes) {}
 
-    private record Source(Path file, String module, String type, String text) {}
+    private record Source(Path file, String module, String type, String text) {
+        /** Whether the class declares a method, or could inherit it. */
+        boolean mayHave(String method) {
+            return text.contains(" " + method + "(")
+                    || text.contains(type.replaceFirst(".*\\.", "class ") + " extends ");
+        }
+    }
 
     /** @param all whether a folder includes its tests with the tag {@code long}, as a named class always does */
     TestSelection(Path root, boolean all) throws IOException {
@@ -71,8 +77,7 @@ final class TestSelection {
                     "'" + type + "' is neither a class of tests nor a folder with tests" + similarTo(type));
         }
         String method = name.substring(type.length()).replace("#", "");
-        if (method.matches("\\w+")
-                && found.stream().noneMatch(source -> source.text().contains(" " + method + "("))) {
+        if (method.matches("\\w+") && found.stream().noneMatch(source -> source.mayHave(method))) {
             throw new IllegalArgumentException(type + " has no method '" + method + "'");
         }
         for (Source source : found) {

@@ -10,6 +10,8 @@ import java.io.StringWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
@@ -61,8 +63,12 @@ public final class TestLauncher implements TestExecutionListener {
         } catch (RuntimeException | Error broken) {
             broken.printStackTrace(out);
         } finally {
-            // Neither a thread nor a process of a test may keep the job alive.
+            // No thread, process or shutdown hook of a test may keep the job alive.
             ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
+            CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES).execute(() -> {
+                out.println("a shutdown hook has not ended within a minute");
+                Runtime.getRuntime().halt(1);
+            });
             System.exit(code);
         }
     }

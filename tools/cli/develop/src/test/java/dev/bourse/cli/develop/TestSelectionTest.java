@@ -83,6 +83,14 @@ class TestSelectionTest {
     }
 
     @Test
+    void anInheritedMethodCanBeNamed() throws IOException {
+        write("verticles/state/src/test/java/b/WideWindowTest.java", "class WideWindowTest extends WindowTest {}");
+
+        assertThat(tests(plan("WideWindowTest#matches", false).quickJobs()))
+                .containsExactly("verticles/state: !long b.WideWindowTest#matches");
+    }
+
+    @Test
     void thePageHasItsTestsToo() throws IOException {
         TestPlan plan = plan("clients/typescript", false);
 
