@@ -247,6 +247,7 @@ describe('the console', () => {
     });
     const [router, risk, firms] = [panel(page, 'router'), panel(page, 'risk'), panel(page, 'firms')];
 
+    await expect(router.getByLabel('Symbol', { exact: true })).not.toHaveValue('');
     await enter(router.getByLabel('Symbol', { exact: true }), stock.symbol);
     await expect(router.getByRole('row', { name: 'Bourse' })).toContainText(/Live.*100.00/s);
     await next(router, 'Venues');
