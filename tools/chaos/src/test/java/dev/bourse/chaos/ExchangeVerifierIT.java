@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The verifier has to know each command that a node adds by itself. So a real node makes the run, and a new kind of
  * such a command fails here and not only in the scenarios.
  */
+@SuppressWarnings("NullAway.Init") // the fields are set before the first test
 class ExchangeVerifierIT {
     private static final int ORDERS = 2_000;
 

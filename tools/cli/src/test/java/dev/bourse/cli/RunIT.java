@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * commands that need a running market, and strangers. At last it is killed and started again.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SuppressWarnings("NullAway.Init") // start sets the fields before the first test
 class RunIT {
     private static final List<String> STOCKS = List.of("AERO01", "AERO02");
     private static final int EXCHANGE_PORT = FreePorts.firstOf(NodePorts.OF_A_NODE);

@@ -84,9 +84,9 @@ public final class UsTrades {
         Random random = new Random(1);
         StringBuilder rows = new StringBuilder(HEADER);
         for (int trade = 0; trade < trades; trade++) {
-            long time = 4 * HOUR + (trade - random.nextInt(2) * (trade % 2)) * 17 * HOUR / trades;
+            long time = 4 * HOUR + (trade - random.nextInt(2) * (trade % 2)) * 17L * HOUR / trades;
             int symbol = random.nextInt(symbols.size());
-            prices[symbol] += 25 * random.nextInt(-8, 9);
+            prices[symbol] += 25L * random.nextInt(-8, 9);
             boolean extended = time < 19 * HOUR / 2 || time > 16 * HOUR;
             rows.append("%d,%s,%d,%d,P,%s,0\n"
                     .formatted(

@@ -144,7 +144,7 @@ class TestReportTest {
 
         @AfterAll
         static void stop() {
-            throw new IllegalStateException("the server does not stop");
+            assertThat("running").isEqualTo("stopped");
         }
     }
 
