@@ -4,6 +4,8 @@ import dev.bourse.market.instrument.Instrument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.ToLongFunction;
 
 /**
  * The result of a run.
@@ -32,9 +34,6 @@ record ScenarioResult(
 
     private static final int MAX_FAULTS = 20;
 
-    /** Time in which a web process loads the news that it has missed. */
-    private static final long NEWS_SECONDS = 20;
-
     /**
      * Metrics that must be 0 in all processes. Signals that a disconnected web process missed are reported, but they
      * are no fault, because the system does not wait for observers.
@@ -46,6 +45,21 @@ record ScenarioResult(
             "bourse_batches_lost_total{stage=\"ticks\"",
             "bourse_batches_lost_total{stage=\"states\"");
 
+    /**
+     * What a cluster has produced, in the forms of {@link ExpectedResult}.
+     *
+     * @param bars gives the bars of a symbol and a period
+     * @param metrics gives the sum of a metric over all processes
+     * @param newsFaults how the listed news differ from the accepted ones
+     */
+    record Observed(
+            Observer.Count count,
+            Map<String, LongList> signals,
+            Map<String, String> states,
+            BiFunction<String, String, List<String>> bars,
+            ToLongFunction<String> metrics,
+            List<String> newsFaults) {}
+
     ScenarioResult {
         faults = List.copyOf(faults);
     }
@@ -56,14 +70,9 @@ record ScenarioResult(
                 .formatted(signals, lost, repeated, ticksLost, ticksTwice, StallReport.text("stalled", stalls));
     }
 
-    static ScenarioResult of(
-            ExpectedResult expectedResult,
-            Observer observer,
-            Map<String, String> states,
-            ClusterUnderTest processes,
-            Map<String, List<Long>> stalls) {
+    static ScenarioResult of(ExpectedResult expectedResult, Observed observed, Map<String, List<Long>> stalls) {
         List<String> faults = new ArrayList<>();
-        Observer.Count seen = observer.count();
+        Observer.Count seen = observed.count();
         long expected = expectedResult.signalCount();
         check(
                 faults,
@@ -71,13 +80,12 @@ record ScenarioResult(
                 "signals: " + seen.signals() + " received, " + expected + " expected");
         check(faults, seen.repeated() == 0, seen.repeated() + " batches of signals arrived twice");
         check(faults, seen.missing() == 0, seen.missing() + " batches of signals are no longer in the log");
-        new Await().until(() -> processes.newsFaults().isEmpty(), NEWS_SECONDS);
-        faults.addAll(processes.newsFaults());
-        compareSignals(expectedResult, observer, faults);
-        compareStates(expectedResult, states, faults);
-        long[] ticks = compareBars(expectedResult, processes, faults);
+        faults.addAll(observed.newsFaults());
+        compareSignals(expectedResult, observed.signals(), faults);
+        compareStates(expectedResult, observed.states(), faults);
+        long[] ticks = compareBars(expectedResult, observed, faults);
         for (String metric : ZERO_METRICS) {
-            long count = processes.metric(metric);
+            long count = observed.metrics().applyAsLong(metric);
             check(faults, count == 0, metric + " is " + count);
         }
         return new ScenarioResult(
@@ -100,8 +108,7 @@ record ScenarioResult(
                         "state " + received.get(symbol) + " received, " + expected + " expected"));
     }
 
-    private static void compareSignals(ExpectedResult expectedResult, Observer observer, List<String> faults) {
-        Map<String, LongList> rows = observer.rows();
+    private static void compareSignals(ExpectedResult expectedResult, Map<String, LongList> rows, List<String> faults) {
         expectedResult.signals().forEach((symbol, expected) -> {
             LongList received = rows.getOrDefault(symbol, new LongList());
             int mismatch = LongList.mismatch(expected, received);
@@ -118,7 +125,7 @@ record ScenarioResult(
      *
      * @return number of missing ticks and number of repeated ticks
      */
-    private static long[] compareBars(ExpectedResult expectedResult, ClusterUnderTest processes, List<String> faults) {
+    private static long[] compareBars(ExpectedResult expectedResult, Observed observed, List<String> faults) {
         long lost = 0;
         long twice = 0;
         int number = 0;
@@ -129,7 +136,7 @@ record ScenarioResult(
                 if (!allPeriods && !longest) {
                     continue;
                 }
-                List<String> received = processes.bars(symbol.getKey(), period.getKey());
+                List<String> received = observed.bars().apply(symbol.getKey(), period.getKey());
                 List<String> expected = period.getValue();
                 List<String> expectedBars =
                         expected.subList(Math.max(0, expected.size() - Math.max(1, received.size())), expected.size());

@@ -45,6 +45,8 @@ final class ScenarioRun implements AutoCloseable {
     private static final long MAX_OBSERVATION_SECONDS = 40;
     private static final long END_SECONDS = 20;
     private static final long RECOVERY_SECONDS = 60;
+    /** Time in which a web process loads the news that it has missed. */
+    private static final long NEWS_SECONDS = 20;
 
     private final Await await = new Await();
     private final TestEnvironment environment;
@@ -321,8 +323,11 @@ final class ScenarioRun implements AutoCloseable {
         if (missed > 0) {
             report("web processes missed " + missed + " batches of signals that are no longer in the log");
         }
-        ScenarioResult result =
-                ScenarioResult.of(expectedResult, observer, get(observer.newestStates()), processes, stalls);
+        await.until(() -> processes.newsFaults().isEmpty(), NEWS_SECONDS);
+        Map<String, String> states = get(observer.newestStates());
+        ScenarioResult.Observed observed = new ScenarioResult.Observed(
+                observer.count(), observer.rows(), states, processes::bars, processes::metric, processes.newsFaults());
+        ScenarioResult result = ScenarioResult.of(expectedResult, observed, stalls);
         if (result.faults().isEmpty()) {
             // They can have gigabytes.
             IoUtil.delete(answer.toFile(), true);
