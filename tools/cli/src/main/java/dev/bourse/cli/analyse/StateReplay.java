@@ -288,8 +288,8 @@ public final class StateReplay {
     }
 
     /**
-     * Lets the last minute and the last interval of the derived topics end, as the file feed does. Returns the topics
-     * that never had a value, each with the reason.
+     * Lets the last minute end, as the file feed does, and then the last interval of the derived topics. Returns the
+     * topics that never had a value, each with the reason.
      */
     public Map<String, String> finish() {
         closeUntil((newestTime / MINUTE + 1) * MINUTE);

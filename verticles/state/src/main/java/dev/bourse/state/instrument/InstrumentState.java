@@ -83,6 +83,11 @@ public final class InstrumentState {
         return instrument;
     }
 
+    /** Whether the instrument is a derived topic. */
+    public boolean isDerived() {
+        return derived;
+    }
+
     /**
      * From now on, trades go into the bars only, and are neither kept nor averaged. The bars stay the same, but the
      * state has no records, and must get no cancel or correction, since those need the kept trades.

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The states of one partition's instruments. Used by one thread, except for {@link #counts()}. */
 public final class StatePartition {
+    /** After a second without a batch, data sends an empty one. So many of them are the wait for a derived topic. */
+    private static final int TOPIC_HEARTBEATS = (int) (InstrumentState.TOPIC_MILLIS / 1_000);
+
     private final int partition;
     private final Partitions partitions;
     private final StateRules rules;
@@ -44,7 +47,10 @@ public final class StatePartition {
     /** The highest watermark while there were bars that engines see. */
     private long watermark;
 
-    /** No such bar closes before this watermark. */
+    /** The batches in a row that had neither ticks nor a higher watermark, up to {@link #TOPIC_HEARTBEATS}. */
+    private int idleBatches;
+
+    /** No such bar closes before this watermark, unless time stands still. */
     private long nextClose;
 
     private int size;
@@ -209,6 +215,8 @@ public final class StatePartition {
             }
         }
         if (closesByTime) {
+            boolean idle = ticks.size() == 0 && ticks.header().watermark() <= watermark;
+            idleBatches = idle ? Math.min(idleBatches + 1, TOPIC_HEARTBEATS) : 0;
             watermark = Math.max(watermark, ticks.header().watermark());
             closeByWatermark(records);
         }
@@ -217,19 +225,29 @@ public final class StatePartition {
     }
 
     private void closeByWatermark(Records records) {
-        if (nextClose <= watermark) {
+        if (nextClose <= watermark || timeStandsStill()) {
             nextClose = Long.MAX_VALUE;
             forEach(state -> {
-                closeBarsOf(state, watermark - state.delay(), records);
+                boolean complete = timeStandsStill() && state.isDerived();
+                closeBarsOf(state, complete ? watermark : watermark - state.delay(), records);
                 nextClose = Math.min(nextClose, state.closingWatermark());
             });
         }
+    }
+
+    /**
+     * Whether the watermark has stopped, as at the end of a file. Derived topics have then had the time for all their
+     * values up to it. This is measured in batches, so that a successor closes the same bars in the same batch.
+     */
+    private boolean timeStandsStill() {
+        return idleBatches == TOPIC_HEARTBEATS;
     }
 
     /** Saves or loads what the partition has beside its instruments. */
     public void transfer(Snapshot snapshot) {
         if (snapshot.since(3)) {
             watermark = snapshot.number("watermark of the bars", watermark);
+            idleBatches = snapshot.integer("idle batches", idleBatches, 0, TOPIC_HEARTBEATS);
         }
     }
 
@@ -292,8 +310,9 @@ public final class StatePartition {
         if (state == null) {
             return true;
         }
-        if (Instrument.isDerived(state.instrument().symbol()) && closes.endsInterval(end)) {
-            return state.newestTime() >= end - 1 || applied >= end + InstrumentState.TOPIC_MILLIS;
+        if (state.isDerived() && closes.endsInterval(end)) {
+            return state.newestTime() >= end - 1
+                    || applied >= end + (timeStandsStill() ? 0 : InstrumentState.TOPIC_MILLIS);
         }
         return (applied >= end && state.bars().nextClose() > end)
                 || state.newestTime() >= end

@@ -61,10 +61,7 @@ class BarClosesTest {
     void theBarsOfADelayedFeedCloseWithItsDelayAlsoAfterARestart() {
         apply(901_000);
         assertThat(apply(902_000, new Tick(A, 1_000, 10))).containsExactly("A at 1000: 10, no average");
-        StateCheckpoint checkpoint = new StateCheckpoint(partition, 0);
-        checkpoint.step(Integer.MAX_VALUE);
-        partition = new StatePartition(0, new Partitions(1), RULES);
-        StateCheckpoint.restore(checkpoint.bytes(), partition);
+        restart();
 
         assertThat(apply(959_999)).isEmpty();
         assertThat(apply(960_000)).containsExactly("A closes at 59999: 10, 10");
@@ -72,12 +69,37 @@ class BarClosesTest {
 
     @Test
     void theBarOfADerivedTopicWaitsForItsLastValue() {
-        partition.remove(B);
-        partition.add(new Instrument(B, "^B", 0, 0, 1, 1, 0));
+        makeTopic(B);
         apply(59_100, new Tick(B, 58_999, 10));
 
         assertThat(apply(60_100)).isEmpty();
         assertThat(apply(60_200, new Tick(B, 59_999, 11))).endsWith("B closes at 59999: 11, 11");
+    }
+
+    @Test
+    void theBarOfADerivedTopicClosesWhenTheWatermarkStaysAtItsEndAsAfterAFile() {
+        makeTopic(B);
+        apply(60_000);
+        apply(60_000, new Tick(B, 58_999, 10));
+        assertThat(apply(60_000)).isEmpty();
+        assertThat(partition.hasReached(B, START + 60_000, START + 60_000)).isFalse();
+        restart();
+
+        assertThat(apply(60_000)).containsExactly("B closes at 59999: 10, 10");
+        assertThat(partition.hasReached(B, START + 60_000, START + 60_000)).isTrue();
+    }
+
+    @Test
+    void aPauseClosesNoBarThatHasNotEndedAndDoesNotShortenALaterWait() {
+        makeTopic(B);
+        apply(61_000);
+        apply(119_000, new Tick(A, 1_000, 10), new Tick(B, 118_999, 20));
+        apply(119_000);
+        assertThat(apply(119_000)).isEmpty();
+        assertThat(partition.hasReached(B, START + 120_000, START + 119_000)).isFalse();
+
+        assertThat(apply(120_000)).containsExactly("A closes at 59999: 10, 10");
+        assertThat(apply(120_000)).isEmpty();
     }
 
     @Test
@@ -104,6 +126,18 @@ class BarClosesTest {
         assertThat(partition.hasReached(A, START + 60_000, START + 130_000)).isTrue();
         assertThat(describe(partition.before(START + 60_000, List.of(A, B, 7))))
                 .containsExactly("A at 59999: 10, 10", "B at 59999: 20, 20");
+    }
+
+    private void makeTopic(int instrument) {
+        partition.remove(instrument);
+        partition.add(new Instrument(instrument, "^TOPIC", 0, 0, 1, 1, 0));
+    }
+
+    private void restart() {
+        StateCheckpoint checkpoint = new StateCheckpoint(partition, 0);
+        checkpoint.step(Integer.MAX_VALUE);
+        partition = new StatePartition(0, new Partitions(1), RULES);
+        StateCheckpoint.restore(checkpoint.bytes(), partition);
     }
 
     private static StatePartition withInstruments() {
