@@ -137,7 +137,6 @@ final class VendorFailoverIT {
         log.assertOrdered();
     }
 
-    /** It can wait half a minute for the answer of the killed process. */
     @Test
     @Tag("long")
     void afterTheOwnerOfPartitionsIsKilledTheLogHasEveryTickOnce() throws Exception {

@@ -4,9 +4,12 @@ import dev.bourse.data.vendor.ForwardedTicks;
 import dev.bourse.data.vendor.ForwardedTicks.Tick;
 import dev.bourse.data.vendor.Vendor;
 import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.time.Jitter;
+import io.vertx.core.Context;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.time.Duration;
@@ -15,6 +18,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -28,10 +33,12 @@ final class TickForwarder {
 
     private static final int MAX_IN_MESSAGE = 4_096;
     private static final long ANSWER_MILLIS = 30_000;
+    private static final long FIRST_REPEAT_MILLIS = 1_000;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
-    private final FeedContext context;
+    private final Node node;
+    private final Context context;
     private final String feed;
     private final Map<String, Channel> channels = new HashMap<>();
     private final Counter forwarded;
@@ -54,15 +61,14 @@ final class TickForwarder {
     }
 
     /** @param onLogged called for each vendor and partition whose forwarded ticks are in the log */
-    TickForwarder(FeedContext context, String feed, ObjIntConsumer<Vendor> onLogged) {
+    TickForwarder(Node node, Context context, String feed, ObjIntConsumer<Vendor> onLogged) {
+        this.node = node;
         this.context = context;
         this.feed = feed;
         this.onLogged = onLogged;
-        this.forwarded = context.node()
-                .telemetry()
+        this.forwarded = node.telemetry()
                 .counter("data.forward.ticks", "Ticks forwarded to the owner of their partition", "feed", feed);
-        this.retries = context.node()
-                .telemetry()
+        this.retries = node.telemetry()
                 .counter("data.forward.retries", "Messages with forwarded ticks that were sent again", "feed", feed);
     }
 
@@ -85,7 +91,7 @@ final class TickForwarder {
         channel.waiting.add(new Waiting(tick, whenLate));
         if (!channel.inFlight) {
             channel.inFlight = true;
-            context.context().runOnContext(endOfTurn -> next(channel));
+            context.runOnContext(endOfTurn -> next(channel));
         }
         return true;
     }
@@ -113,28 +119,42 @@ final class TickForwarder {
     private void send(Channel channel, List<Waiting> sent) {
         ForwardedTicks ticks = new ForwardedTicks(
                 channel.vendor.name(), sent.stream().map(Waiting::tick).toList());
-        context.node()
-                .vertx()
+        Promise<Buffer> answer = Promise.promise();
+        answer.future().onSuccess(late -> {
+            for (int at = 0; at < late.length(); at += Integer.BYTES) {
+                sent.get(late.getInt(at)).whenLate().run();
+            }
+            channel.pauses.reset();
+            forwarded.add(ticks.ticks().size());
+            channel.vendor.logged(channel.partition, ticks.last());
+            next(channel);
+            onLogged.accept(channel.vendor, channel.partition);
+        });
+        request(channel, Buffer.buffer(ticks.toBytes()), answer, FIRST_REPEAT_MILLIS);
+    }
+
+    /**
+     * An owner that has died never answers, so silence is a reason to repeat the message. A slow owner can still answer
+     * the earlier one, which matters because a repeated tick is not reported as late.
+     */
+    private void request(Channel channel, Buffer ticks, Promise<Buffer> answer, long repeatMillis) {
+        node.vertx()
                 .eventBus()
                 .<Buffer>request(
-                        address(feed, channel.partition),
-                        Buffer.buffer(ticks.toBytes()),
-                        new DeliveryOptions().setSendTimeout(ANSWER_MILLIS))
-                .onComplete(
-                        answer -> {
-                            for (int at = 0; at < answer.body().length(); at += Integer.BYTES) {
-                                sent.get(answer.body().getInt(at)).whenLate().run();
-                            }
-                            channel.pauses.reset();
-                            forwarded.add(ticks.ticks().size());
-                            channel.vendor.logged(channel.partition, ticks.last());
-                            next(channel);
-                            onLogged.accept(channel.vendor, channel.partition);
-                        },
-                        absent -> {
+                        address(feed, channel.partition), ticks, new DeliveryOptions().setSendTimeout(ANSWER_MILLIS))
+                .onSuccess(reply -> answer.tryComplete(reply.body()))
+                .timeout(repeatMillis, TimeUnit.MILLISECONDS)
+                .onFailure(absent -> {
+                    long next = absent instanceof TimeoutException
+                            ? Math.min(2 * repeatMillis, ANSWER_MILLIS)
+                            : repeatMillis;
+                    node.vertx().setTimer(channel.pauses.nextMillis(), again -> {
+                        if (!answer.future().isComplete()) {
                             retries.increment();
-                            context.node().vertx().setTimer(channel.pauses.nextMillis(), again -> send(channel, sent));
-                        });
+                            request(channel, ticks, answer, next);
+                        }
+                    });
+                });
     }
 
     private static String key(Vendor vendor, int partition) {

@@ -48,7 +48,7 @@ final class VendorTickRouter implements VendorTarget {
         this.localVendor = localVendor;
         this.whenRoom = whenRoom;
         this.intake = intake;
-        this.forwarder = new TickForwarder(context, feed, onLogged);
+        this.forwarder = new TickForwarder(context.node(), context.context(), feed, onLogged);
     }
 
     @Override
