@@ -157,6 +157,7 @@ final class NodeContexts {
                 .leaderHeartbeatIntervalNs(heartbeat / 10)
                 .electionTimeoutNs(options.timeouts().election().toNanos())
                 .electionStatusIntervalNs(options.timeouts().election().toNanos() / 10)
+                .clusterTimeConsumerSupplier(ElectionBackoff::of)
                 .startupCanvassTimeoutNs(
                         multiple(Math.max(options.timeouts().startup().toNanos(), 2 * heartbeat), heartbeat))
                 .sessionTimeoutNs(options.sessions().timeout().toNanos())
