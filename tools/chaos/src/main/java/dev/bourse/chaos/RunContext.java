@@ -96,7 +96,7 @@ final class RunContext {
             return stalls.isEmpty() ? Verdict.EXACT : new Verdict(Verdict.Kind.STALLED, stalls.getFirst());
         } catch (Verdict.Abort aborted) {
             return stalls.isEmpty() ? aborted.verdict() : new Verdict(Verdict.Kind.STALLED, stalls.getFirst());
-        } catch (Exception | AssertionError failed) {
+        } catch (Exception | Error failed) {
             StringWriter trace = new StringWriter();
             failed.printStackTrace(new PrintWriter(trace));
             report(trace.toString());

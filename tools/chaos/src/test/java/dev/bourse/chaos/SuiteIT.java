@@ -89,6 +89,10 @@ class SuiteIT {
                     throw new IOException("gone\nfor good");
                 }))
                 .isEqualTo(new Verdict(Verdict.Kind.WRONG, "java.io.IOException: gone"));
+        assertThat(context.verdictOf(() -> {
+                    throw new NoClassDefFoundError("Banzai");
+                }))
+                .isEqualTo(new Verdict(Verdict.Kind.WRONG, "java.lang.NoClassDefFoundError: Banzai"));
     }
 
     private boolean run(Duration deadline, String... names) throws IOException, InterruptedException {
