@@ -9,6 +9,7 @@ import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.state.StateGroup;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,6 +123,10 @@ final class AnalysisProcesses implements AutoCloseable {
 
     GroupProcess group(String name) {
         return cluster.get(name);
+    }
+
+    int webPort() {
+        return URI.create(group("web").awaitPage()).getPort();
     }
 
     /** Ticks that state has applied. */

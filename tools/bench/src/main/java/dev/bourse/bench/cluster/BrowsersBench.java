@@ -1,7 +1,6 @@
 package dev.bourse.bench.cluster;
 
 import dev.bourse.bench.process.ChildJvm;
-import dev.bourse.platform.process.FreePorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -53,14 +52,13 @@ public final class BrowsersBench implements Callable<Integer> {
     }
 
     private long web() throws IOException {
-        int port = FreePorts.tcp();
         // All browsers come from one address.
         List<String> settings = List.of(
-                "--web.port=" + port, "--web.max-sockets=" + browsers, "--web.max-connections-of-address=" + browsers);
+                "--web.port=0", "--web.max-sockets=" + browsers, "--web.max-connections-of-address=" + browsers);
         try (AnalysisProcesses processes = AnalysisProcesses.startForBrowsers(settings, rate, INSTRUMENTS);
-                SimulatedBrowsers load = new SimulatedBrowsers(port)) {
+                SimulatedBrowsers load = new SimulatedBrowsers(processes.webPort())) {
             processes.awaitTicks(4 * rate);
-            JsonArray charted = instruments(port);
+            JsonArray charted = instruments(processes.webPort());
             for (int number = 0; number < browsers; number++) {
                 load.open(view(
                         number, charted.getJsonObject(number % charted.size()).getString("symbol")));

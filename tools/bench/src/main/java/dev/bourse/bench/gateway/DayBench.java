@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -63,8 +65,7 @@ public final class DayBench implements Callable<Integer> {
 
     private final MemberConnection.Market market = new MemberConnection.Market(STOCKS);
     private final Map<String, Histogram> times = new LinkedHashMap<>();
-
-    private record Ports(int rest, int binary, int marketData) {}
+    private final List<String> listening = new CopyOnWriteArrayList<>();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -72,16 +73,16 @@ public final class DayBench implements Callable<Integer> {
             throw new IllegalArgumentException("rates and seconds must be 1 or more");
         }
         Path folder = Files.createTempDirectory("bourse-bench");
-        Ports ports = new Ports(FreePorts.tcp(), FreePorts.tcp(), FreePorts.tcp());
-        GroupProcess bourse = start(folder, ports);
+        GroupProcess bourse = start(folder);
         try {
             bourse.awaitUp();
             List<Connection> members = new ArrayList<>();
-            for (Trader trader : new TradersSetup(ports.rest(), folder.resolve(".bourse")).open(STOCKS, MEMBERS)) {
-                members.add(new MemberConnection(ports.binary(), trader, market));
+            for (Trader trader :
+                    new TradersSetup(port("for orders at"), folder.resolve(".bourse")).open(STOCKS, MEMBERS)) {
+                members.add(new MemberConnection(port("for binary orders at"), trader, market));
             }
             try (OpenLoop load = new OpenLoop(members, PACE_NANOS);
-                    TimingSubscriber subscriber = new TimingSubscriber(ports.marketData())) {
+                    TimingSubscriber subscriber = new TimingSubscriber(port("marketdata: listening on"))) {
                 play(bourse, load, subscriber);
             }
         } finally {
@@ -96,7 +97,7 @@ public final class DayBench implements Callable<Integer> {
         return 0;
     }
 
-    private static GroupProcess start(Path folder, Ports ports) throws IOException {
+    private GroupProcess start(Path folder) throws IOException {
         List<String> command = JavaCommand.of(Bourse.class, "-Xmx3g", "-XX:+UseCompactObjectHeaders");
         command.addAll(List.of(
                 "run",
@@ -108,17 +109,26 @@ public final class DayBench implements Callable<Integer> {
                 "--exchange.retained-output-bytes=" + (8L << 30),
                 "--gateway.attempts-per-minute=1000000",
                 "--gateway.binary=true",
-                "--gateway.binary-port=" + ports.binary(),
-                "--gateway.port=" + ports.rest(),
-                "--marketdata.port=" + ports.marketData()));
-        Stream.of("management", "web", "fix", "reporting", "history")
+                "--gateway.binary-port=0"));
+        Stream.of("management", "gateway", "marketdata", "web", "fix", "reporting", "history")
                 .forEach(server -> command.add("--" + server + ".port=0"));
         GatewayBench.UNLIMITED.forEach(setting -> command.add("--" + setting));
         return new GroupProcess(
-                "bourse",
-                new ProcessBuilder(command).directory(folder.toFile()),
-                folder.resolve("out.log"),
-                line -> {});
+                "bourse", new ProcessBuilder(command).directory(folder.toFile()), folder.resolve("out.log"), line -> {
+                    if (line.contains("listening ")) {
+                        listening.add(line);
+                    }
+                });
+    }
+
+    /** The port of the address that follows these words in the log. */
+    private int port(String words) {
+        return Pattern.compile(words + " \\S+:(\\d+)")
+                .matcher(String.join("\n", listening))
+                .results()
+                .mapToInt(found -> Integer.parseInt(found.group(1)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the log has no address after '" + words + "'"));
     }
 
     private void play(GroupProcess bourse, OpenLoop load, TimingSubscriber subscriber) throws IOException {
