@@ -103,7 +103,11 @@ final class SimulatedBrowsers implements AutoCloseable {
         channel.configureBlocking(false)
                 .register(selector, SelectionKey.OP_READ, new Tab(channel, greeting, acknowledgement));
         handshakes++;
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         while (handshakes >= MAX_HANDSHAKES) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException("none of " + handshakes + " handshakes has ended within 1 min");
+            }
             poll();
         }
     }

@@ -32,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The pipeline of exchange-core with its risk engine, in memory and without a journal. {@link PipelineCommands} reads
@@ -143,7 +144,9 @@ public final class ExchangeCorePipeline {
         for (ApiCommand command : all) {
             api.submitCommand(command);
         }
-        reached.acquire();
+        if (!reached.tryAcquire(10, TimeUnit.MINUTES)) {
+            throw new IllegalStateException("exchange-core has not answered " + all.length + " commands within 10 min");
+        }
     }
 
     /** Called on the last thread of the pipeline only. */

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +32,7 @@ final class TimingSubscriber implements WebSocket.Listener, AutoCloseable {
                 .buildAsync(URI.create("ws://127.0.0.1:" + port + "/v1/marketdata/stream"), this)
                 .thenCompose(socket -> socket.sendText(subscribe.formatted("book"), true))
                 .thenCompose(socket -> socket.sendText(subscribe.formatted("trades"), true))
+                .orTimeout(1, TimeUnit.MINUTES)
                 .join();
     }
 

@@ -29,8 +29,8 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
@@ -48,6 +48,7 @@ public final class ReportingBench {
     private static final int DAYS = 30;
     private static final int QUERIES = 2_000;
     private static final int PAGE = 100;
+    private static final int STEP_MINUTES = 30;
 
     private static final String GENERATE = """
         INSERT INTO reporting.executions
@@ -86,7 +87,7 @@ public final class ReportingBench {
         private long rows = 10_000_000;
 
         @Override
-        public Integer call() throws IOException, InterruptedException {
+        public Integer call() throws IOException {
             Path folder = Files.createTempDirectory("bourse-reporting");
             Vertx vertx = Vertx.vertx();
             try (EmbeddedPostgres server =
@@ -110,14 +111,10 @@ public final class ReportingBench {
     }
 
     /** Writes all outputs of a simulated exchange as fast as possible, as after an outage. */
-    private void write(int commands) throws InterruptedException {
+    private void write(int commands) {
         ReportWriter writer = new ReportWriter(vertx, database, ReportRetention.of(Duration.ofDays(3_650)));
-        CountDownLatch open = new CountDownLatch(1);
-        writer.start(open::countDown);
-        open.await();
-        while (!writer.isOpen()) {
-            Thread.onSpinWait();
-        }
+        writer.start(() -> {});
+        awaitUntil("the writer is open", writer::isOpen);
         ReportingModel model = new ReportingModel(writer.stored());
         ExchangeCore core = new ExchangeCore(10_000);
         SimulatedSession session = new SimulatedSession(new SimulatedSession.Settings(1, 100, 1_000, 10_000, false));
@@ -134,9 +131,7 @@ public final class ReportingBench {
             }
         }
         flush(writer, model);
-        while (writer.output() < core.outputNumber()) {
-            pause();
-        }
+        awaitUntil("all outputs are written", () -> writer.output() >= core.outputNumber());
         double seconds = (System.nanoTime() - began) / 1e9;
         processor = serverSeconds() - processor;
         long executions = count("executions");
@@ -154,9 +149,7 @@ public final class ReportingBench {
     }
 
     private static void flush(ReportWriter writer, ReportingModel model) {
-        while (writer.isBusy()) {
-            pause();
-        }
+        awaitUntil("the last batch is written", () -> !writer.isBusy());
         writer.write(model.takeBatch());
     }
 
@@ -217,16 +210,22 @@ public final class ReportingBench {
                 / 1e9;
     }
 
-    private static void pause() {
-        new CompletableFuture<Void>()
-                .completeOnTimeout(null, 1, TimeUnit.MILLISECONDS)
-                .join();
+    private static void awaitUntil(String what, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(STEP_MINUTES);
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException("waited " + STEP_MINUTES + " min in vain until " + what);
+            }
+            new CompletableFuture<Void>()
+                    .completeOnTimeout(null, 1, TimeUnit.MILLISECONDS)
+                    .join();
+        }
     }
 
     private static <T> T await(Future<T> future) {
         return future.toCompletionStage()
                 .toCompletableFuture()
-                .orTimeout(30, TimeUnit.MINUTES)
+                .orTimeout(STEP_MINUTES, TimeUnit.MINUTES)
                 .join();
     }
 }

@@ -184,6 +184,10 @@ final class LoadClient implements AnswerListener, AutoCloseable {
 
     private boolean offer(SequencerSession session, long due) {
         if (!session.hasRoom()) {
+            // Expired commands stay in the window, so there would never be room again.
+            if (session.unanswered() == 0) {
+                throw new IllegalStateException("a whole window of commands has expired: " + session.state());
+            }
             return false;
         }
         dueAt[(int) correlationId & (dueAt.length - 1)] = due;
