@@ -33,7 +33,6 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
     private static final long SLIGHTLY_LONGER_MILLIS = 5_600;
 
     private static final long DISCONNECTED_MILLIS = 15_000;
-    private static final long WATERMARK_MILLIS = 8_000;
     private static final int HUNDRED = 100;
 
     /** A scenario without faults during the start. */
@@ -61,7 +60,7 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
         all.add(new Scenario("kill-python", Needs.PYTHON, 25, StoredEngine::awaitInUse, Scenario::killPython));
         all.add(new Scenario(
                 "kill-onnx", Needs.ONNX, 18, StoredEngine::awaitInUse, run -> kill(run, "classification")));
-        all.add(new Scenario("kill-venue-feed", Needs.VENUES, 18, Scenario::killVenueFeed));
+        all.add(new Scenario("kill-venue-feed", Needs.VENUES, 18, run -> kill(run, "data")));
         all.add(new Scenario("kill-random", Needs.NOTHING, 18, Scenario::killAtRandom));
         for (String group : List.of("data", "state", "classification")) {
             all.add(new Scenario("freeze-" + group, Needs.NOTHING, 18, run -> freeze(run, group)));
@@ -153,13 +152,6 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
             run.injectFault("SIG" + signal + " Python", () -> PythonEngine.replace(run, signal));
         }
         killAndRestart(run, PythonEngine.host(run));
-    }
-
-    /** Ends when the watermark has passed the last tick, so that the derived topics have their last values. */
-    private static void killVenueFeed(ScenarioRun run) {
-        kill(run, "data");
-        run.awaitShare(1);
-        run.sleep(WATERMARK_MILLIS);
     }
 
     private static void killAndRestart(ScenarioRun run, String name) {

@@ -44,6 +44,7 @@ final class ScenarioRun implements AutoCloseable {
     private static final long MIN_OBSERVATION_MILLIS = 2_000;
     private static final long MAX_OBSERVATION_SECONDS = 40;
     private static final long END_SECONDS = 20;
+    private static final long CLOSE_SECONDS = 30;
     private static final long RECOVERY_SECONDS = 60;
     /** Time in which a web process loads the news that it has missed. */
     private static final long NEWS_SECONDS = 20;
@@ -158,11 +159,11 @@ final class ScenarioRun implements AutoCloseable {
 
     /**
      * If the start was slow, the restarts will be slow too, and the ticks must last through them. They take about half
-     * of a scenario's time. The result is even, so that the ticks end with a whole bar of two seconds.
+     * of a scenario's time.
      */
     private int stretched(int idleSeconds) {
         double slowness = Math.max(1, (System.nanoTime() - began) / 1e9 / IDLE_START_SECONDS);
-        return 2 * (int) Math.ceil(idleSeconds * (1 + slowness) / 4);
+        return (int) Math.ceil(idleSeconds * (1 + slowness) / 2);
     }
 
     void awaitJoined(String name) {
@@ -324,7 +325,7 @@ final class ScenarioRun implements AutoCloseable {
             report("web processes missed " + missed + " batches of signals that are no longer in the log");
         }
         await.until(() -> processes.newsFaults().isEmpty(), NEWS_SECONDS);
-        Map<String, String> states = get(observer.newestStates());
+        Map<String, String> states = lastStates(expectedResult);
         ScenarioResult.Observed observed = new ScenarioResult.Observed(
                 observer.count(), observer.rows(), states, processes::bars, processes::metric, processes.newsFaults());
         ScenarioResult result = ScenarioResult.of(expectedResult, observed, stalls);
@@ -335,6 +336,18 @@ final class ScenarioRun implements AutoCloseable {
         }
         processes.archiveClasses();
         return result;
+    }
+
+    /** The last bars close some seconds after the last tick, because those of derived topics wait for their values. */
+    private Map<String, String> lastStates(ExpectedResult expected) throws ExecutionException, InterruptedException {
+        for (int second = 0; ; second++) {
+            Map<String, String> states = get(observer.newestStates());
+            if (second == CLOSE_SECONDS
+                    || states.entrySet().containsAll(expected.states().entrySet())) {
+                return states;
+            }
+            await.sleep(1_000);
+        }
     }
 
     private <T> T get(Future<T> future) throws ExecutionException, InterruptedException {
