@@ -16,6 +16,7 @@ export const SELDOM = 30_000;
 export interface Source<T> {
   load(): Promise<T>;
   show(value: T): void;
+  failed?(): void;
   /** Milliseconds after which the value is read again without a cause. */
   readonly every?: number | undefined;
 }
@@ -24,7 +25,7 @@ export interface Source<T> {
  * Reads a value when the panel becomes visible, after each change by the user, and after a lost connection. The panel
  * shows failures. Returns a function that reads at once.
  */
-export function keepLoaded<T>(view: ConsoleView, { load, show, every }: Source<T>): () => void {
+export function keepLoaded<T>(view: ConsoleView, { load, show, failed, every }: Source<T>): () => void {
   const { panel } = view;
   let newest = 0;
   let hasFailed = false;
@@ -42,10 +43,13 @@ export function keepLoaded<T>(view: ConsoleView, { load, show, every }: Source<T
     if (result.status === 'fulfilled') {
       panel.status(hasFailed ? 'reconnected' : 'ready');
       show(result.value);
-    } else if (statusOf(result.reason) === 0) {
-      panel.status('disconnected');
     } else {
-      panel.status('stale', messageOf(result.reason));
+      if (statusOf(result.reason) === 0) {
+        panel.status('disconnected');
+      } else {
+        panel.status('stale', messageOf(result.reason));
+      }
+      failed?.();
     }
     hasFailed = result.status === 'rejected' && !isRefusal(result.reason);
     const pause = hasFailed ? OFTEN : every;
@@ -84,6 +88,8 @@ export class RemoteTable<Row> {
   private hasMore = false;
   /** The user waits for the next rows, so they must not be held back. */
   private isAwaited = false;
+  /** The rows belong to an earlier filter, so they must not outlast a failure. */
+  private hasOtherRows = false;
 
   constructor(
     view: ConsoleView,
@@ -95,16 +101,23 @@ export class RemoteTable<Row> {
       shown.empty = options.empty ?? '';
       this.show(page);
     };
+    const failed = (): void => {
+      if (this.hasOtherRows) {
+        shown.empty = '';
+        this.show({ rows: [] });
+      }
+    };
     this.table = new DataTable(shown);
     this.table.element.classList.add('console-table');
     view.panel.status('loading');
     outdated.on(() => (this.isAwaited = true), view.until);
-    this.reload = keepLoaded(view, { load: () => this.load(), show, every: options.every });
+    this.reload = keepLoaded(view, { load: () => this.load(), show, failed, every: options.every });
   }
 
   /** Reads the first pages again, for example for another filter. */
   restart(pages = 1): void {
     this.pages = pages;
+    this.hasOtherRows ||= pages === 1;
     this.isAwaited = true;
     this.reload();
   }
@@ -120,6 +133,7 @@ export class RemoteTable<Row> {
 
   private show({ rows, next }: Page<Row>): void {
     this.hasMore = next !== undefined;
+    this.hasOtherRows = false;
     this.table.setRows(rows);
     if (this.isAwaited) {
       this.isAwaited = false;

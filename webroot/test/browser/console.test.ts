@@ -212,7 +212,7 @@ describe('the console', () => {
     await expect(panel(page, 'fix')).toContainText('No FIX client is logged on');
   });
 
-  it('keeps a symbol that is typed before the router has its first one', async () => {
+  it('keeps a symbol that is typed before the router has its first one, and no rows for an unknown symbol', async () => {
     const stock = await newStock();
     await stock.offer('100.50', 1);
     const { page, network } = await open({
@@ -228,6 +228,10 @@ describe('the console', () => {
     await stock.offer('100.25', 1);
 
     await expect(venue).toContainText('100.25');
+
+    await enter(panel(page, 'router').getByLabel('Symbol', { exact: true }), 'NOSUCH');
+    await expect(panel(page, 'router')).toContainText('NOSUCH');
+    await expect(venue).toBeHidden();
   });
 
   it("shows an auditor the router's decisions, risks and firms, and no button that changes them @live @long", async () => {
