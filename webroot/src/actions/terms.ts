@@ -11,10 +11,22 @@ export function presentSymbol(actions: readonly Action[], symbol: string): strin
   return actions.find(({ oldSymbol }) => oldSymbol === symbol)?.symbol ?? symbol;
 }
 
-/** The old shares and the new ones of all splits of an instrument after a time. */
-export function splitSince(actions: readonly Action[], symbol: string, time: number): readonly [number, number] {
+/**
+ * The old shares and the new ones of all splits of an instrument after a time. Within that millisecond, which never ends
+ * in a paused sandbox, the sequence decides.
+ */
+export function splitSince(
+  actions: readonly Action[],
+  symbol: string,
+  time: number,
+  sequence = Infinity,
+): readonly [number, number] {
+  const isLater = (action: Action): boolean => {
+    const actionTime = Math.floor(action.updateTime / 1_000);
+    return actionTime === time ? action.sequence > sequence : actionTime > time;
+  };
   return actions
-    .filter((action) => action.symbol === symbol && Math.floor(action.updateTime / 1_000) > time)
+    .filter((action) => action.symbol === symbol && isLater(action))
     .reduce(([old, now], { oldShares = 1, newShares = 1 }) => [old * oldShares, now * newShares], [1, 1]);
 }
 

@@ -18,6 +18,8 @@ export interface Print {
   readonly size: number;
   /** Undefined if the source does not report it. */
   readonly aggressor: Aggressor | undefined;
+  /** Only the exchange reports it. */
+  readonly sequence?: number | undefined;
 }
 
 export type MarketState = 'loading' | 'live' | 'stale' | 'disconnected' | 'reconnected' | 'conflated';

@@ -38,7 +38,7 @@ export class MarketRecord implements InstrumentMarket {
     if (newest === undefined) {
       return undefined;
     }
-    const [old, now] = splitSince(this.actions, this.symbol, newest.time);
+    const [old, now] = splitSince(this.actions, this.symbol, newest.time, newest.sequence);
     return old === now ? newest.price : Math.max(1, Math.floor((newest.price * old) / now));
   }
 
@@ -110,7 +110,8 @@ export class MarketRecord implements InstrumentMarket {
     const old = this.trades.find((print) => print.id === id);
     this.trades = this.trades.filter((print) => print !== old);
     if (old !== undefined && terms !== undefined) {
-      this.addTrades([{ ...terms, id, time: old.time * 1_000, ...(old.aggressor && { aggressor: old.aggressor }) }]);
+      const { time, sequence, aggressor } = old;
+      this.addTrades([{ ...terms, id, time: time * 1_000, sequence, ...(aggressor && { aggressor }) }]);
     }
   }
 
@@ -144,9 +145,9 @@ export class MarketRecord implements InstrumentMarket {
     return isEqual;
   }
 
-  private printOf({ id, time, price, quantity, aggressor }: ReportedTrade): Print {
+  private printOf({ id, time, price, quantity, aggressor, sequence }: ReportedTrade): Print {
     const size = unitsOf(quantity, this.scale.size);
-    return { id, time: Math.floor(time / 1_000), price: unitsOf(price, this.scale.price), size, aggressor };
+    return { id, time: Math.floor(time / 1_000), price: unitsOf(price, this.scale.price), size, aggressor, sequence };
   }
 
   private setLevels(bids: readonly LevelText[], asks: readonly LevelText[]): void {

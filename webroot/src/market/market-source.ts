@@ -12,6 +12,7 @@ import {
 /** A trade of the exchange or of a feed. */
 export interface ReportedTrade extends Omit<Trade, 'aggressor' | 'sequence'> {
   readonly aggressor?: Aggressor;
+  readonly sequence?: number | undefined;
 }
 
 /** The order book at another venue. */

@@ -41,6 +41,17 @@ describe('corporate actions', () => {
     assert.equal(market.last, 670);
   });
 
+  it('convert the last price by the sequence if trade and split have the same time, as in a paused sandbox', () => {
+    const market = new MarketRecord('APEX');
+    market.actions = [action(5, { newShares: 2, oldShares: 1 })];
+    market.addTrades([{ id: '1', sequence: 4, time: 5_000_000, price: '10.00', quantity: '1' }]);
+    assert.equal(market.last, 500);
+    market.amendTrade('1', { price: '12.00', quantity: '1' });
+    assert.equal(market.last, 600);
+    market.addTrades([{ id: '2', sequence: 6, time: 5_000_000, price: '5.10', quantity: '1' }]);
+    assert.equal(market.last, 510);
+  });
+
   it('have their terms in words', () => {
     assert.deepEqual(ACTIONS.map(termsText), ['ACME becomes APEX', '0.25 USD a share', '3 for 2', '2 for 1']);
   });
