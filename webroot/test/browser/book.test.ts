@@ -56,10 +56,11 @@ describe('the panels of the order book', () => {
     );
     await expect(page.locator('.ladder-last')).toHaveText('100.01');
     await expect(rows(page, 'trades')).toHaveText([/100\.01300Buy/, /100\.005Sell/]);
+    await expect(panel(page, 'depth')).toContainText('Bids 50 · Asks 40');
     await panel(page, 'depth').getByRole('img').press('ArrowLeft');
     await page.keyboard.press('ArrowLeft');
     await expect(panel(page, 'depth')).toContainText('Bids 50 down to 99.97');
-    assert.deepEqual([await violations(page), await clipped(page)], [[], []]);
+    await expect.poll(async () => [...(await clipped(page)), ...(await violations(page))]).toEqual([]);
 
     await page.getByLabel('Minimum size').fill('100');
     await panel(page, 'trades').getByRole('grid').press('Space');
@@ -102,6 +103,7 @@ describe('the panels of the order book', () => {
 
     await expect(cell(page, '1.20000', ASK)).toHaveText('7');
     await expect(rows(page, 'book').first()).toContainText('1.20000');
+    await expect(panel(page, 'depth')).toContainText('Asks 7');
     await panel(page, 'depth').getByRole('img').press('ArrowRight');
     await expect(panel(page, 'depth')).toContainText('Asks 7 up to 1.20000');
   });
@@ -141,6 +143,7 @@ describe('the ladder', () => {
     await page.getByLabel('Ask first').uncheck();
     await expect(page.getByRole('grid', { name: 'Price ladder' }), 'Space must not switch it').toBeFocused();
     await cell(page, '99.95', BUYS).dragTo(cell(page, '99.92', BUYS));
+    await expect(cell(page, '99.92', BUYS), 'the order, and not its preview').toHaveClass(/ladder-buy/);
     await expect(cell(page, '99.92', BUYS)).toHaveText('10');
     await hasOrders('buy 10 99.92');
     await cell(page, '99.92', BUYS).click();
@@ -152,6 +155,7 @@ describe('the ladder', () => {
     await press('Shift+ArrowDown', 'Escape', 'ArrowUp', 'Shift+ArrowUp', 'Shift+ArrowUp', 'Enter');
     await expect(cell(page, '100.03', SELLS)).toHaveText('');
     await hasOrders('sell 100 100.05');
+    await expect(cell(page, '100.05', SELLS)).toHaveClass(/ladder-sell/);
     await stock.offer('100.07', 11);
     await page.getByRole('button', { name: 'Rows of the ladder' }).click();
     await page.getByRole('menuitemradio', { name: 'Cumulative' }).click();

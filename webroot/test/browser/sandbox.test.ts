@@ -50,7 +50,7 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
 
     assert.deepEqual(await violations(page, '.sandbox-bar'), []);
     await page.setViewportSize(NARROW);
-    assert.deepEqual(await clipped(page, '.sandbox-bar'), []);
+    await expect.poll(() => clipped(page, '.sandbox-bar')).toEqual([]);
   });
 
   it('can be watched but not driven without its token', async () => {

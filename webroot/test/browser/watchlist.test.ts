@@ -61,6 +61,8 @@ describe('the watchlist', () => {
     const { page } = await open({ path: '?panel=watchlist', viewport, reducedMotion: 'no-preference' });
     await page.getByTestId('sort-time').click();
     await expect(page.locator('[aria-sort=descending]')).toHaveText('Time');
+    // The page holds the sorted rows once it has them, and then asks for them by their symbols.
+    await expect.poll(() => page.evaluate('bourse.view.windows.some((each) => each.symbols?.length > 1)')).toBe(true);
     await advance('10s');
     await expect(page.getByTestId('waiting')).toContainText('new');
     await page.getByTestId('market-row').nth(3).hover();

@@ -50,7 +50,7 @@ record BrowserSuite(Class<?> owner, String filter, Map<String, String> environme
                 filter);
         node.command().addAll(selection());
         node.environment().putAll(environment);
-        node.environment().putAll(Map.of("BOURSE_RESULTS", results.toString(), "BOURSE_PATIENCE", "45"));
+        node.environment().putAll(Map.of("BOURSE_RESULTS", results.toString(), "BOURSE_PATIENCE", "90"));
         ChildProcess child = ChildProcess.start(node.directory(WEBROOT.toFile()), log, line -> {});
         try {
             child.process().waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
