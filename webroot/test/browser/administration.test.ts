@@ -15,6 +15,7 @@ import {
   unique,
   type Opened,
 } from './harness/index.ts';
+import { operate } from './harness/system.ts';
 
 describe('an operator', () => {
   it('lists a stock, opens it, limits its orders, halts it and delists it @long', async () => {
@@ -120,13 +121,13 @@ describe('an operator', () => {
     await expectUsable(page, '[data-panel]');
   });
 
-  it('approves one withdrawal and refuses another', async () => {
+  it('approves one withdrawal, refuses another, and proposes what needs a second operator', async () => {
     const trader = await newTrader();
     await trader.api.transfers.addDestination({ label: 'Savings', type: 'other', address: '12-345' });
     for (const reference of ['house', 'yacht']) {
       await trader.api.call('POST', '/v1/withdrawals', { asset: 'USD', amount: '30000', reference });
     }
-    const { page, panel } = await openPanel('approvals');
+    const { page, panel, network } = await openPanel('approvals');
     await enter(panel.getByLabel('Account', { exact: true }), String(trader.account));
     await expect(panel.locator('tbody tr')).toHaveCount(2);
     await expect(panel.getByRole('row', { name: 'house' })).toContainText(/Ada Example.*12-345/s);
@@ -140,6 +141,16 @@ describe('an operator', () => {
     await button(panel, 'Approval limit').press('Enter');
     await send(page);
     await expect(page.getByLabel('Amount')).toHaveValue('10000.00');
+    await page.keyboard.press('Escape');
+
+    // Only a real market refuses it, as in SecondOperatorIT.
+    network.mock(/deposits$/, () => refusal('second-operator-needed'));
+    await button(panel, 'Book deposit').press('Enter');
+    await send(page, { account: String(trader.account), amount: '250000', reference: trader.name });
+    await button(page, 'Propose').press('Enter');
+    await expect
+      .poll(async () => (await operate('GET', '/v1/proposals')).proposals.map(({ body }) => body))
+      .toContainEqual(expect.objectContaining({ reference: trader.name }));
   });
 
   it('proposes a booking that is refused to one operator, and a second one approves it @long', async () => {

@@ -39,6 +39,30 @@ async function setAlert(page: Page, price: string): Promise<void> {
 }
 
 describe('alerts', () => {
+  it('fire in the browser of a visitor, and move to the server at the sign-in', async () => {
+    const stock = await newStock();
+    const { symbol } = stock;
+    const alerts = [
+      { id: 'waits', symbol, direction: 'falls', price: '90.00' },
+      { id: 'fires', symbol, direction: 'rises', price: '100.50' },
+    ];
+    const { page } = await open({
+      path: `?panels=alerts#${symbol}`,
+      storage: { 'bourse.alerts': JSON.stringify(alerts) },
+    });
+    const rows = page.locator(`${PANEL} tbody tr`);
+    await expect(rows).toHaveText([/90.00.*Not yet/s, /100.50.*Not yet/s]);
+
+    await stock.trade('100.60', 1);
+    await expect(rows).toHaveText([/90.00.*Not yet/s, /100.50.*100.60/s]);
+
+    await page.getByTestId('try-out').press('Enter');
+    await expect(button(page, 'Webhook')).toBeVisible();
+    await expect(rows).toHaveText([/90.00.*Not yet/s]);
+    await setAlert(page, '101');
+    await expect(rows).toHaveText([/Rises to 101/, /Falls to 90.00/]);
+  });
+
   it('fire while the page is closed, go to a webhook outside the own network, and are told on return @live @long', async (test) => {
     const [stock, user, { url, received }] = await Promise.all([newStock(), newTrader(), newReceiver(test)]);
     const path = `?panels=alerts#${stock.symbol}`;

@@ -5,6 +5,15 @@ import { choose, panel, panelsOf } from './harness/workspace.ts';
 
 /* The contrast of the other themes follows from their tokens, which a unit test checks. */
 describe('every panel of the registry', () => {
+  it('loads its data for an operator', async () => {
+    const { page } = await open({ path: '?panels=', user: await operator(), viewport: NARROW });
+
+    for (const { id, title } of await panelsOf(page, true)) {
+      await choose(page, 'Add a panel', title);
+      await expect(panel(page, id)).toHaveAttribute('data-status', /ready|empty/);
+    }
+  });
+
   for (const [role, user] of [
     ['a trader', newTrader],
     ['an operator', operator],

@@ -1,8 +1,22 @@
 import { describe } from 'node:test';
-import { clipped, expect, it, NARROW, newStock, newTrader, open, violations } from './harness/index.ts';
+import { enter } from './forms.ts';
+import { clipped, expect, it, NARROW, newStock, newTrader, open, refusal, violations } from './harness/index.ts';
 import { sendNews } from './harness/news.ts';
 
 describe('the chat', () => {
+  it('shows a message as plain text, and only once if it is sent again after a lost answer', async () => {
+    const user = await newTrader();
+    const { page, network } = await open({ path: '?panel=chat', user, viewport: NARROW });
+    const messages = page.getByTestId('chat-message').filter({ hasText: user.name });
+    network.mock(/messages$/, (call) => call.send().then(() => refusal('overloaded')), { times: 1 });
+
+    await enter(page.getByRole('textbox', { name: 'Message', exact: true }), '<b>Watch</b> $BANK01.');
+    await page.getByRole('button', { name: 'Send again' }).press('Enter');
+
+    await expect(page.getByRole('log').locator('> p').last()).toContainText(user.name);
+    await expect(messages).toHaveText([/<b>Watch<\/b> BANK01\./]);
+  });
+
   it('lets a desk talk in a private room by keyboard, and loses nothing while disconnected @long', async () => {
     const [ann, bob] = await Promise.all([newTrader(), newTrader()]);
     // His first token is from before his verification.

@@ -1,5 +1,39 @@
 import { describe } from 'node:test';
-import { expect, expectSound, it, newStock, newTrader, open } from './harness/index.ts';
+import type { Configuration } from '../../src/rest.ts';
+import { expect, expectSound, it, newStock, newTrader, open, reply } from './harness/index.ts';
+
+describe('the journal', () => {
+  it('shows round trips, their results and the curve', async () => {
+    // A sandbox keeps no records. ReportsIT gets such a report.
+    const [opened, time] = [1_700_000_000_000_000, 1_700_000_060_000_000];
+    const prices = { entryPrice: '100.00', exitPrice: '103.00', fees: '0.00', dividends: '0.00', profit: '30.00' };
+    const curve = [
+      { time: opened, equity: '1000.00', profit: '0.00' },
+      { time, equity: '1030.00', profit: '30.00' },
+    ];
+    const report = reply<'GET', '/v1/reports/journal'>({
+      rows: [{ symbol: 'AERO01', side: 'long', opened, closed: time, quantity: '10', asset: 'USD', ...prices }],
+      results: [{ asset: 'USD', roundTrips: 1, wins: 1, losses: 0, averageWin: '30.00', maxDrawdown: '0.00', curve }],
+      sequence: 1,
+      time,
+    });
+    const { page } = await open({
+      path: '?panels=journal',
+      user: await newTrader(),
+      prepare: ({ network }) => {
+        network.mock(/config.json/, async ({ send }) => ({
+          json: { ...(await send<Configuration>()), sandbox: undefined },
+        }));
+        network.mock(/reports\/journal/, () => report);
+      },
+    });
+    const journal = page.locator('[data-panel=journal]');
+
+    await expect(journal.locator('tbody tr')).toHaveText([/Long\s*\+30\.00\s*10\s*100\.00\s*103\.00/]);
+    await expect(journal.locator('.account-totals')).toContainText(/Win rate\s*100%/);
+    await expect(journal.locator('.journal-readout')).toContainText('Profit +30.00');
+  });
+});
 
 describe('a position with a bracket', () => {
   it('can be sold in parts, and is in the journal of another browser, from where it opens on the chart @live @long', async () => {

@@ -1,8 +1,9 @@
 import { createHmac } from 'node:crypto';
 import { describe } from 'node:test';
 import { Bourse } from '../../../clients/typescript/src/bourse.ts';
-import { act, button, expectUsable, send } from './forms.ts';
+import { act, button, enter, expectUsable, send } from './forms.ts';
 import { expect, it, newTrader, newUser, open, operator, SERVER, unique } from './harness/index.ts';
+import { operate } from './harness/system.ts';
 
 const PASSWORD = 'correct horse battery';
 
@@ -18,6 +19,48 @@ function codeOf(key: string): string {
 }
 
 describe('a newcomer', () => {
+  it('registers with a document, and sees that an operator has verified it', async () => {
+    const user = unique('new-');
+    const { page } = await open({ path: '?panels=' });
+    const dialog = page.getByRole('dialog');
+
+    await page.getByTestId('sign-in').press('Enter');
+    await button(dialog, 'Open an account').press('Enter');
+    await send(page, { repeated: PASSWORD, user, password: PASSWORD });
+    const file = { name: 'passport.pdf', mimeType: 'application/pdf', buffer: Buffer.alloc(100) };
+    await page.getByLabel('Picture or PDF').setInputFiles(file);
+    await send(page, { country: 'Switzerland', legalName: 'Nina New' });
+    await expect(dialog).toContainText(/being checked.*Nina New.*passport\.pdf/s);
+    const { account } = await new Bourse(SERVER, { user, password: PASSWORD }).call('GET', '/v1/account');
+    await operate('PUT', `/v1/verifications/${account}`, { decision: 'verified' });
+
+    await expect(dialog.getByRole('status')).toContainText('Your account is ready');
+  });
+
+  it('asks for a withdrawal, and needs a code for a key after setting up a second factor', async () => {
+    const user = await newTrader();
+    await user.api.transfers.addDestination({ label: 'Savings', type: 'other', address: '12-345' });
+    const { page } = await open({ path: '?panels=transfers,keys', user });
+
+    await button(page, 'Withdraw').press('Enter');
+    await enter(page.getByRole('dialog').getByLabel('Amount'), '30,000');
+    await expect(page.getByRole('row', { name: '12-345' })).toContainText(/30,000.00.*requested/s);
+    await expect(page.getByRole('dialog')).toBeHidden();
+
+    await page.getByTestId('trade-user').press('Enter');
+    await page.getByRole('menuitem', { name: 'Second factor' }).press('Enter');
+    await send(page, { password: user.password });
+    await send(page, { code: codeOf(await page.getByTestId('factor-secret').innerText()) });
+    const codes = page.getByRole('dialog', { name: 'Your recovery codes' });
+    const code = await codes.getByRole('listitem').first().innerText();
+    await codes.press('Escape');
+    await button(page, 'Create key').press('Enter');
+    await send(page, { label: 'robot' });
+    await enter(page.getByRole('dialog', { name: 'Enter your code' }).getByLabel('Code'), code);
+
+    await expect(page.getByLabel('Secret', { exact: true })).toBeVisible();
+  });
+
   it('registers, is rejected by an operator, sends another document, is verified and deposits money @live @long', async () => {
     const user = unique('new-');
     const { page } = await open({ path: '?panels=balances' });

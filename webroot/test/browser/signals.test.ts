@@ -2,6 +2,20 @@ import { describe } from 'node:test';
 import { expect, expectSound, it, newStock, open, operator, reply } from './harness/index.ts';
 
 describe('signals', () => {
+  it('are listed with their reason, and calculated again on request', async () => {
+    const stock = await newStock();
+    const { page } = await open({ path: `?panels=signals#${stock.symbol}` });
+    const rows = page.locator('[data-panel=signals] tbody tr');
+    await page.getByRole('radio', { name: 'This instrument' }).press('Enter');
+
+    await stock.trade('100.10', 7);
+
+    await expect(rows).toHaveText([/Above\s*100.10\s*The short average is now above/]);
+    await rows.getByRole('button', { name: 'Explain' }).press('Enter');
+    await page.getByText('Check the calculation').press('Enter');
+    await expect(page.getByTestId('verdict')).toHaveText('Equal to the byte');
+  });
+
   it('stay under the pointer and the focus, are explained, and are marked on the chart by engine @live @long', async () => {
     const stock = await newStock();
     await stock.trade('100.10', 7);

@@ -87,7 +87,7 @@ describe('the ticket', () => {
     await ticket.getByLabel('Bracket').check();
     await ticket.getByText('More options').click();
     await expect(page.getByTestId('review')).toBeInViewport({ ratio: 1 });
-    expect([...(await clipped(page, TICKET)), ...(await violations(page, TICKET))]).toEqual([]);
+    await expect.poll(async () => [...(await clipped(page, TICKET)), ...(await violations(page, TICKET))]).toEqual([]);
 
     await stock.phase('halted');
     await expect(ticket).toHaveAttribute('data-status', 'halted');
@@ -173,7 +173,7 @@ describe('the ticket', () => {
       .toMatchObject([{ status: 'new' }, { cancelReason: 'disconnected' }]);
   });
 
-  it('sizes a short sale that the exchange takes, beside own shares and a dearer short sale', async () => {
+  it('sizes a short sale that the exchange takes, beside own shares and a dearer short sale, and cancels by a hotkey', async () => {
     const [stock, user] = await Promise.all([newStock(), newTrader()]);
     await operate('PUT', `/v1/accounts/${user.account}/shortLimit`, { asset: 'USD', maxShortValue: '10000' });
     await stock.offer('100.00', 100);
@@ -189,6 +189,10 @@ describe('the ticket', () => {
 
     await expect(ticket.getByTestId('available')).toHaveText(/of 96\s+shares/);
     await user.api.sell(stock.symbol, 96, { price: '100.00', sellShort: true });
+
+    await page.getByTestId('review').press('Shift+X');
+    await confirm(page, 'Cancel all open orders');
+    await expect.poll(() => user.api.orders()).toEqual([]);
   });
 
   it('sells short with a bracket and a size from the risk, and chart and ladder show the exit @long', async () => {

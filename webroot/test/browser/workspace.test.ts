@@ -48,6 +48,18 @@ describe('the workspace', () => {
     expect(await violations(page, 'dialog')).toEqual([]);
   });
 
+  it('hides a panel by keyboard, and keeps the layout after a reload', async () => {
+    const { page } = await open({ storage });
+    await expect(panel(page, 'details')).toContainText('VWAP');
+
+    await page.keyboard.press('Alt+j');
+    await page.keyboard.press('Alt+w');
+    await expect(page.getByRole('tab')).toHaveText(['Watchlist']);
+    await page.reload();
+
+    await expect(page.getByRole('tab')).toHaveText(['Watchlist']);
+  });
+
   it('has the theme of the system until the user chooses one', async () => {
     const { page } = await open({ path: '?panels=', colorScheme: 'light' });
     const expectTheme = (name: string): Promise<void> =>
