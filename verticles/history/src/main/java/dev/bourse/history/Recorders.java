@@ -9,6 +9,7 @@ import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.member.ClusterRetry;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.FolderLock;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -109,8 +111,8 @@ final class Recorders {
     private long logsCreated() {
         IMap<String, Long> counters = node.hazelcast().getMap("bourse.counters");
         long now = node.clock().millis();
-        Long known = counters.putIfAbsent("logs.created", now);
-        return known == null ? now : known;
+        return ClusterRetry.blocking(
+                again -> Objects.requireNonNullElse(counters.putIfAbsent("logs.created", now), now));
     }
 
     private void record(Stage stage, ReplayLog log, HistoryTable table, Counter lost, long created) {
