@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class PodsIT {
     private static final String FIRST_STEP = "umask 077";
+    private static final String HEARTBEAT_TIMEOUT = "hazelcast.max.no.heartbeat.seconds\">";
     /** The customers of the tutorial sign in and trade again, and the report has both trades. */
     private static final String AFTER_THE_RESTORE = """
         TESSA=$(login tessa 'seven bulbs under glass')
@@ -109,7 +110,17 @@ class PodsIT {
         Manifests.ofKind(documents, "ConfigMap")
                 .filter(map -> YamlValues.map(map, "data").containsKey("market.yaml"))
                 .forEach(map -> map.put("data", market));
+        Manifests.ofKind(documents, "ConfigMap")
+                .filter(map -> YamlValues.map(map, "data").containsKey("cluster.xml"))
+                .forEach(PodsIT::waitLongerForHeartbeats);
         return documents;
+    }
+
+    /** All pods share one machine, where a member that waits for a processor would be taken for dead. */
+    private static void waitLongerForHeartbeats(Map<String, Object> configMap) {
+        String xml = YamlValues.text(configMap, "data", "cluster.xml");
+        assertThat(xml).contains(HEARTBEAT_TIMEOUT + "5<");
+        configMap.put("data", Map.of("cluster.xml", xml.replace(HEARTBEAT_TIMEOUT + "5<", HEARTBEAT_TIMEOUT + "60<")));
     }
 
     private String followTheTutorial(String api, List<Map<String, Object>> documents) throws IOException {
