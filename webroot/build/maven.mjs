@@ -5,7 +5,7 @@ import { basename, join, resolve } from 'node:path';
 
 /*
  * The steps of the Maven build of this module. A step is skipped if its inputs are the same as in its last successful
- * run.
+ * run. Tests always run, because they also read files of other modules.
  */
 
 const LEAST_NODE = [20, 19];
@@ -66,12 +66,12 @@ const STEPS = /** @type {Record<string, () => void>} */ ({
     },
     test: () => {
         STEPS['compile-tests']?.();
-        unlessSame('test', TEST_INPUTS, true, () => {
+        unlessSame('check', TEST_INPUTS, true, () => {
             npm('run', '--silent', 'format:check');
             npm('run', '--silent', 'check');
-            runTests(CLIENT, CLIENT_TESTS, '.test.js');
-            STEPS['unit-test']?.();
         });
+        runTests(CLIENT, CLIENT_TESTS, '.test.js');
+        STEPS['unit-test']?.();
     },
     'unit-test': () => {
         STEPS['compile-tests']?.();
@@ -180,8 +180,8 @@ function filesOf(path) {
  * @param {string} ending
  */
 function runTests(project, folder, ending) {
-    const files = readdirSync(join(project, folder)).filter((name) => name.endsWith(ending));
-    const imports = files.map((name) => `import './${folder}/${name}';`);
+    const files = readdirSync(join(project, folder), { recursive: true, encoding: 'utf8' });
+    const imports = files.filter((name) => name.endsWith(ending)).map((name) => `import './${folder}/${name}';`);
     run('node', ['--test-reporter=spec', '--input-type=module', '--eval', imports.join('')], project);
 }
 
