@@ -33,7 +33,7 @@ class RequestedInputsTest {
             .map(name -> BarInput.named(name).orElseThrow())
             .toList();
 
-    @Property(tries = 20, seed = "1")
+    @Property(tries = 20)
     void anIndicatorThatIsRequestedLaterHasTheValuesOfADeclaredOne(
             @ForAll @IntRange(max = BATCHES) int point, @ForAll long seed) {
         StateRules rules =
@@ -72,7 +72,7 @@ class RequestedInputsTest {
         return record;
     }
 
-    @Property(tries = 20, seed = "1")
+    @Property(tries = 20)
     void aWindowEndsWithTheBarOfTheIndicatorsWhichHasEnded(@ForAll long seed) {
         StatePartition partition = partition(StateRules.DEFAULT);
         partition.request(INPUTS);
@@ -91,7 +91,7 @@ class RequestedInputsTest {
         }
     }
 
-    @Property(tries = 20, seed = "1")
+    @Property(tries = 20)
     void aRestoredPartitionSendsTheSameValues(@ForAll @IntRange(max = BATCHES) int point, @ForAll long seed) {
         List<TickBatch> ticks = ticks(seed);
         StatePartition original = partition(StateRules.DEFAULT);

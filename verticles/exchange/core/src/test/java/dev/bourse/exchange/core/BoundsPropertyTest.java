@@ -48,7 +48,7 @@ class BoundsPropertyTest {
     private static final int OUTPUTS_OF_AUCTION_ORDER = 16;
     private static final int STEPS_OF_AUCTION_ORDER = 50;
 
-    @Property(tries = 20, seed = "1", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 20, shrinking = ShrinkingMode.OFF)
     @Label("no hostile command exceeds its outputs or steps, crosses the book, or fills less than it must")
     void noCommandExceedsItsBound(@ForAll long seed) {
         Meter meter = new Meter(seed, TIGHT);
@@ -60,7 +60,7 @@ class BoundsPropertyTest {
         assertThat(meter.excesses).isEmpty();
     }
 
-    @Property(tries = 6, seed = "1", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 6, shrinking = ShrinkingMode.OFF)
     @Label("no command exceeds its outputs or steps with exits that follow many positions")
     void noExitsExceedTheBound(@ForAll long seed) {
         Meter meter = new Meter(seed, TIGHT);
@@ -86,7 +86,7 @@ class BoundsPropertyTest {
         }
     }
 
-    @Property(tries = 3, seed = "1", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 3, shrinking = ShrinkingMode.OFF)
     @Label("a core that is restored in the middle of its slices continues identically, and the slices come to an end")
     void slicesSurviveARestart(@ForAll long seed) {
         HostileCommands commands = new HostileCommands(seed);

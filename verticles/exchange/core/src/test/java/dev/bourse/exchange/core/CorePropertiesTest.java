@@ -86,7 +86,7 @@ class CorePropertiesTest {
         assertThat(restored.commandNumber()).isEqualTo(COMMANDS);
     }
 
-    @Property(tries = 30, seed = "1")
+    @Property(tries = 30)
     @Label("Stop legs and trailing stops follow every trade, all bought lots get an exit, and amounts are kept")
     void contingentOrdersEqualANaiveModel(@ForAll long seed) {
         RandomCommands commands = new RandomCommands(seed);
