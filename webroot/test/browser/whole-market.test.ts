@@ -8,11 +8,9 @@ const MINUTE = 60_000_000;
 
 /* These tests stop all trading. They run after all others. */
 describe('the trading day', () => {
-  it('is extended, and a later one becomes a holiday @live @long', async (test) => {
+  it('is extended, and a later one becomes a holiday @live @long', async () => {
     const { calendar, days } = await operate('GET', '/v1/calendar');
-    if (calendar === 'continuous') {
-      return test.skip('the calendar has no trading hours');
-    }
+    expect(calendar, 'the server needs a calendar with trading hours').not.toBe('continuous');
     const [{ date: today, phases }] = days;
     const [{ date }] = days.slice(1).filter((day) => day.phases.length > 0);
     const close = new Date((phases[phases.length - 1].time + 7 * MINUTE) / 1_000).toISOString().slice(11, 16);

@@ -24,7 +24,7 @@ final class RotatingFileIT {
     @Test
     @DisplayName("a file that was deleted during a failure is created again, and only its owner can read it")
     void deleted() throws IOException {
-        Assumptions.assumeTrue(Files.exists(FULL_DEVICE));
+        Assumptions.assumeTrue(Files.exists(FULL_DEVICE), "this machine has no " + FULL_DEVICE);
         Path file = Files.createSymbolicLink(folder.resolve("log"), FULL_DEVICE);
         RotatingFile log = file(file, 1 << 20, 0);
         add(log, "one", "two");
