@@ -121,10 +121,10 @@
     <jvm.opens>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.opens>
     <!--
       The flags of a JVM with tests, for './bourse test' and for Maven. They begin as JavaCommand.QUICK_START does. The
-      timeout ends a test that waits for ever. One test checks cluster.xml, so each member need not. jqwik must not
-      remember the failures of earlier runs.
+      timeout interrupts a test that waits for ever, and a test that JUnit cannot run is a failure. One test checks
+      cluster.xml, so each member need not. jqwik must not remember the failures of earlier runs.
     -->
-    <jvm.tests>-ea -Xmx2g -XX:+UseSerialGC -Xmn32m -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true -Dhazelcast.config.schema.validation.enabled=false -Djqwik.database= -Djqwik.reporting.onlyfailures=true -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory</jvm.tests>
+    <jvm.tests>-ea -Xmx2g -XX:+UseSerialGC -Xmn32m -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true -Djunit.platform.discovery.issue.severity.critical=WARNING -Dhazelcast.config.schema.validation.enabled=false -Djqwik.database= -Djqwik.reporting.onlyfailures=true -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory</jvm.tests>
     <!-- Most tests end before the second compiler of the JVM would have paid off. -->
     <jvm.compilers>-XX:TieredStopAtLevel=1</jvm.compilers>
     <!-- Maven alone runs the default tier. -->

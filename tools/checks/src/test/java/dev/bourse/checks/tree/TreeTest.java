@@ -1,7 +1,6 @@
 package dev.bourse.checks.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.checks.Repository;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -124,9 +124,32 @@ class TreeTest {
 
     @Test
     void theScriptIsExecutable() {
-        Path script = Repository.root().resolve("bourse");
-        assumeTrue(Files.exists(script), "the script does not exist");
-        assertThat(script).isExecutable();
+        assertThat(Repository.root().resolve("bourse")).isExecutable();
+    }
+
+    /** {@code ./bourse test} finds the classes by their names, and their long tests by the text of their own file. */
+    @Test
+    void eachTestIsInOneOfTheTiers() throws IOException {
+        Pattern test = Pattern.compile("(?m)^ *@(\\w*Test|TestFactory|Property|Example)\\b");
+        Pattern otherTag = Pattern.compile("(?m)^ *@[\\w.]*Tags?\\((?<!@Tag\\()|^ *@Tag\\((?!\"long\"\\))");
+        Pattern superclass = Pattern.compile("(?m)^[a-z ]*class \\w+ extends (\\w+)");
+        Set<String> extended = new HashSet<>();
+        Set<String> withLongTests = new HashSet<>();
+        for (Path file : texts()) {
+            if (relative(file).matches(".*/src/test/java/.*\\.java")) {
+                String type = String.valueOf(file.getFileName()).replace(".java", "");
+                String source = text(file);
+                assertThat(source).as("tags of %s", type).doesNotContainPattern(otherTag);
+                if (test.matcher(source).find()) {
+                    assertThat(type).matches(".*(Test|IT)");
+                }
+                if (source.contains("@Tag(\"long\")")) {
+                    withLongTests.add(type);
+                }
+                superclass.matcher(source).results().forEach(found -> extended.add(found.group(1)));
+            }
+        }
+        assertThat(withLongTests).contains("PodsIT").doesNotContainAnyElementsOf(extended);
     }
 
     @Test

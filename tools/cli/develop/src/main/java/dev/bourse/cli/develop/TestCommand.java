@@ -1,10 +1,15 @@
 package dev.bourse.cli.develop;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static java.util.function.Predicate.not;
+
 import dev.bourse.programs.ExternalProgram;
 import dev.bourse.programs.Installer;
 import dev.bourse.programs.MissingProgramException;
 import dev.bourse.programs.Programs;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,12 +36,15 @@ import picocli.CommandLine.Parameters;
                 + " that they need.")
 final class TestCommand implements Callable<Integer> {
     private static final String SEED = "bourse.seed";
+    /** The slowest job takes about ten minutes on two cores. */
+    private static final Duration DEADLINE = Duration.ofHours(1);
+
     private static final int PROCESSORS = Math.min(Runtime.getRuntime().availableProcessors(), 4);
 
     @Parameters(
             paramLabel = "TEST",
             description = "A class such as OrderBookTest, one method as CLASS#METHOD, or a folder such as"
-                    + " verticles/state.")
+                    + " verticles/state. A named class also runs its long tests.")
     List<String> names = new ArrayList<>();
 
     @Option(
@@ -67,21 +75,32 @@ final class TestCommand implements Callable<Integer> {
                     SEED, String.valueOf(ThreadLocalRandom.current().nextInt(2, 1_000_000_000)));
             System.out.println("The seed of this run is " + properties.get(SEED));
         }
-        TestReport report = newReport(tree);
         List<String> ofTests = new ArrayList<>(List.of("bourse.all=" + all));
         properties.forEach((key, value) -> ofTests.add(key + "=" + value));
-        run(tree, new TestPlan(tree.root(), selection, ofTests, coverage), report);
-        if (report.isEmpty() && names.stream().anyMatch(name -> name.contains("#"))) {
-            throw new IllegalArgumentException("no test has the name " + String.join(" or ", names));
+        Path logs = Files.createDirectories(tree.root().resolve("target/test-logs"));
+        try (FileChannel lock = FileChannel.open(logs.resolveSibling("test.lock"), CREATE, WRITE)) {
+            // The build of a second run would replace the classes of the first.
+            if (lock.tryLock() == null) {
+                Develop.tell("waiting for another run of tests in this tree");
+                lock.lock();
+            }
+            TestReport report = newReport(logs);
+            tree.beforeStop(report::interrupted);
+            run(tree, new TestPlan(tree.root(), selection, ofTests, coverage), report);
+            List<String> unknown =
+                    selection.named().stream().filter(not(report::hasTestsOf)).toList();
+            if (report.isGreen() && !unknown.isEmpty()) {
+                throw new IllegalArgumentException("no test has the name " + String.join(" or ", unknown));
+            }
+            report.finish();
+            return report.isGreen() ? 0 : 1;
         }
-        report.finish();
-        return report.isGreen() ? 0 : 1;
     }
 
-    private TestReport newReport(Workspace tree) throws IOException {
-        Path logs = Files.createDirectories(tree.root().resolve("target/test-logs"));
+    /** Only a whole tier deletes the earlier logs, so that they are still there while one failure is repeated. */
+    private TestReport newReport(Path logs) throws IOException {
         try (Stream<Path> earlier = Files.list(logs)) {
-            for (Path log : earlier.toList()) {
+            for (Path log : names.isEmpty() ? earlier.toList() : List.<Path>of()) {
                 Files.delete(log);
             }
         }
@@ -141,7 +160,7 @@ final class TestCommand implements Callable<Integer> {
 
     private static boolean run(TestJob job, Workspace tree, TestReport report) throws IOException {
         TestReport.JobOutput output = report.start(job);
-        return output.end(tree.run(job.folder(), job.command(), output));
+        return output.end(tree.run(job.folder(), job.command(), output, DEADLINE));
     }
 
     /** Without the servers, nothing can be tested. The tests that need one of the others skip themselves. */

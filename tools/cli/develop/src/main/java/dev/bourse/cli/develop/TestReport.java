@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,8 @@ final class TestReport {
     /** Precedes what {@code TestLauncher} reports. A line of a test's own output may have begun before it. */
     static final String EVENT = "##test ";
 
+    private static final Pattern EVENT_LINE =
+            Pattern.compile(EVENT + "(started|finished|passed|skipped|detail|failed) (\\S+) (.*)", Pattern.DOTALL);
     private static final Pattern COUNT_OF_NODE = Pattern.compile("^\\S{1,3} (pass|fail|cancelled|skipped) (\\d+)$");
     private static final int LAST_LINES = 40;
     private static final int SLOWEST = 10;
@@ -41,6 +44,8 @@ final class TestReport {
     private final Set<String> repeats = new LinkedHashSet<>();
     private final Map<String, Set<String>> skippedByReason = new TreeMap<>();
     private final Map<String, Long> millisByClass = new HashMap<>();
+    private final Set<String> reported = new HashSet<>();
+    private final Set<JobOutput> unfinished = new LinkedHashSet<>();
     private int passed;
     private int failed;
     private int skipped;
@@ -68,16 +73,26 @@ final class TestReport {
     }
 
     /** Begins the log of a job. */
-    JobOutput start(TestJob job) throws IOException {
-        return new JobOutput(job);
+    synchronized JobOutput start(TestJob job) throws IOException {
+        JobOutput output = new JobOutput(job);
+        unfinished.add(output);
+        return output;
     }
 
     synchronized boolean isGreen() {
         return failed == 0;
     }
 
-    synchronized boolean isEmpty() {
-        return passed + failed + skipped == 0;
+    /** Whether a class has reported a test. After {@code #}, the name can have a method, with {@code *} in it. */
+    synchronized boolean hasTestsOf(String name) {
+        Pattern tests = Pattern.compile("\\Q" + name.replace("*", "\\E.*\\Q") + "\\E(#.*)?");
+        String type = name.replaceFirst("#.*", "");
+        return reported.contains(type) || reported.stream().anyMatch(tests.asMatchPredicate());
+    }
+
+    /** Names what is running, for a user who has stopped the run. */
+    synchronized void interrupted() {
+        unfinished.forEach(output -> console.accept(("Stopped: " + output.job.name() + " " + output.running).strip()));
     }
 
     /** Prints the summary, whose last line has the counts. */
@@ -130,10 +145,9 @@ final class TestReport {
         public void accept(String line) {
             log.println(line);
             synchronized (TestReport.this) {
-                int event = line.indexOf(EVENT);
-                if (event >= 0) {
-                    String[] fields = line.substring(event + EVENT.length()).split(" ", 3);
-                    read(fields[0], fields[1], fields.length > 2 ? fields[2] : "");
+                Matcher event = EVENT_LINE.matcher(line);
+                if (event.find()) {
+                    read(event.group(1), event.group(2), event.group(3));
                 } else {
                     readOther(line);
                 }
@@ -143,13 +157,20 @@ final class TestReport {
         /** @param test a class, or {@code CLASS#METHOD} */
         private void read(String event, String test, String text) {
             switch (event) {
-                case "started" -> running = test;
+                case "started" -> {
+                    running = test;
+                    lastLines.clear();
+                }
                 case "finished" -> {
                     running = "";
                     millisByClass.merge(test, Long.parseLong(text), Long::sum);
                 }
-                case "passed" -> count(1);
+                case "passed" -> {
+                    reported.add(test);
+                    count(1);
+                }
                 case "skipped" -> {
+                    reported.add(test);
                     skipped++;
                     skippedByReason
                             .computeIfAbsent(text, why -> new TreeSet<>())
@@ -199,8 +220,10 @@ final class TestReport {
         boolean end(int code) {
             log.close();
             synchronized (TestReport.this) {
+                unfinished.remove(this);
                 if (!running.isEmpty()) {
-                    String what = running + ", in which its JVM ended with exit code " + code;
+                    String what = running + ", in which its JVM ended with exit code " + code
+                            + ". The later classes of that JVM have not run";
                     fail(what, "test " + running, List.copyOf(lastLines));
                 } else if (code != 0) {
                     fail(job.name() + " with exit code " + code, job.repeat(), List.copyOf(lastLines));

@@ -19,8 +19,8 @@ final class TestSelection {
     /** The groups are the module, and the class below {@code java}. */
     private static final Pattern TEST = Pattern.compile("(.+)/src/test/java/(.+(?:Test|IT))\\.java");
 
-    /** The tag {@code long} in any spelling. A class that merely seems to have it costs the start of a JVM. */
-    private static final Pattern LONG = Pattern.compile("Tag\\([^)]*\"long\"");
+    /** {@code TreeTest} makes sure that no test has this tag in another spelling, or inherits it. */
+    private static final String LONG = "@Tag(\"long\")";
 
     private static final Set<String> NO_SOURCES = Set.of("target", "node_modules", ".git", ".bourse");
     /** The folders whose tests Node.js runs, in the module webroot. */
@@ -31,6 +31,7 @@ final class TestSelection {
     private final List<Source> sources;
     private final List<Chosen> quick = new ArrayList<>();
     private final List<Chosen> slow = new ArrayList<>();
+    private final List<String> named = new ArrayList<>();
     private boolean hasPage;
 
     /**
@@ -86,7 +87,10 @@ final class TestSelection {
                     source.type() + name.substring(type.length()),
                     source.text().length());
             quick.add(chosen);
-            if ((all || !isFolder) && LONG.matcher(source.text()).find()) {
+            if (!isFolder) {
+                named.add(source.type().replaceFirst(".*\\.", "") + name.substring(type.length()));
+            }
+            if ((all || !isFolder) && source.text().contains(LONG)) {
                 slow.add(chosen);
             }
         }
@@ -102,6 +106,11 @@ final class TestSelection {
     /** The classes whose tests with that tag are chosen, too. */
     List<Chosen> longTests() {
         return slow.stream().distinct().toList();
+    }
+
+    /** The classes and methods that the user has named, as {@code CLASS} or {@code CLASS#METHOD}. */
+    List<String> named() {
+        return List.copyOf(named);
     }
 
     /** Whether the unit tests of the page and of the TypeScript client are chosen. */

@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The source tree, in which Maven and npm run. Each call blocks, and returns the exit code of the program. */
 final class Workspace {
@@ -23,6 +26,7 @@ final class Workspace {
             Path.of(System.getProperty("bourse.root", ".")).toAbsolutePath().normalize();
     private final Map<String, String> environment =
             new ConcurrentHashMap<>(Map.of("JAVA_HOME", System.getProperty("java.home")));
+    private volatile Runnable beforeStop = () -> {};
 
     /** A call of Maven that builds all modules. */
     interface Build {
@@ -35,9 +39,17 @@ final class Workspace {
             throw new IOException("this command needs the source tree of Bourse, and " + root + " is none");
         }
         // Ctrl-C reaches all processes, but a signal to this one alone would leave its children running.
-        Runtime.getRuntime()
-                .addShutdownHook(
-                        new Thread(() -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy)));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stop));
+    }
+
+    /** Sets what happens at the end of this process, before its children are stopped. */
+    void beforeStop(Runnable action) {
+        beforeStop = action;
+    }
+
+    private void stop() {
+        beforeStop.run();
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
     }
 
     /** The command line of Maven, for arguments with spaces between them. */
@@ -76,11 +88,14 @@ final class Workspace {
     }
 
     int run(String folder, List<String> command) throws IOException {
-        return run(folder, command, System.out::println);
+        return run(folder, command, System.out::println, Duration.ofDays(1));
     }
 
-    /** @param output receives each line that the program prints */
-    int run(String folder, List<String> command, Consumer<String> output) throws IOException {
+    /**
+     * @param output receives each line that the program prints
+     * @param deadline after this time, the program and its children are killed
+     */
+    int run(String folder, List<String> command, Consumer<String> output, Duration deadline) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(root.resolve(folder).toFile())
                 .redirectErrorStream(true);
@@ -94,6 +109,15 @@ final class Workspace {
                     missing);
         }
         process.getOutputStream().close();
+        var _ = process.onExit()
+                .orTimeout(deadline.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(_ -> {
+                    output.accept("bourse: killing " + command.getFirst() + ", which has not ended within "
+                            + deadline.toMinutes() + " min");
+                    Stream.concat(process.descendants(), Stream.of(process.toHandle()))
+                            .forEach(ProcessHandle::destroyForcibly);
+                    return process;
+                });
         try (BufferedReader lines = process.inputReader()) {
             lines.lines().forEach(output);
         }

@@ -74,9 +74,27 @@ class TestReportTest {
     void aJvmThatEndsWithinAClassHasFailedEvenWithExitCodeZero() throws IOException {
         TestReport.JobOutput output = report.start(job("."));
         output.accept("half a line" + TestReport.EVENT + "started ExitingTest ");
+        output.accept(TestReport.EVENT + "hello");
+        report.interrupted();
 
         assertThat(output.end(0)).isFalse();
-        assertThat(console).contains("FAILED ExitingTest, in which its JVM ended with exit code 0");
+        assertThat(console)
+                .startsWith("Stopped: some job ExitingTest")
+                .anyMatch(line -> line.startsWith("FAILED ExitingTest, in which its JVM ended with exit code 0."));
+    }
+
+    @Test
+    void aNameThatNoTestHasIsKnownAfterTheRun() throws IOException {
+        launch("!long", Mixed.class, "#passes");
+
+        assertThat(Stream.of("", "#passes", "#pass*", "#pass", "#typo*", "Up")
+                        .filter(rest -> report.hasTestsOf("TestReportTest$Mixed" + rest)))
+                .containsExactly("", "#passes", "#pass*");
+    }
+
+    @Test
+    void aTestThatJUnitCannotRunIsAFailure() throws IOException {
+        assertThat(launch("!long", WithAStaticTest.class, "")).isFalse();
     }
 
     @Test
@@ -146,6 +164,15 @@ class TestReportTest {
         static void stop() {
             assertThat("running").isEqualTo("stopped");
         }
+    }
+
+    static class WithAStaticTest {
+        @Test
+        void passes() {}
+
+        @Test
+        @SuppressWarnings("JUnitMalformedDeclaration")
+        static void neverRuns() {}
     }
 
     static class Drawing {
