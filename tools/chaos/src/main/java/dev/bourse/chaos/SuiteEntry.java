@@ -27,6 +27,15 @@ record SuiteEntry(String name, Set<String> options, Supplier<Optional<String>> o
      */
     static List<SuiteEntry> all(Optional<Path> release) {
         List<SuiteEntry> all = new ArrayList<>();
+        for (Scenario each : Scenario.all()) {
+            all.add(new SuiteEntry(
+                    each.name(),
+                    each.needs() == Scenario.Needs.VENUES
+                            ? Set.of("--seconds")
+                            : Set.of("--seed", "--seconds", "--rate", "--symbols"),
+                    each::impossible,
+                    context -> each.run(context).faults()));
+        }
         for (ExchangeScenario each : ExchangeScenario.all()) {
             all.add(new SuiteEntry(
                     each.name(),
@@ -44,15 +53,6 @@ record SuiteEntry(String name, Set<String> options, Supplier<Optional<String>> o
         }
         for (String name : SiteLoss.NAMES) {
             all.add(new SuiteEntry(name, Set.of(), Optional::empty, context -> SiteLoss.run(name, context)));
-        }
-        for (Scenario each : Scenario.all()) {
-            all.add(new SuiteEntry(
-                    each.name(),
-                    each.needs() == Scenario.Needs.VENUES
-                            ? Set.of("--seconds")
-                            : Set.of("--seed", "--seconds", "--rate", "--symbols"),
-                    each::impossible,
-                    context -> each.run(context).faults()));
         }
         all.add(new SuiteEntry(BotPair.SCENARIO, Set.of("--seed"), BotPair::impossible, BotPair::runAll));
         return List.copyOf(all);
