@@ -28,7 +28,10 @@ record ClassArchives(Optional<Path> folder) {
                 .orElse(List.of());
     }
 
-    /** Archives the classes of a running JVM, unless its kind has an archive. If it fails, starts are only slower. */
+    /**
+     * Archives the classes of a running JVM, unless its kind has an archive. If it fails, starts are only slower. The
+     * JVM must have done its work, because it can crash at the next lambda that it links.
+     */
     void save(String kind, ProcessHandle jvm) {
         file(kind).filter(Files::notExists).ifPresent(file -> {
             try {

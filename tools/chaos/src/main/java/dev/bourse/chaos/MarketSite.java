@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -101,7 +102,11 @@ final class MarketSite implements AutoCloseable {
                 return false;
             }
         });
-        context.archives().save(KIND, started.toHandle());
+    }
+
+    /** Lets later markets start faster. Call it when this one has done its work. */
+    void archiveClasses() {
+        context.archives().save(KIND, Objects.requireNonNull(market).toHandle());
     }
 
     /** Calls a group, and returns its answer if it has succeeded. */

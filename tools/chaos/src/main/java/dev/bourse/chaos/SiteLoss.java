@@ -345,6 +345,7 @@ final class SiteLoss {
 
     /** Kills a site, and returns the outputs that it had. */
     private List<String> lose(MarketSite site) throws IOException {
+        site.archiveClasses();
         site.close();
         return outputs(site);
     }
