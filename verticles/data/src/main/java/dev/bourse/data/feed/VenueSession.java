@@ -121,7 +121,8 @@ final class VenueSession implements VenueConnection.Listener {
     void acquire(FeedPosition after) {
         term++;
         trades.continueAfter(after.mark(listing.symbol()), after.mark(mark("time")));
-        quotes.continueAfter(new QuoteSequence.Place(after.mark(mark("quote-time")), after.mark(mark("quote"))));
+        quotes.continueAfter(new QuoteSequence.Place(
+                after.mark(mark("quote-time")), after.mark(mark("quote")), after.mark(mark("quote-levels"))));
         queries = vertx.eventBus()
                 .consumer(
                         Stage.venueBook(instrument.id()),
@@ -146,7 +147,9 @@ final class VenueSession implements VenueConnection.Listener {
                 mark("quote-time"),
                 quotes.last().time(),
                 mark("quote"),
-                quotes.last().number());
+                quotes.last().number(),
+                mark("quote-levels"),
+                quotes.last().levels());
     }
 
     void close() {

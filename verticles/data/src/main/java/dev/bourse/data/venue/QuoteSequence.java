@@ -13,6 +13,8 @@ public final class QuoteSequence {
     /** Older quotes are dropped, even if they were not passed on. */
     static final int KEPT = 5_000;
 
+    private static final long HASH_FACTOR = 0x9E37_79B9_7F4A_7C15L;
+
     private final ArrayDeque<Kept> passed = new ArrayDeque<>();
     private final ArrayDeque<Kept> waiting = new ArrayDeque<>();
     private final Runnable missed;
@@ -24,10 +26,11 @@ public final class QuoteSequence {
      * Names a quote in the same way for all connections to the venue.
      *
      * @param number counts the quotes with this time, from 1
+     * @param levels a hash of the quote's prices and sizes, 0 if it is unknown
      */
-    public record Place(long time, long number) {
+    public record Place(long time, long number, long levels) {
         /** Before all quotes. */
-        public static final Place START = new Place(0, 0);
+        public static final Place START = new Place(0, 0, 0);
 
         boolean isAfter(Place other) {
             return time != other.time ? time > other.time : number > other.number;
@@ -63,17 +66,27 @@ public final class QuoteSequence {
         if (passed.size() + waiting.size() == KEPT) {
             dropped = (passed.isEmpty() ? waiting : passed).remove().place();
         }
-        newest = new Place(quote.time(), quote.time() == newest.time() ? newest.number() + 1 : 1);
+        newest = new Place(quote.time(), quote.time() == newest.time() ? newest.number() + 1 : 1, hashOf(quote));
         waiting.add(new Kept(newest, quote, afterTrade));
+    }
+
+    private static long hashOf(LiveTick side) {
+        long rest = side.ask() == null ? 1 : hashOf(side.ask());
+        return ((rest * HASH_FACTOR + side.price()) * HASH_FACTOR + side.size()) * HASH_FACTOR + side.flags();
     }
 
     /** The quote to pass on, null if there is none. */
     @Nullable
     LiveTick next() {
-        while (!waiting.isEmpty() && !waiting.element().place().isAfter(last)) {
+        while (!waiting.isEmpty() && !isNew(waiting.element().place())) {
             passed.add(waiting.remove());
         }
         return waiting.isEmpty() ? null : waiting.element().quote();
+    }
+
+    /** A new connection begins with a quote although nothing has changed, which the last owner need not have had. */
+    private boolean isNew(Place place) {
+        return place.isAfter(last) && place.levels() != last.levels();
     }
 
     /** Whether the venue has sent the result of {@link #next} before a trade. If that is unknown, the times decide. */

@@ -67,7 +67,7 @@ final class VenueMarketTest {
         trades.standBy(new Trade(22, 1_001, BigDecimal.valueOf(22), BigDecimal.ONE, true));
 
         trades.continueAfter(20, 1_000);
-        quotes.continueAfter(new QuoteSequence.Place(1_000, 1));
+        quotes.continueAfter(new QuoteSequence.Place(1_000, 1, 0));
         receive(new Heartbeat(22));
 
         assertThat(events).containsExactly("trade 21", "quote 4 7", "quote 5 7", "trade 22");
@@ -87,10 +87,23 @@ final class VenueMarketTest {
     }
 
     @Test
+    void theFirstQuoteOfANewOwnerIsPassedOnOnlyIfItsLevelsDifferFromThoseInTheLog() {
+        receive(levels(true, 3, 7, new Unchecked()));
+        QuoteSequence.Place logged =
+                new QuoteSequence.Place(999, 1, quotes.last().levels());
+        events.clear();
+
+        quotes.continueAfter(logged);
+        receive(levels(true, 4, 7, new Unchecked()), levels(true, 3, 7, new Unchecked()));
+
+        assertThat(events).containsExactly("quote 4 7", "quote 3 7");
+    }
+
+    @Test
     void quotesThatDidNotReachTheLogArePassedOnAgain() {
         receive(levels(true, 3, 7, new Unchecked()), levels(true, 4, 7, new Unchecked()));
 
-        quotes.continueAfter(new QuoteSequence.Place(1_000, 1));
+        quotes.continueAfter(new QuoteSequence.Place(1_000, 1, 0));
         receive(new Heartbeat(10));
 
         assertThat(events).containsExactly("quote 3 7", "quote 4 7", "quote 4 7");
