@@ -55,13 +55,13 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
         List<Scenario> all = new ArrayList<>();
         all.add(new Scenario("calm", Needs.NOTHING, 5, run -> {}));
         for (String group : List.of("data", "state", "classification", "web")) {
-            all.add(new Scenario("kill-" + group, Needs.NOTHING, 18, run -> kill(run, group)));
+            all.add(new Scenario("kill-" + group, Needs.NOTHING, 22, run -> kill(run, group)));
         }
         all.add(new Scenario("kill-python", Needs.PYTHON, 25, StoredEngine::awaitInUse, Scenario::killPython));
         all.add(new Scenario(
-                "kill-onnx", Needs.ONNX, 18, StoredEngine::awaitInUse, run -> kill(run, "classification")));
-        all.add(new Scenario("kill-venue-feed", Needs.VENUES, 18, run -> kill(run, "data")));
-        all.add(new Scenario("kill-random", Needs.NOTHING, 18, Scenario::killAtRandom));
+                "kill-onnx", Needs.ONNX, 22, StoredEngine::awaitInUse, run -> kill(run, "classification")));
+        all.add(new Scenario("kill-venue-feed", Needs.VENUES, 22, run -> kill(run, "data")));
+        all.add(new Scenario("kill-random", Needs.NOTHING, 22, Scenario::killAtRandom));
         for (String group : List.of("data", "state", "classification")) {
             all.add(new Scenario("freeze-" + group, Needs.NOTHING, 18, run -> freeze(run, group)));
         }
@@ -70,8 +70,8 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
         all.add(new Scenario("freeze-twice", Needs.NOTHING, 35, Scenario::freezeTwice));
         all.add(new Scenario("cut", Needs.NETWORK, 35, Scenario::disconnect));
         all.add(new Scenario("full-disk", Needs.DISK, 12, Scenario::fillDisk));
-        all.add(new Scenario("rolling-restart", Needs.NOTHING, 40, Scenario::restartAll));
-        all.add(new Scenario("grow-and-shrink", Needs.NOTHING, 50, Scenario::growAndShrink));
+        all.add(new Scenario("rolling-restart", Needs.NOTHING, 48, Scenario::restartAll));
+        all.add(new Scenario("grow-and-shrink", Needs.NOTHING, 75, Scenario::growAndShrink));
         all.add(new Scenario("kill-hundred", Needs.NOTHING, 20, Scenario::killHundred));
         all.add(new Scenario("soak", Needs.NOTHING, 20, Scenario::soak));
         return List.copyOf(all);
