@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,9 +27,9 @@ class ScenarioResultTest {
     private static ExpectedResult expected;
 
     /** The hashes of the symbol's signals. */
-    private final List<Long> signals = new ArrayList<>(hashes(expected.signals().getOrDefault(SYMBOL, new LongList())));
+    private final List<Long> signals = new ArrayList<>();
 
-    private final Map<String, String> states = new TreeMap<>(expected.states());
+    private final Map<String, String> states = new TreeMap<>();
     private final Map<String, List<String>> bars = new HashMap<>();
     private final Map<String, Long> metrics = new HashMap<>();
     private final List<String> newsFaults = new ArrayList<>();
@@ -39,6 +40,12 @@ class ScenarioResultTest {
     static void analyse() {
         Path ticks = new TickFile(8, TickFile.MIN_RATE, 5, 1).write(folder.resolve("ticks.csv"));
         expected = ExpectedResult.of(ticks, folder.resolve("answer"), Optional.empty());
+    }
+
+    @BeforeEach
+    void observeWhatIsExpected() {
+        signals.addAll(hashes(expected.signals().getOrDefault(SYMBOL, new LongList())));
+        states.putAll(expected.states());
     }
 
     @Test
