@@ -128,8 +128,10 @@ class ArchitectureTest {
     void filesAreRenamedAndFoldersAreLockedInOneWay() {
         rules.only(ForbiddenCalls.RENAME_A_FILE, List.of("platform.file.AtomicFiles"))
                 .check(CLASSES);
-        // The installer runs before the platform is built, and waits for its turn.
-        rules.only(ForbiddenCalls.LOCK_A_FILE, List.of("platform.file.FolderLock", "programs.Installer"))
+        // The installer and the command test run before the platform is built, and wait for their turn.
+        rules.only(
+                        ForbiddenCalls.LOCK_A_FILE,
+                        List.of("platform.file.FolderLock", "programs.Installer", "cli.develop.TestCommand"))
                 .check(CLASSES);
     }
 
