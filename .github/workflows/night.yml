@@ -22,6 +22,9 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/set-up
+      - name: Install what the scenarios with clock steps and with FIX need, or they would skip themselves
+        if: matrix.command == 'chaos --short'
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libfaketime g++ libquickfix-dev
       - run: ./bourse ${{ matrix.command }}
       - if: failure()
         uses: actions/upload-artifact@v4
