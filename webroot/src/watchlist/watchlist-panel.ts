@@ -59,6 +59,8 @@ class Watchlist implements RowContext {
   private settleTimer: ReturnType<typeof setTimeout> | undefined;
   /** The user pressed Enter in the search, and the answer has not arrived. */
   private isMatchWanted = false;
+  /** The user pressed Enter on a row that has not arrived. */
+  private isCursorWanted = false;
 
   constructor(private readonly panel: Panel) {
     this.order = panel.setting<SortOrder>('order', { sort: 'symbol', descending: false });
@@ -161,7 +163,7 @@ class Watchlist implements RowContext {
 
   private rewind(): void {
     this.cursor = this.lastTop = 0;
-    this.isMatchWanted = false;
+    this.isMatchWanted = this.isCursorWanted = false;
     this.requested = FIRST_SCREEN;
     this.list.scrollTo(0);
   }
@@ -201,6 +203,8 @@ class Watchlist implements RowContext {
     this.showTools();
     if (this.isMatchWanted) {
       this.chooseMatch(ranking);
+    } else if (this.isCursorWanted) {
+      this.chooseAtCursor();
     }
   }
 
@@ -299,6 +303,7 @@ class Watchlist implements RowContext {
   /** In the search of a user's list, it also adds the instrument. The next symbol can be typed at once. */
   private choose(symbol: string): void {
     const { ownList } = this;
+    this.isCursorWanted = false;
     this.panel.select(symbol);
     if (ownList !== undefined) {
       const wasInGrid = this.grid.matches(':focus');
@@ -318,15 +323,26 @@ class Watchlist implements RowContext {
     const page = Math.floor(this.list.height / this.list.rowHeight);
     const target = moveCursor(event.key, this.cursor, this.ranking?.total ?? 0, page);
     if (event.key === 'Enter') {
-      this.chooseAt(this.cursor);
+      this.chooseAtCursor();
     } else if (target !== undefined) {
       event.preventDefault();
+      this.isCursorWanted = false;
       this.cursor = target;
       this.list.reveal(target);
       this.list.refresh();
       requestAnimationFrame(() =>
         this.grid.setAttribute('aria-activedescendant', this.list.elementAt(target)?.id ?? ''),
       );
+    }
+  }
+
+  /** The keyboard can reach a row before the server has sent it. The row is then selected when it arrives. */
+  private chooseAtCursor(): void {
+    const symbol = this.list.elementAt(this.cursor)?.dataset['symbol'] || this.ranking?.symbolAt(this.cursor);
+    if (symbol) {
+      this.choose(symbol);
+    } else {
+      this.isCursorWanted = true;
     }
   }
 

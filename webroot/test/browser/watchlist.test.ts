@@ -40,6 +40,23 @@ describe('the watchlist', () => {
     await expect(page).toHaveURL(/#AERO02/);
   });
 
+  it('selects a row by keyboard that arrives only after the key', async () => {
+    const { page, network } = await open({ path: '?panel=watchlist#AERO03', viewport });
+    const cursor = page.locator('.watchlist-row.cursor');
+    await expect(cursor).toHaveAttribute('data-symbol', 'AERO01');
+    await page.getByRole('grid', { name: 'Watchlist' }).press('End');
+    await expect(cursor).toHaveAttribute('data-symbol', /^[^A]/);
+
+    network.freeze();
+    await page.keyboard.press('Home');
+    await page.keyboard.press('ArrowDown');
+    await expect(cursor).toHaveAttribute('data-symbol', '');
+    await page.keyboard.press('Enter');
+    network.restore();
+
+    await expect(page).toHaveURL(/#AERO02/);
+  });
+
   it('sorts in both directions', async () => {
     const { page } = await open({ path: '?panel=watchlist', viewport });
     const first = page.locator('[aria-rowindex="2"]');
