@@ -70,9 +70,6 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
-            # Without it, the first orders after each start would queue up behind the compilers.
-            - name: BOURSE_GATEWAY_WARM_UP
-              value: 30s
             - name: BOURSE_NODE_NAME
               value: $(POD_NAME)
             - name: BOURSE_REDIS_URL

@@ -14,7 +14,6 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.socket.SocketServer;
 import dev.bourse.platform.redis.RedisAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,7 +34,6 @@ import java.util.Optional;
  * @param services the bank and the identity service
  * @param webhooks where the webhooks of alerts may go
  * @param redis has the shared configuration and the reports of all processes
- * @param warmUp {@code gateway.warm-up}: for how long the gateway trades on a market of its own before it listens
  * @param servesApi false if the gateway only lends its {@link GatewayParts} to another protocol
  */
 public record GatewayOptions(
@@ -53,7 +51,6 @@ public record GatewayOptions(
         ServiceOptions.Both services,
         WebhookTargets webhooks,
         Optional<RedisAddress> redis,
-        Duration warmUp,
         boolean servesApi) {
     private static final List<String> LOOPBACK = List.of("127.0.0.1", "localhost", "::1", "[::1]");
 
@@ -97,7 +94,6 @@ public record GatewayOptions(
                 ServiceOptions.Both.from(settings),
                 WebhookTargets.from(settings),
                 RedisAddress.from(settings),
-                settings.duration("gateway.warm-up", "0ms", "0ms", "1m"),
                 /* servesApi= */ true);
     }
 
@@ -134,7 +130,6 @@ public record GatewayOptions(
                 services,
                 webhooks,
                 redis,
-                Duration.ZERO,
                 /* servesApi= */ false);
     }
 

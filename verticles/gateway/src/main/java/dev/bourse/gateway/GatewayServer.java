@@ -51,7 +51,6 @@ import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.management.ProcessSurvey;
 import dev.bourse.platform.redis.RedisLink;
-import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
@@ -376,25 +375,10 @@ public final class GatewayServer extends VerticleBase {
 
         Doors doors = new Doors(gateway, options, parts().admission());
         parts = parts().with(new GatewayParts.Api(calls, events, doors::listener));
-        return doors.open(
-                        calls,
-                        events,
-                        authentication,
-                        prepare.andThen(prepared -> prepared.compose(loaded -> warmUp())))
-                .onSuccess(opened -> {
-                    port = doors.port();
-                    binaryPort = doors.binaryPort();
-                });
-    }
-
-    private Future<Void> warmUp() {
-        Counter orders = telemetry.counter("gateway.warm.up.orders", "orders of the warm-up, on a market of its own");
-        return options.warmUp().isZero()
-                ? Future.succeededFuture()
-                : new WarmUp(options.warmUp(), stores.audit(), clock, random)
-                        .run(vertx)
-                        .onSuccess(orders::add)
-                        .mapEmpty();
+        return doors.open(calls, events, authentication, prepare).onSuccess(opened -> {
+            port = doors.port();
+            binaryPort = doors.binaryPort();
+        });
     }
 
     private JsonObject time() {
