@@ -91,7 +91,6 @@
     <kubernetes-client.version>8.0.0</kubernetes-client.version>
     <!-- The manifests' models are read by Jackson 3, which shares these annotations with Jackson 2. In the module checks only. -->
     <jackson3-annotations.version>2.22</jackson3-annotations.version>
-    <jmh.version>1.37</jmh.version>
     <exchange-core.version>0.5.3</exchange-core.version>
 
     <!-- checks -->
@@ -227,8 +226,6 @@
       <dependency><groupId>com.tictactec</groupId><artifactId>ta-lib</artifactId><version>${ta-lib.version}</version></dependency>
       <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId><version>${kubernetes-client.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
-      <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
-      <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>exchange.core2</groupId><artifactId>exchange-core</artifactId><version>${exchange-core.version}</version></dependency>
     </dependencies>
   </dependencyManagement>

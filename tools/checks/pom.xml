@@ -193,9 +193,6 @@
                 <goals><goal>report-aggregate</goal></goals>
                 <configuration>
                   <title>Bourse</title>
-                  <excludes>
-                    <exclude>**/jmh_generated/**</exclude>
-                  </excludes>
                 </configuration>
               </execution>
             </executions>

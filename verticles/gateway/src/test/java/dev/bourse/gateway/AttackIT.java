@@ -25,10 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Attacks on a gateway in a process of its own, from other loopback addresses, while a trader places orders.
- * {@code ./bourse bench gateway attack} measures how much slower the trader is served.
- */
+/** Attacks on a gateway in a process of its own, from other loopback addresses, while a trader places orders. */
 @Tag("long")
 class AttackIT {
     private static final int IDLE = 10_000;

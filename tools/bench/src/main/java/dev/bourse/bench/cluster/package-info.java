@@ -1,4 +1,4 @@
-/** Measures the analysis as a cluster: one process for each group, with a replay log that has one copy. */
+/** Measures an analysis with a process for each group: its frames to browsers, and the change of a large engine. */
 @NullMarked
 package dev.bourse.bench.cluster;
 

@@ -39,7 +39,7 @@ final class BinaryConnection extends Connection {
 
     /** Connects, logs on and subscribes. */
     BinaryConnection(int port, Trader trader) throws IOException {
-        super("", port);
+        super(port);
         write(logonAndSubscribe(trader));
     }
 
@@ -81,7 +81,7 @@ final class BinaryConnection extends Connection {
     @Override
     void encode(ByteBuffer into, long due) {
         dueNanos[sent++ % WINDOW] = due;
-        order.requestId(sent).symbol("S" + sent % GatewayBench.SYMBOLS);
+        order.requestId(sent).symbol("S" + sent % ProtocolsBench.SYMBOLS);
         into.put(orderBytes);
     }
 

@@ -33,16 +33,9 @@ abstract class Connection implements AutoCloseable {
         void onAnswer(long dueNanos, int status);
     }
 
-    /**
-     * Connects to the server. Blocks until the connection is open.
-     *
-     * @param from own address such as 127.0.0.2, or empty for any
-     */
-    Connection(String from, int port) throws IOException {
+    /** Connects to the server. Blocks until the connection is open. */
+    Connection(int port) throws IOException {
         channel = SocketChannel.open();
-        if (!from.isEmpty()) {
-            channel.bind(new InetSocketAddress(InetAddress.ofLiteral(from), 0));
-        }
         channel.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port));
         channel.socket().setTcpNoDelay(true);
         channel.configureBlocking(false);

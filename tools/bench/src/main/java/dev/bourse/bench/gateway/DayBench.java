@@ -112,7 +112,7 @@ public final class DayBench implements Callable<Integer> {
                 "--gateway.binary-port=0"));
         Stream.of("management", "gateway", "marketdata", "web", "fix", "reporting", "history")
                 .forEach(server -> command.add("--" + server + ".port=0"));
-        GatewayBench.UNLIMITED.forEach(setting -> command.add("--" + setting));
+        MeasuredServer.UNLIMITED.forEach(setting -> command.add("--" + setting));
         return new GroupProcess(
                 "bourse", new ProcessBuilder(command).directory(folder.toFile()), folder.resolve("out.log"), line -> {
                     if (line.contains("listening ")) {

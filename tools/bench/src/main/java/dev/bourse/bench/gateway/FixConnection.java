@@ -1,7 +1,6 @@
 package dev.bourse.bench.gateway;
 
 import dev.bourse.bench.gateway.OrderRequests.Trader;
-import dev.bourse.exchange.client.AnswerListener;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFrames;
 import dev.bourse.platform.time.Clock;
@@ -24,7 +23,7 @@ import quickfix.field.Symbol;
 import quickfix.field.TransactTime;
 import quickfix.field.Username;
 
-/** Sends orders over FIX 4.4. The answer to an order is its first ExecutionReport, and these come in order. */
+/** Sends buy orders over FIX 4.4. Each must trade at once, because its execution counts as its answer. */
 final class FixConnection extends Connection {
     private static final int WINDOW = 128;
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -35,18 +34,15 @@ final class FixConnection extends Connection {
 
     private final FixFrames frames = new FixFrames(new SessionID("FIX.4.4", "BENCH", "BOURSE"));
     private final long[] dueNanos = new long[WINDOW];
-    private final boolean buys;
     private final int symbols;
     private int nextNumber = 1;
     private int sent;
     private int answered;
     private boolean loggedOn;
-    private char answerType = ExecType.NEW;
 
-    /** Connects and logs on. Half of the traders should buy, so that each order trades. */
-    FixConnection(int port, Trader trader, boolean buys, int symbols) throws IOException {
-        super("", port);
-        this.buys = buys;
+    /** Connects and logs on. */
+    FixConnection(int port, Trader trader, int symbols) throws IOException {
+        super(port);
         this.symbols = symbols;
         write(frame(new FixBody(MsgType.LOGON)
                 .put(EncryptMethod.FIELD, 0)
@@ -61,12 +57,6 @@ final class FixConnection extends Connection {
                 throw new IOException("no Logon within 60 s");
             }
         }
-    }
-
-    /** Takes the execution of an order as its answer. All orders must then trade at once. */
-    FixConnection untilExecution() {
-        answerType = ExecType.TRADE;
-        return this;
     }
 
     @Override
@@ -85,7 +75,7 @@ final class FixConnection extends Connection {
         into.put(frame(new FixBody(MsgType.ORDER_SINGLE)
                 .put(ClOrdID.FIELD, sent)
                 .put(Symbol.FIELD, "S" + sent % symbols)
-                .put(quickfix.field.Side.FIELD, buys ? '1' : '2')
+                .put(quickfix.field.Side.FIELD, '1')
                 .put(OrderQty.FIELD, 1)
                 .put(OrdType.FIELD, OrdType.LIMIT)
                 .put(Price.FIELD, "100.00")
@@ -105,8 +95,8 @@ final class FixConnection extends Connection {
         switch (bytes[type + TYPE.length]) {
             case '8' -> {
                 byte execType = bytes[find(bytes, type, end, EXEC_TYPE) + EXEC_TYPE.length];
-                if (execType == answerType || execType == ExecType.REJECTED) {
-                    listener.onAnswer(dueNanos[answered++ % WINDOW], execType == answerType ? 201 : 422);
+                if (execType == ExecType.TRADE || execType == ExecType.REJECTED) {
+                    listener.onAnswer(dueNanos[answered++ % WINDOW], execType == ExecType.TRADE ? 201 : 422);
                 }
             }
             case 'A' -> loggedOn = true;

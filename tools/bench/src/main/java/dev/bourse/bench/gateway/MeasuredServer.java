@@ -1,35 +1,29 @@
 package dev.bourse.bench.gateway;
 
+import dev.bourse.bench.process.ChildJvm;
 import dev.bourse.exchange.ExchangeOptions;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.sequencer.SequencerNode;
 import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.GatewayGroup;
-import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
-import dev.bourse.platform.http.ConnectionGuard;
-import dev.bourse.platform.http.HttpListener;
-import dev.bourse.platform.http.HttpOptions;
-import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.servers.EmbeddedPostgres;
-import dev.bourse.web.proxy.ApiProxy;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.ext.web.Router;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -39,8 +33,14 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /** Entry point of the measured server. It ends when its standard input ends. */
 final class MeasuredServer {
-    /** With this key among the settings, the proxy of web starts too, and its port is printed. */
-    static final String PROXY = "proxy";
+    /** Removes the rate limits, because all requests come from one address. */
+    static final List<String> UNLIMITED = List.of(
+            "gateway.address-rate=10000000",
+            "gateway.caller-rate=10000000",
+            "gateway.max-nonces=20000000",
+            "gateway.access-lifetime=1h");
+
+    private static final String HEAP = "1g";
 
     private static final Map<String, String> DEFAULTS = Map.of(
             "market.simulated",
@@ -70,6 +70,13 @@ final class MeasuredServer {
 
     private MeasuredServer() {}
 
+    /** Starts a server process. It prints {@code ready PORT} when it listens. */
+    static ChildJvm start(ServerKind kind, Path folder, int exchangePort, List<String> settings) {
+        List<Object> arguments = new ArrayList<>(List.of(kind.name(), folder, exchangePort));
+        arguments.addAll(settings);
+        return ChildJvm.start(HEAP, MeasuredServer.class, arguments.toArray());
+    }
+
     /** Arguments: kind, folder, port of the exchange, and settings of gateway and node as {@code key=value}. */
     public static void main(String[] arguments) throws IOException, TimeoutException {
         // The other threads would keep a server alive that has not started, and the benchmark would wait for it.
@@ -80,23 +87,21 @@ final class MeasuredServer {
         ServerKind kind = ServerKind.valueOf(arguments[0]);
         Path folder = Path.of(arguments[1]);
         int port;
-        if (kind.isGateway()) {
+        if (kind == ServerKind.GATEWAY) {
             Map<String, String> settings = new HashMap<>();
             for (int i = 3; i < arguments.length; i++) {
                 String[] setting = arguments[i].split("=", 2);
                 settings.put(setting[0], setting[1]);
             }
-            port = gateway(kind, folder, Integer.parseInt(arguments[2]), settings);
+            port = gateway(folder, Integer.parseInt(arguments[2]), settings);
         } else {
             Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
             Executor journal =
                     List.of(arguments).contains(FORCED) ? new ForcedFile(folder.resolve("journal")) : Runnable::run;
             System.out.println(
                     "binary " + NullBinaryServer.start(vertx, journal).await(60, TimeUnit.SECONDS));
-            System.out.println("fix "
-                    + NullAcceptor.start(vertx, kind == ServerKind.CONTRACT, journal)
-                            .await(60, TimeUnit.SECONDS));
-            port = NullServer.start(vertx, kind == ServerKind.CONTRACT, journal).await(60, TimeUnit.SECONDS);
+            System.out.println("fix " + NullAcceptor.start(vertx, journal).await(60, TimeUnit.SECONDS));
+            port = NullServer.start(vertx, journal).await(60, TimeUnit.SECONDS);
         }
         System.out.println("ready " + port);
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
@@ -105,43 +110,37 @@ final class MeasuredServer {
         Runtime.getRuntime().exit(0);
     }
 
-    private static int gateway(ServerKind kind, Path folder, int exchangePort, Map<String, String> given)
-            throws TimeoutException {
+    private static int gateway(Path folder, int exchangePort, Map<String, String> given) throws TimeoutException {
         EmbeddedPostgres database =
                 EmbeddedPostgres.at(folder.resolve("postgres"), FreePorts.tcp()).start();
         Map<String, String> settings = new HashMap<>(DEFAULTS);
         settings.put("database.url", database.url("gateway"));
         settings.put("gateway.folder", folder.resolve("gateway").toString());
-        settings.put("gateway.exchange", kind == ServerKind.CORE ? "in-process" : "sequencer");
         settings.put("exchange.directory", folder.resolve("node").toString());
         settings.put("exchange.port", String.valueOf(exchangePort));
         settings.putAll(given);
         boolean slowReader = settings.remove(SLOW_READER) != null;
-        boolean proxied = settings.remove(PROXY) != null;
-        GatewayGroup group = new GatewayGroup();
-        if (kind == ServerKind.GATEWAY) {
-            SequencerNode node = SequencerNode.start(ExchangeOptions.from(Settings.of(settings)), reason -> {
-                System.err.println("the node ended: " + reason);
-                Runtime.getRuntime().halt(3);
-            });
-            node.counts().measure(PROBE);
-            if (slowReader) {
-                Thread.ofPlatform().daemon().start(() -> readSlowly(node));
-            }
-            AtomicBoolean closing = new AtomicBoolean();
-            Runtime.getRuntime()
-                    .addShutdownHook(new Thread(
-                            () -> {
-                                closing.set(true);
-                                node.close();
-                            },
-                            "closes the node"));
-            group = new GatewayGroup(timeout -> node.connect(timeout, error -> {
-                if (!closing.get()) {
-                    System.err.println("connection to the node failed: " + error);
-                }
-            }));
+        SequencerNode node = SequencerNode.start(ExchangeOptions.from(Settings.of(settings)), reason -> {
+            System.err.println("the node ended: " + reason);
+            Runtime.getRuntime().halt(3);
+        });
+        node.counts().measure(PROBE);
+        if (slowReader) {
+            Thread.ofPlatform().daemon().start(() -> readSlowly(node));
         }
+        AtomicBoolean closing = new AtomicBoolean();
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> {
+                            closing.set(true);
+                            node.close();
+                        },
+                        "closes the node"));
+        GatewayGroup group = new GatewayGroup(timeout -> node.connect(timeout, error -> {
+            if (!closing.get()) {
+                System.err.println("connection to the node failed: " + error);
+            }
+        }));
         settings.keySet().removeIf(key -> key.startsWith("exchange."));
         Settings read = Settings.of(settings);
         group.deploy(Clock.SYSTEM, PROBE, read).await(120, TimeUnit.SECONDS);
@@ -151,9 +150,6 @@ final class MeasuredServer {
         group.declared().await(60, TimeUnit.SECONDS);
         System.out.println("binary " + group.binaryPort());
         startFix(group);
-        if (proxied) {
-            startProxy(group.port());
-        }
         return group.port();
     }
 
@@ -168,22 +164,6 @@ final class MeasuredServer {
         } catch (IllegalStateException closed) {
             System.out.println("the slow reader has ended: " + closed.getMessage());
         }
-    }
-
-    /** The proxy of web, without the rest of that group. */
-    private static void startProxy(int gateway) throws TimeoutException {
-        Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
-        Router router = Router.router(vertx);
-        Origin origin = Origin.parse("http://127.0.0.1:" + gateway);
-        new ApiProxy(vertx, upstream -> Optional.of(origin), ConnectionGuard.Limits.CONNECTIONS).mount(router);
-        vertx.deployVerticle(context -> new HttpListener(
-                                vertx,
-                                "web",
-                                HttpListener.bounded(new HostPort("127.0.0.1", 0)),
-                                HttpOptions.from(Settings.of(Map.of())))
-                        .start(router)
-                        .onSuccess(server -> System.out.println("proxy " + server.actualPort())))
-                .await(60, TimeUnit.SECONDS);
     }
 
     private static void startFix(GatewayGroup gateway) throws TimeoutException {

@@ -68,7 +68,7 @@ final class MemberConnection extends Connection {
     }
 
     MemberConnection(int port, Trader trader, Market market) throws IOException {
-        super("", port);
+        super(port);
         this.market = market;
         write(BinaryConnection.logonAndSubscribe(trader));
     }

@@ -3,7 +3,6 @@ package dev.bourse.bench.gateway;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFramer;
 import dev.bourse.fix.message.FixFrames;
-import dev.bourse.fix.session.SessionEngine;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -13,9 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import quickfix.Message;
-import quickfix.NoopStore;
 import quickfix.SessionID;
 import quickfix.field.ExecType;
 import quickfix.field.MsgType;
@@ -23,9 +19,9 @@ import quickfix.field.Text;
 
 /**
  * One connection of a FIX server that answers each order at once with two reports, and stores nothing. It has the
- * sockets of the real one, and optionally its session level.
+ * sockets of the real one.
  */
-final class NullAcceptor implements SessionEngine.Listener {
+final class NullAcceptor {
     private static final SessionID SESSION = new SessionID("FIX.4.4", "BOURSE", "BENCH");
     private static final FixFrames FRAMES = new FixFrames(SESSION);
     /** About as long as real reports. */
@@ -36,19 +32,16 @@ final class NullAcceptor implements SessionEngine.Listener {
             .toList();
 
     private final FixFramer framer = new FixFramer();
-    private final @Nullable SessionEngine engine;
     private Buffer answers = Buffer.buffer();
     private int nextNumber = 1;
 
-    private NullAcceptor(boolean sessionLevel) {
-        engine = sessionLevel ? new SessionEngine(SESSION, new NoopStore(), this, Clock.SYSTEM) : null;
-    }
+    private NullAcceptor() {}
 
     /** Starts a server on a free port of the loopback address. */
-    static Future<Integer> start(Vertx vertx, boolean sessionLevel, Executor journal) {
+    static Future<Integer> start(Vertx vertx, Executor journal) {
         return vertx.createNetServer()
                 .connectHandler(socket -> {
-                    NullAcceptor connection = new NullAcceptor(sessionLevel);
+                    NullAcceptor connection = new NullAcceptor();
                     socket.exceptionHandler(reset -> socket.close());
                     socket.handler(bytes -> journal.execute(() -> socket.write(connection.answer(bytes))));
                 })
@@ -60,9 +53,7 @@ final class NullAcceptor implements SessionEngine.Listener {
         answers = Buffer.buffer();
         framer.add(bytes.toString(StandardCharsets.ISO_8859_1));
         for (String message = framer.next(); message != null; message = framer.next()) {
-            if (engine != null) {
-                engine.receive(message);
-            } else if (nextNumber == 1) {
+            if (nextNumber == 1) {
                 send(new FixBody(MsgType.LOGON));
             } else {
                 REPORTS.forEach(this::send);
@@ -72,21 +63,7 @@ final class NullAcceptor implements SessionEngine.Listener {
     }
 
     private void send(FixBody body) {
-        if (engine == null) {
-            write(FRAMES.frame(body, nextNumber++, Clock.SYSTEM.millis()));
-        } else {
-            engine.send(body);
-        }
-    }
-
-    @Override
-    public boolean onApplication(String type, Message message) {
-        REPORTS.forEach(this::send);
-        return true;
-    }
-
-    @Override
-    public void write(String message) {
+        String message = FRAMES.frame(body, nextNumber++, Clock.SYSTEM.millis());
         answers.appendBytes(message.getBytes(StandardCharsets.ISO_8859_1));
     }
 }

@@ -4,7 +4,6 @@ import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractRouter;
 import dev.bourse.platform.http.Reply;
-import dev.bourse.platform.http.Requests;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -16,8 +15,8 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.util.concurrent.Executor;
 
 /**
- * The HTTP server, router and body handler of the gateway, with a handler that always gives the same answer. Optionally
- * it validates requests. This is the minimum cost of a gateway with these libraries.
+ * The HTTP server, router and body handler of the gateway, with a handler that always gives the same answer. This is
+ * the minimum cost of a gateway with these libraries.
  */
 final class NullServer {
     private static final int MAX_BODY = 16_384;
@@ -28,22 +27,18 @@ final class NullServer {
 
     private NullServer() {}
 
-    /**
-     * Starts a server on a free port of the loopback address.
-     *
-     * @param validated whether requests are validated
-     */
-    static Future<Integer> start(Vertx vertx, boolean validated, Executor journal) {
+    /** Starts a server on a free port of the loopback address. */
+    static Future<Integer> start(Vertx vertx, Executor journal) {
         Router router = Router.router(vertx);
         router.route().handler(BodyHandler.create(false).setBodyLimit(MAX_BODY));
         return Contract.read(vertx, GatewayApi.GROUP)
                 .compose(contract -> {
-                    router.route().subRouter(ContractRouter.create(vertx, contract, (operation, context) -> {
-                        if (validated) {
-                            contract.check(operation, Requests.parameters(context), Requests.body(context));
-                        }
-                        return Future.future(reply -> journal.execute(() -> reply.complete(Reply.created(BODY))));
-                    }));
+                    router.route()
+                            .subRouter(ContractRouter.create(
+                                    vertx,
+                                    contract,
+                                    (operation, context) -> Future.future(
+                                            reply -> journal.execute(() -> reply.complete(Reply.created(BODY))))));
                     return vertx.createHttpServer(
                                     new HttpServerOptions().setHost("127.0.0.1").setTcpNoDelay(true))
                             .webSocketHandler(socket -> socket(socket, journal))

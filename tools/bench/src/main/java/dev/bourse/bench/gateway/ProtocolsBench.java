@@ -3,10 +3,12 @@ package dev.bourse.bench.gateway;
 import dev.bourse.bench.gateway.OrderRequests.Trader;
 import dev.bourse.bench.process.ChildJvm;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.access.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -26,6 +28,9 @@ import picocli.CommandLine.Option;
  */
 @Command(name = "protocols", description = "From order to execution by binary messages, WebSocket, REST and FIX.")
 public final class ProtocolsBench implements Callable<Integer> {
+    static final int SYMBOLS = 10;
+
+    private static final int TOKEN_BYTES = 200;
     private static final double TURN_SECONDS = 2;
     private static final String ROW = "%-10s %8s %8s %8s %7s   %11s %8s %8s %7s%n";
 
@@ -104,7 +109,7 @@ public final class ProtocolsBench implements Callable<Integer> {
     private List<ProtocolRun> measure(ServerKind kind) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("bourse-bench");
         List<ProtocolRun> runs = new ArrayList<>();
-        try (ChildJvm server = GatewayBench.start(kind, folder, exchangePort, serverSettings())) {
+        try (ChildJvm server = MeasuredServer.start(kind, folder, exchangePort, serverSettings())) {
             ServerPorts ports = new ServerPorts(
                     Integer.parseInt(server.await("binary")),
                     Integer.parseInt(server.await("fix")),
@@ -114,7 +119,7 @@ public final class ProtocolsBench implements Callable<Integer> {
             for (OrderProtocol protocol : protocols) {
                 runs.add(new ProtocolRun(connect(protocol, ports, buyers)));
             }
-            warmUp(runs, kind.isGateway() ? warmUpSeconds : warmUpSeconds / 3);
+            warmUp(runs, kind == ServerKind.GATEWAY ? warmUpSeconds : warmUpSeconds / 3);
             server.send(ServerProbe.BEGIN);
             for (int turn = 0; turn * TURN_SECONDS < seconds; turn++) {
                 for (ProtocolRun run : runs) {
@@ -132,7 +137,7 @@ public final class ProtocolsBench implements Callable<Integer> {
     }
 
     private List<String> serverSettings() {
-        List<String> all = new ArrayList<>(GatewayBench.UNLIMITED);
+        List<String> all = new ArrayList<>(MeasuredServer.UNLIMITED);
         all.addAll(settings);
         if (forced) {
             all.add(MeasuredServer.FORCED);
@@ -169,12 +174,12 @@ public final class ProtocolsBench implements Callable<Integer> {
     /** Each connection has its own account, so that it gets only its own executions. */
     private List<Trader> buyers(ServerKind kind, int port, Path folder) throws IOException, InterruptedException {
         int count = connections * protocols.size();
-        if (!kind.isGateway()) {
-            return GatewayBench.placeholders(count);
+        if (kind == ServerKind.NULL) {
+            return Collections.nCopies(count, new Trader("x".repeat(TOKEN_BYTES), "key", Secret.of(new byte[32])));
         }
         TradersSetup setup = new TradersSetup(port, folder);
-        List<Trader> buyers = setup.open(GatewayBench.SYMBOLS, count);
-        setup.offerShares(GatewayBench.SYMBOLS);
+        List<Trader> buyers = setup.open(SYMBOLS, count);
+        setup.offerShares(SYMBOLS);
         return buyers;
     }
 
@@ -182,13 +187,13 @@ public final class ProtocolsBench implements Callable<Integer> {
         List<Connection> opened = new ArrayList<>();
         while (opened.size() < connections) {
             Trader buyer = buyers.next();
-            OrderRequests requests = new OrderRequests(buyer, false, true, GatewayBench.SYMBOLS);
+            OrderRequests requests = new OrderRequests(buyer, SYMBOLS);
             opened.add(
                     switch (protocol) {
                         case BINARY -> new BinaryConnection(ports.binary(), buyer);
-                        case WEBSOCKET -> new SocketConnection("", ports.http(), requests);
-                        case REST -> new RestConnection("", ports.http(), requests);
-                        case FIX -> new FixConnection(ports.fix(), buyer, true, GatewayBench.SYMBOLS).untilExecution();
+                        case WEBSOCKET -> new SocketConnection(ports.http(), requests);
+                        case REST -> new RestConnection(ports.http(), requests);
+                        case FIX -> new FixConnection(ports.fix(), buyer, SYMBOLS);
                     });
         }
         return new OpenLoop(opened);

@@ -14,8 +14,8 @@ final class RestConnection extends Connection {
     private long dueNanos;
     private boolean inFlight;
 
-    RestConnection(String from, int port, OrderRequests requests) throws IOException {
-        super(from, port);
+    RestConnection(int port, OrderRequests requests) throws IOException {
+        super(port);
         this.requests = requests;
     }
 

@@ -38,8 +38,8 @@ final class SocketConnection extends Connection {
     private boolean upgraded;
 
     /** Connects, upgrades to a WebSocket and logs in. */
-    SocketConnection(String from, int port, OrderRequests requests) throws IOException {
-        super(from, port);
+    SocketConnection(int port, OrderRequests requests) throws IOException {
+        super(port);
         this.requests = requests;
         for (int i = 0; i < WINDOW; i++) {
             free[i] = i;

@@ -1,6 +1,6 @@
 /**
- * Measures orders by REST and WebSocket, and the latency of users during attacks. It compares the gateway with a server
- * that answers at once.
+ * Measures orders through the gateway: their round trip by each protocol, beside a server that answers at once, and a
+ * trading day through the whole system.
  */
 @NullMarked
 package dev.bourse.bench.gateway;

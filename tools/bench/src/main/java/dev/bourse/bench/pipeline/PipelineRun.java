@@ -143,13 +143,6 @@ final class PipelineRun implements AutoCloseable {
                 : received.sum();
     }
 
-    /** Number of values that were written to the cache. */
-    long cached() {
-        return telemetry
-                .counter("cache.writes", "Values of instruments written to Redis")
-                .count();
-    }
-
     /** Waits, and returns the elapsed time and the processor time of this process. */
     Passed pass(double seconds) {
         long began = System.nanoTime();

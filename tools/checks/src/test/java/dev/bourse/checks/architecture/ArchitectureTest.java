@@ -26,9 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Applies the rules of the architecture to all production code. {@link ArchitectureRulesTest} tests the rules. */
 class ArchitectureTest {
     private static final String ROOT = "dev.bourse";
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(location -> !location.contains("jmh_generated"))
-            .importPaths(classFolders("classes"));
+    private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(classFolders("classes"));
 
     private final ArchitectureRules rules = new ArchitectureRules(ROOT, Packages::isWiring, Packages.WIRING_IN_CORE);
 

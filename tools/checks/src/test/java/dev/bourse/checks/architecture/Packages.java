@@ -216,7 +216,6 @@ final class Packages {
         "dev.bourse.bench.pipeline.PipelineRun",
         "dev.bourse.bench.cluster.BareBridge",
         "dev.bourse.bench.cluster.Pause",
-        "dev.bourse.bench.reporting.ReportingBench",
         "dev.bourse.bench.gateway.MeasuredServer",
     };
 
