@@ -2,8 +2,8 @@ package dev.bourse.gateway;
 
 import dev.bourse.gateway.call.Audit;
 import dev.bourse.gateway.call.RateLimiter;
-import dev.bourse.gateway.users.identity.Signatures;
-import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.gateway.identity.Signatures;
+import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.Certificate;

@@ -3,7 +3,7 @@ package dev.bourse.gateway;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.gateway.memory.MemoryStores;
+import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.platform.config.Settings;

@@ -1,13 +1,13 @@
 package dev.bourse.gateway;
 
 import dev.bourse.exchange.follow.SnapshotOptions;
-import dev.bourse.gateway.alerts.WebhookTargets;
+import dev.bourse.gateway.backoffice.alerts.WebhookTargets;
+import dev.bourse.gateway.backoffice.market.MarketDefinition;
+import dev.bourse.gateway.backoffice.routing.RoutingOptions;
+import dev.bourse.gateway.backoffice.users.IdentityOptions;
+import dev.bourse.gateway.backoffice.webhooks.ServiceOptions;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.market.MarketDefinition;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.gateway.routing.RoutingOptions;
-import dev.bourse.gateway.users.IdentityOptions;
-import dev.bourse.gateway.webhooks.ServiceOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;

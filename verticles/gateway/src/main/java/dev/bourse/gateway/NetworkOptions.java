@@ -1,5 +1,6 @@
 package dev.bourse.gateway;
 
+import dev.bourse.gateway.backoffice.store.PreferenceStore;
 import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.platform.config.Settings;
@@ -56,7 +57,8 @@ public record NetworkOptions(
                 Origin.list(settings, "gateway.allowed-origins"),
                 new GatewayApi.Sizes(
                         settings.integer("gateway.max-body", 16_384, 256, 1_048_576),
-                        settings.integer("gateway.max-document", 2_000_000, 1_000, 10_000_000)),
+                        settings.integer("gateway.max-document", 2_000_000, 1_000, 10_000_000),
+                        PreferenceStore.MAX_LENGTH),
                 settings.integer("gateway.max-header", 8_192, 1_024, 65_536),
                 settings.flag("gateway.binary", false) ? OptionalInt.of(binaryPort) : OptionalInt.empty());
     }

@@ -1,9 +1,9 @@
 package dev.bourse.gateway;
 
 import dev.bourse.database.Database;
+import dev.bourse.gateway.backoffice.store.Folder;
+import dev.bourse.gateway.backoffice.store.database.GatewayDatabase;
 import dev.bourse.gateway.restore.Mismatch;
-import dev.bourse.gateway.storage.Folder;
-import dev.bourse.gateway.storage.GatewayDatabase;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.StartFailure;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
 import dev.bourse.gateway.inprocess.InProcessExchange;
-import dev.bourse.gateway.memory.MemoryStores;
 import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;

@@ -4,7 +4,7 @@ import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.gateway.market.MarketUpdate;
+import dev.bourse.gateway.backoffice.market.MarketUpdate;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.gateway.TestGateway.Answer;
-import dev.bourse.gateway.webhooks.ServiceOptions;
+import dev.bourse.gateway.backoffice.webhooks.ServiceOptions;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.WebhookSecret;
 import dev.bourse.platform.cluster.Eventually;

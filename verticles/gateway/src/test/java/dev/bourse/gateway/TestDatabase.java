@@ -2,7 +2,7 @@ package dev.bourse.gateway;
 
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
-import dev.bourse.gateway.storage.GatewayDatabase;
+import dev.bourse.gateway.backoffice.store.database.GatewayDatabase;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.Vertx;

@@ -1,11 +1,11 @@
 package dev.bourse.gateway;
 
+import dev.bourse.gateway.backoffice.market.MarketDefinition;
+import dev.bourse.gateway.backoffice.market.MarketUpdate;
+import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
+import dev.bourse.gateway.identity.Signatures;
 import dev.bourse.gateway.inprocess.InProcessExchange;
-import dev.bourse.gateway.market.MarketDefinition;
-import dev.bourse.gateway.market.MarketUpdate;
-import dev.bourse.gateway.memory.MemoryStores;
 import dev.bourse.gateway.rest.GatewayApi;
-import dev.bourse.gateway.users.identity.Signatures;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.cluster.Eventually;

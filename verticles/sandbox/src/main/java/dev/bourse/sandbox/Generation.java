@@ -5,7 +5,7 @@ import dev.bourse.binance.BinanceOptions;
 import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.EmbeddedGateway;
 import dev.bourse.gateway.GatewayOptions;
-import dev.bourse.gateway.memory.MemoryStores;
+import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.marketdata.EmbeddedMarketData;
 import dev.bourse.marketdata.rest.MarketDataApi;

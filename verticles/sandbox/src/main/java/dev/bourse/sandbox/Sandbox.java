@@ -1,7 +1,7 @@
 package dev.bourse.sandbox;
 
 import dev.bourse.gateway.GatewayParts;
-import dev.bourse.gateway.memory.MemoryStores;
+import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.HttpOptions;

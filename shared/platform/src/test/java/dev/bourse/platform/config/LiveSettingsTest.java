@@ -96,7 +96,7 @@ class LiveSettingsTest {
     void secretsAreNotTakenFromTheConfiguration() {
         assertThat(SharedSettings.refusal("state.derived", "https://user:password@example.org/ticks"))
                 .hasValueSatisfying(reason -> assertThat(reason).startsWith("state.derived has a secret"));
-        assertThat(SharedSettings.refusal("log.levels", "dev.bourse.gateway.users.identity.Sessions=DEBUG"))
+        assertThat(SharedSettings.refusal("log.levels", "dev.bourse.gateway.identity.Sessions=DEBUG"))
                 .isEmpty();
 
         Settings settings = Settings.of(Map.of());

@@ -71,6 +71,22 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /** Only the package {@code gateway} itself, which wires the two, may know both. */
+    @Test
+    void tradingDoesNotDependOnTheBackOffice() {
+        String backOffice = ROOT + ".gateway.backoffice..";
+        ArchRuleDefinition.noClasses()
+                .that()
+                .resideInAnyPackage(ROOT + ".gateway..", ROOT + ".fix..", ROOT + ".binance..")
+                .and()
+                .resideOutsideOfPackages(ROOT + ".gateway", backOffice)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(backOffice)
+                .because("the way of an order can be read and changed without the back office")
+                .check(CLASSES);
+    }
+
     @Test
     void coreUsesNoFramework() {
         rules.coreUsesNoFramework().check(CLASSES);

@@ -3,7 +3,7 @@ package dev.bourse.cli.backup;
 import dev.bourse.cli.site.Site;
 import dev.bourse.database.SchemaDump;
 import dev.bourse.exchange.state.Timelines;
-import dev.bourse.gateway.storage.GatewayDatabase;
+import dev.bourse.gateway.backoffice.store.database.GatewayDatabase;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.file.CheckedText;
 import dev.bourse.platform.file.FileFailures;

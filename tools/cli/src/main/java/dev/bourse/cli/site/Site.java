@@ -4,7 +4,7 @@ import dev.bourse.database.DatabaseOptions;
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.archive.JournalArchive;
-import dev.bourse.gateway.users.FirstPassword;
+import dev.bourse.gateway.backoffice.users.FirstPassword;
 import dev.bourse.platform.config.CommandSettings;
 import dev.bourse.platform.config.MarketFile;
 import dev.bourse.platform.config.MarketOptions;

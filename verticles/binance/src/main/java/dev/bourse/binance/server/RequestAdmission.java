@@ -8,7 +8,7 @@ import dev.bourse.gateway.GatewayParts;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.RateLimiter;
-import dev.bourse.gateway.users.identity.Signatures;
+import dev.bourse.gateway.identity.Signatures;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.Problem;

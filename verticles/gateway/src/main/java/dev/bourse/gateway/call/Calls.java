@@ -2,8 +2,8 @@ package dev.bourse.gateway.call;
 
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Scope;
+import dev.bourse.gateway.identity.Codes;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.users.identity.Codes;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;

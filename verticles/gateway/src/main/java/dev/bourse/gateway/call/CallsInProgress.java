@@ -2,7 +2,7 @@ package dev.bourse.gateway.call;
 
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.gateway.access.Call;
-import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.http.Places;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.FairPool;

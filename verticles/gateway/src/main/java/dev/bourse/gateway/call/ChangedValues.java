@@ -1,13 +1,13 @@
 package dev.bourse.gateway.call;
 
 import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.identity.AccountClaim;
+import dev.bourse.gateway.identity.Key;
+import dev.bourse.gateway.identity.User;
+import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.json.FirmDocuments;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.users.identity.AccountClaim;
-import dev.bourse.gateway.users.identity.Key;
-import dev.bourse.gateway.users.identity.User;
-import dev.bourse.gateway.users.identity.Users;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.bourse.gateway.call;
 
-import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Context;

@@ -1,7 +1,7 @@
 package dev.bourse.gateway.call;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.RateLimitHeaders;
 import dev.bourse.platform.http.limit.Address;

@@ -2,9 +2,9 @@ package dev.bourse.gateway.call;
 
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.audit.AuditEntry;
+import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.AuditLog;
-import dev.bourse.gateway.users.identity.Users;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.ReadLog;
 import dev.bourse.platform.http.Reply;

@@ -1,5 +1,6 @@
 package dev.bourse.gateway.json;
 
+import dev.bourse.gateway.identity.KycDocument;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.Balance;
@@ -7,7 +8,6 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Transfer;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.users.identity.KycDocument;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

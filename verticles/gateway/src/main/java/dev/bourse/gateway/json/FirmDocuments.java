@@ -1,12 +1,12 @@
 package dev.bourse.gateway.json;
 
 import dev.bourse.exchange.state.Allocation;
+import dev.bourse.gateway.identity.FirmMembership;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Firm;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.users.identity.FirmMembership;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 

@@ -1,6 +1,6 @@
 /**
- * The interfaces of the gateway to the exchange, the stored users and the audit log. Commands and changes flow out.
- * Committed answers, numbered outputs and stored users flow in.
+ * The interfaces of trading to the exchange and to the audit log. Commands and entries flow out. Committed answers and
+ * numbered outputs flow in.
  */
 @NullMarked
 package dev.bourse.gateway.port;

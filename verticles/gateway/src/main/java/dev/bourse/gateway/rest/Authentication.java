@@ -1,10 +1,9 @@
 package dev.bourse.gateway.rest;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.users.identity.Sessions;
-import dev.bourse.gateway.users.identity.Signatures;
-import dev.bourse.gateway.users.identity.Signatures.Signed;
-import dev.bourse.gateway.webhooks.ServiceOptions;
+import dev.bourse.gateway.identity.Sessions;
+import dev.bourse.gateway.identity.Signatures;
+import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -14,6 +13,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +25,10 @@ public final class Authentication {
 
     private final Sessions sessions;
     private final Signatures signatures;
-    private final ServiceOptions.Both services;
+    private final Function<String, Optional<Principal>> services;
 
-    public Authentication(Sessions sessions, Signatures signatures, ServiceOptions.Both services) {
+    /** @param services finds the bank or the identity service by its key */
+    public Authentication(Sessions sessions, Signatures signatures, Function<String, Optional<Principal>> services) {
         this.services = services;
         this.sessions = sessions;
         this.signatures = signatures;
@@ -91,7 +92,7 @@ public final class Authentication {
             throw invalidToken("Authorization must be 'Bearer' and an access token");
         }
         String token = authorization.substring(BEARER.length());
-        return services.principal(token).orElseGet(() -> token(token, nowMillis));
+        return services.apply(token).orElseGet(() -> token(token, nowMillis));
     }
 
     private static Optional<Signed> signed(

@@ -5,8 +5,8 @@ import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.identity.Codes;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.users.identity.Codes;
 import dev.bourse.platform.http.AllowedOrigins;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
@@ -61,8 +61,9 @@ public final class GatewayApi {
      *
      * @param body bytes of a request's body
      * @param document bytes of the file of a KYC document
+     * @param preference characters of a user's preference
      */
-    public record Sizes(int body, int document) {}
+    public record Sizes(int body, int document, int preference) {}
 
     public GatewayApi(
             Calls calls,
@@ -92,7 +93,7 @@ public final class GatewayApi {
         router.route().handler(GatewayApi::secure);
         router.options().handler(GatewayApi::answerPreflight);
         router.get(SOCKETS).handler(sockets);
-        new Uploads(authentication, rateLimiter, clock).mount(router, sizes.document());
+        new Uploads(authentication, rateLimiter, clock).mount(router, sizes.document(), sizes.preference());
         router.route().handler(BodyHandler.create(false).setBodyLimit(sizes.body()));
         router.delete(SessionCookie.PATH).handler(GatewayApi::deleteCookie);
         router.route().handler(this::authenticate);

@@ -1,7 +1,7 @@
 package dev.bourse.gateway.rest;
 
+import dev.bourse.gateway.identity.Sessions;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.users.identity.Sessions;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;

@@ -3,7 +3,6 @@ package dev.bourse.gateway.rest;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.RateLimiter;
-import dev.bourse.gateway.port.PreferenceStore;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.RateLimitHeaders;
 import dev.bourse.platform.http.Responses;
@@ -52,19 +51,22 @@ final class Uploads {
         this.rateLimiter = rateLimiter;
     }
 
-    /** @param maxDocument maximum number of bytes of a file, which is a third longer as Base64 */
-    void mount(Router router, int maxDocument) {
+    /**
+     * @param maxDocument maximum number of bytes of a file, which is a third longer as Base64
+     * @param maxPreference maximum number of characters of a preference
+     */
+    void mount(Router router, int maxDocument, int maxPreference) {
         router.put(PATH).handler(this::admit);
         router.put(PATH).handler(BodyHandler.create(false).setBodyLimit(maxDocument / 3 * 4 + OTHER_BYTES));
-        mountPreference(router, HttpMethod.PUT, Call.SAVE_PREFERENCE);
-        mountPreference(router, HttpMethod.POST, Call.MERGE_PREFERENCE);
+        mountPreference(router, HttpMethod.PUT, Call.SAVE_PREFERENCE, maxPreference);
+        mountPreference(router, HttpMethod.POST, Call.MERGE_PREFERENCE, maxPreference);
     }
 
-    private void mountPreference(Router router, HttpMethod method, Call call) {
+    private void mountPreference(Router router, HttpMethod method, Call call, int maxLength) {
         router.route(method, PREFERENCE).handler(context -> receive(context, authorize(call, context), preferences));
         // A character takes up to three bytes.
         router.route(method, PREFERENCE)
-                .handler(BodyHandler.create(false).setBodyLimit(3 * PreferenceStore.MAX_LENGTH + OTHER_BYTES));
+                .handler(BodyHandler.create(false).setBodyLimit(3 * maxLength + OTHER_BYTES));
     }
 
     private Principal authorize(Call call, RoutingContext context) {

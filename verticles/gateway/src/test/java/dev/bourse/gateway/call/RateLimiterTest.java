@@ -3,7 +3,7 @@ package dev.bourse.gateway.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.users.identity.Users;
+import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import java.util.Set;

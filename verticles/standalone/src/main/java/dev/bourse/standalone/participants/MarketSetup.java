@@ -1,8 +1,8 @@
 package dev.bourse.standalone.participants;
 
 import dev.bourse.exchange.account.Money;
+import dev.bourse.gateway.backoffice.market.MarketDefinition;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.market.MarketDefinition;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;

@@ -1,8 +1,0 @@
-/**
- * The calls that manage accounts: verification, transfers and risk limits. Requests of customers and operators flow in,
- * and commands for the exchange flow out.
- */
-@NullMarked
-package dev.bourse.gateway.accounts;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,299 @@
+package dev.bourse.gateway.backoffice.accounts;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRight;
+import dev.bourse.gateway.backoffice.users.UserChanges;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.identity.AccountClaim;
+import dev.bourse.gateway.identity.KycDocument;
+import dev.bourse.gateway.identity.User;
+import dev.bourse.gateway.identity.Users;
+import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.json.RuleDocuments;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Limits;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.PartialUpdate;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Pages;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.TokenBuckets;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Opens, verifies, limits and closes accounts. */
+final class AccountCalls {
+    private static final int MAX_DOCUMENTS = 10;
+    private static final int MAX_ACCOUNT = (1 << 22) - 1;
+
+    private static final List<Kyc> DECISIONS = List.of(Kyc.VERIFIED, Kyc.REJECTED, Kyc.SUSPENDED);
+
+    private final ExchangeService exchange;
+    private final Users users;
+    private final AccountAccess accounts;
+    private final UserChanges changes;
+    private final Clock clock;
+    private final Payees payees;
+    private final IdentityChecks checks;
+
+    /** Each application is a command in the journal, and a check for which the identity service may charge. */
+    private final TokenBuckets<String> applications = new TokenBuckets<>(1.0 / 3_600, 10, 100_000);
+
+    /** What a user hands in for the verification. */
+    private record Application(String legalName, List<KycDocument> documents) {}
+
+    private enum DocumentType {
+        PASSPORT,
+        IDENTITY_CARD,
+        DRIVING_LICENCE,
+        RESIDENCE_PERMIT,
+        PROOF_OF_ADDRESS
+    }
+
+    AccountCalls(FeatureContext gateway, UserChanges changes, Payees payees, IdentityChecks checks) {
+        exchange = gateway.exchange();
+        users = gateway.users();
+        accounts = gateway.accounts();
+        clock = gateway.clock();
+        this.changes = changes;
+        this.payees = payees;
+        this.checks = checks;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.ACCOUNT, request -> exchange.caughtUp().map(caughtUp -> read(request)))
+                .put(Call.ACCOUNT_LIMITS, request -> exchange.caughtUp().map(caughtUp -> accountLimits(request)))
+                .put(Call.SET_ACCOUNT_LIMITS, this::setAccountLimits)
+                .put(Call.CLOSE_ACCOUNT, this::closeAccount)
+                .put(Call.OPEN_ACCOUNT, this::open)
+                .put(Call.VERIFICATIONS, request -> exchange.caughtUp().map(caughtUp -> verifications(request)))
+                .put(
+                        Call.VERIFICATION,
+                        request -> exchange.caughtUp()
+                                .map(caughtUp -> Reply.ok(
+                                        verification(accounts.read(request.principal(), request.parameters())))))
+                .put(Call.VERIFY, this::verify)
+                .put(Call.KILL_SWITCH, this::killSwitch);
+    }
+
+    private Future<Reply> open(Request request) {
+        Application application = new Application(
+                Payees.line(request.body(), "legalName", IdentityChecks.MAX_NAME_LENGTH),
+                request.body().list("documents", MAX_DOCUMENTS, AccountCalls::document));
+        User user = users.user(request.principal().user()).orElseThrow();
+        if (user.membership().isPresent()) {
+            throw Problem.of(ErrorCode.ACCOUNT_EXISTS, "A member of a firm uses the accounts of the firm");
+        }
+        long wait = user.registered() ? applications.take(user.name(), clock.monotonicNanos()) : 0;
+        if (wait > 0) {
+            throw Problem.of(ErrorCode.TOO_MANY_REQUESTS, "A user can apply ten times, and then once an hour")
+                    .retryAfter(Math.ceilDiv(wait, 1_000_000_000));
+        }
+        return exchange.caughtUp().compose(caughtUp -> {
+            Optional<Account> existing =
+                    user.claim().flatMap(claim -> exchange.model().account(claim.account()));
+            if (existing.isEmpty()) {
+                return open(user, application);
+            }
+            Kyc kyc = existing.get().kyc();
+            if (kyc == Kyc.VERIFIED || kyc == Kyc.SUSPENDED || existing.get().isClosed()) {
+                throw Problem.of(
+                        ErrorCode.ACCOUNT_EXISTS, "The user has an account already, which is " + Fields.word(kyc));
+            }
+            return claim(user, existing.get().id(), application)
+                    .compose(claimed -> pending(existing.get().id()));
+        });
+    }
+
+    /**
+     * Assigns an account number to the user first, so that no account is ever without its owner. If the gateway stops
+     * before the account is open, the same call continues with this number. Parallel calls of a user open one account.
+     */
+    private Future<Reply> open(User user, Application application) {
+        return user.claim()
+                .map(claim -> Future.succeededFuture(claim.account()))
+                .orElseGet(this::nextNumber)
+                .compose(number -> changes.change(
+                        user.name(),
+                        newest -> claimed(
+                                newest,
+                                newest.claim().map(AccountClaim::account).orElse(number),
+                                application)))
+                .map(claimed -> users.user(user.name())
+                        .flatMap(User::claim)
+                        .orElseThrow()
+                        .account())
+                .compose(account -> exchange.submit(exchange.commands().open(account))
+                        .compose(answer -> {
+                            RejectReason reason =
+                                    CommandOutcome.of(answer, 0).rejection().orElse(null);
+                            if (reason != null && reason != RejectReason.ACCOUNT_EXISTS) {
+                                throw Rejections.problem(reason);
+                            }
+                            return pending(account);
+                        }));
+    }
+
+    /** A number that neither the exchange nor any gateway has given out. */
+    private Future<Integer> nextNumber() {
+        return exchange.synchronise()
+                .compose(current ->
+                        changes.nextAccount(Math.max(exchange.model().highestAccount(), users.highestAccount())))
+                .map(number -> {
+                    if (number >= Accounts.FIRST_OF_FIRMS) {
+                        throw Rejections.problem(RejectReason.CAPACITY);
+                    }
+                    return number;
+                });
+    }
+
+    private Future<Void> claim(User user, int account, Application application) {
+        return changes.change(user.name(), newest -> claimed(newest, account, application));
+    }
+
+    /** A check that was answered a moment ago has confirmed the name, even if the exchange does not know it yet. */
+    private User claimed(User user, int account, Application application) {
+        boolean confirmed = user.claim()
+                .filter(claim -> claim.decision().equals(Fields.word(Kyc.VERIFIED)))
+                .isPresent();
+        if (confirmed
+                && exchange.model()
+                        .account(account)
+                        .filter(known -> known.kyc() == Kyc.PENDING)
+                        .isPresent()) {
+            throw Problem.of(ErrorCode.ACCOUNT_EXISTS, "The user has an account already, which is verified");
+        }
+        return user.withClaim(account, clock.millis(), application.legalName(), application.documents());
+    }
+
+    private Future<Reply> pending(int account) {
+        return exchange.reply(
+                exchange.commands().verify(account, Kyc.PENDING),
+                answer -> Reply.created(Documents.account(accounts.account(account), exchange.model())));
+    }
+
+    private Reply verifications(Request request) {
+        long limit = request.parameters().whole("limit", 1, 1_000, 100);
+        long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
+        Set<Account> pending = exchange.model().pending();
+        List<Account> waiting = pending.stream().limit(after + limit).toList();
+        return Reply.ok(
+                Pages.byPosition("verifications", pending.size(), after, limit, at -> verification(waiting.get(at))));
+    }
+
+    /** Only a rejection shows its reason, since the trader must know what to send instead. */
+    private JsonObject verification(Account account) {
+        Optional<User> owner = users.ofAccount(account.id());
+        Optional<AccountClaim> claim = owner.flatMap(User::claim);
+        JsonObject json = new JsonObject()
+                .put("account", account.id())
+                .put("verification", Fields.word(account.kyc()))
+                .put("since", account.kycMicros())
+                .put("user", owner.map(User::name).orElse(""))
+                .put(
+                        "documents",
+                        Documents.documents(claim.map(AccountClaim::documents).orElse(List.of())));
+        payees.named(json, account.id());
+        checks.id(account).ifPresent(id -> json.put("check", id));
+        claim.filter(decided -> decided.decision().equals(Fields.word(Kyc.REJECTED)))
+                .ifPresent(rejected -> json.put("reason", rejected.reason()));
+        return json;
+    }
+
+    private Future<Reply> verify(Request request) {
+        int id = (int) request.parameters().whole("account", 1, MAX_ACCOUNT);
+        Fields body = request.body();
+        Kyc decision = body.choice("decision", DECISIONS);
+        Optional<String> check =
+                body.has("check") ? Optional.of(body.text("check", IdentityChecks.MAX_ID_LENGTH)) : Optional.empty();
+        return checks.decide(accounts.account(id), decision, check, request)
+                .map(decided -> Reply.ok(payees.named(Documents.account(accounts.account(id), exchange.model()), id)));
+    }
+
+    private Future<Reply> killSwitch(Request request) {
+        int account = accounts.account(accounts.named(request, Fields.ABSENT, FirmRight.LIMIT))
+                .id();
+        Fields body = request.body();
+        if (!body.flag("engaged") && request.principal().role() != Role.OPERATOR) {
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "Only an operator can release a kill switch")
+                    .field("engaged");
+        }
+        return exchange.reply(
+                exchange.commands().kill(account, body.flag("engaged")),
+                answer -> Reply.ok(Documents.account(accounts.account(account), exchange.model())));
+    }
+
+    private static KycDocument document(Fields fields) {
+        return new KycDocument(
+                Fields.word(fields.choice("type", List.of(DocumentType.values()))),
+                fields.text("country", 2),
+                fields.text("expires", 10, ""),
+                fields.text("fileName", 200),
+                fields.whole("bytes", 1, 100_000_000),
+                fields.text("sha256", 64));
+    }
+
+    private Reply read(Request request) {
+        Account account = accounts.read(request.principal(), request.parameters());
+        return Reply.ok(payees.named(Documents.account(account, exchange.model()), account.id()));
+    }
+
+    private Reply accountLimits(Request request) {
+        Account account = accounts.read(request.principal(), request.parameters());
+        return Reply.ok(new JsonObject()
+                .put("account", account.id())
+                .put("limits", RuleDocuments.limits(account.operatorLimits().and(account.firmLimits())))
+                .put("operatorLimits", RuleDocuments.limits(account.operatorLimits()))
+                .put("firmLimits", RuleDocuments.limits(account.firmLimits()))
+                .put("sequence", exchange.model().applied()));
+    }
+
+    private Future<Reply> setAccountLimits(Request request) {
+        int account = managed(request, FirmRight.LIMIT);
+        if (accounts.account(account).isFirm() && request.principal().role() != Role.OPERATOR) {
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "Only an operator can set the limits of a firm")
+                    .field("account");
+        }
+        Fields body = request.body().notEmpty();
+        Limits limits = new Limits(
+                PartialUpdate.limit(body, "maxOpenOrders", Integer.MAX_VALUE),
+                PartialUpdate.limit(body, "maxOrdersPerSecond", Integer.MAX_VALUE),
+                PartialUpdate.limit(body, "maxOrderLots", Long.MAX_VALUE),
+                PartialUpdate.limit(body, "maxOrderUnits", Long.MAX_VALUE),
+                PartialUpdate.limit(body, "maxPositionLots", Long.MAX_VALUE),
+                PartialUpdate.limit(body, "maxDayLots", Long.MAX_VALUE));
+        int firm = request.principal().role() == Role.OPERATOR ? 0 : accounts.home(request.principal());
+        return exchange.change(
+                exchange.commands().setLimits(account, firm, limits),
+                answer -> RuleDocuments.accountLimits(answer).put("account", account));
+    }
+
+    private Future<Reply> closeAccount(Request request) {
+        int account = managed(request, FirmRight.MANAGE);
+        return exchange.change(
+                exchange.commands().close(account),
+                answer -> new JsonObject()
+                        .put("account", account)
+                        .put("before", new JsonObject().put("closed", false))
+                        .put("after", new JsonObject().put("closed", true)));
+    }
+
+    private int managed(Request request, FirmRight right) {
+        return accounts.account(accounts.named(request, Fields.ABSENT, right)).id();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.bourse.gateway.backoffice.accounts;
+
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.backoffice.users.InternalUsers;
+import dev.bourse.gateway.backoffice.users.UserChanges;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.identity.AccountClaim;
+import dev.bourse.gateway.identity.User;
+import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Pages;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+
+/** Gives accounts back to their owners, after the database has lost who they are. */
+final class AttachmentCalls {
+    private static final int MAX_USER_LENGTH = 64;
+
+    private final FeatureContext gateway;
+    private final ExchangeService exchange;
+    private final UserChanges changes;
+    private final Payees payees;
+
+    AttachmentCalls(FeatureContext gateway, UserChanges changes, Payees payees) {
+        this.gateway = gateway;
+        this.changes = changes;
+        this.payees = payees;
+        exchange = gateway.exchange();
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.UNATTACHED_ACCOUNTS, request -> exchange.caughtUp().map(caughtUp -> list(request)))
+                .put(Call.ATTACH_ACCOUNT, request -> exchange.synchronise().compose(current -> attach(request)))
+                .put(Call.DETACH_ACCOUNT, this::detach);
+    }
+
+    private Reply list(Request request) {
+        long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
+        int limit = request.parameters().pageLimit();
+        List<JsonObject> found = gateway.accounts()
+                .withoutUser()
+                .filter(account -> account.id() > after)
+                .sorted(Comparator.comparingInt(Account::id))
+                .limit(limit)
+                .map(account -> Documents.account(account, exchange.model()))
+                .toList();
+        return Reply.ok(Pages.byKey(JsonObject.of("accounts", new JsonArray(found)), "accounts", "account", limit));
+    }
+
+    /** The database lets an account have one user, so of two calls at once the second one finds it taken. */
+    private Future<Reply> attach(Request request) {
+        Account account = gateway.accounts().account(AccountAccess.number(request.body(), "account"));
+        String legalName = Payees.line(request.body(), "legalName", IdentityChecks.MAX_NAME_LENGTH);
+        if (!AccountAccess.isPersonal(account)) {
+            throw request.body().invalid("account", "an open account that belongs to neither a firm nor the exchange");
+        }
+        return changes.change(user(request), newest -> {
+                    checkFree(newest, account, legalName);
+                    boolean decided = account.kyc() != Kyc.NONE && account.kyc() != Kyc.PENDING;
+                    return newest.withAccount(new AccountClaim(
+                            account.id(),
+                            gateway.clock().millis(),
+                            legalName,
+                            newest.claim().map(AccountClaim::documents).orElse(List.of()),
+                            decided ? Fields.word(account.kyc()) : "",
+                            request.principal().user(),
+                            ""));
+                })
+                .map(attached -> Reply.ok(payees.named(Documents.account(account, exchange.model()), account.id())));
+    }
+
+    /** A repeated call passes, but not one that would change the name to which withdrawals are paid. */
+    private void checkFree(User user, Account account, String legalName) {
+        if (user.role() != Role.TRADER || user.membership().isPresent() || InternalUsers.isInternal(user.name())) {
+            throw Problem.of(ErrorCode.CONFLICT, "Only a trader who is no member of a firm can own an account")
+                    .field("user");
+        }
+        gateway.users().ofAccount(account.id()).ifPresent(owner -> {
+            if (!owner.name().equals(user.name())
+                    || !owner.claim().orElseThrow().legalName().equals(legalName)) {
+                throw Problem.of(ErrorCode.CONFLICT, "The account " + account.id() + " belongs to " + owner.name())
+                        .field("account");
+            }
+        });
+        user.claim()
+                .flatMap(claim -> exchange.model().account(claim.account()))
+                .filter(own -> own.id() != account.id() && !own.isClosed())
+                .ifPresent(own -> {
+                    throw Problem.of(
+                                    ErrorCode.ACCOUNT_EXISTS,
+                                    "%s has the account %d. Close it first, or attach another user"
+                                            .formatted(user.name(), own.id()))
+                            .field("user");
+                });
+    }
+
+    /** Undoes a wrong attachment. The identity documents of a user who has opened an account would go with it. */
+    private Future<Reply> detach(Request request) {
+        return changes.change(user(request), newest -> {
+                    AccountClaim claim = newest.claim()
+                            .orElseThrow(() -> Problem.of(ErrorCode.NO_ACCOUNT, newest.name() + " has no account")
+                                    .field("user"));
+                    if (!claim.documents().isEmpty()) {
+                        throw Problem.of(
+                                        ErrorCode.CONFLICT,
+                                        "%s has handed in documents for the account %d, and keeps it"
+                                                .formatted(newest.name(), claim.account()))
+                                .field("user");
+                    }
+                    return newest.withoutAffiliation();
+                })
+                .map(detached -> Reply.ok(new JsonObject()));
+    }
+
+    private static String user(Request request) {
+        return request.parameters().text("user", MAX_USER_LENGTH);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.bourse.gateway.backoffice.accounts;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRight;
+import dev.bourse.gateway.backoffice.store.DestinationStore;
+import dev.bourse.gateway.backoffice.store.DestinationStore.Destination;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Registers where withdrawals may go. Only a session can add a destination, so a stolen key pays its owner at most. */
+final class DestinationCalls {
+    private static final int MAX_TEXT_LENGTH = 100;
+    private static final Pattern IBAN = Pattern.compile("[A-Z]{2}\\d{2}[A-Z0-9]{11,30}");
+
+    private final FeatureContext gateway;
+    private final DestinationStore store;
+    private final SecureRandom random = new SecureRandom();
+
+    DestinationCalls(FeatureContext gateway, DestinationStore store) {
+        this.gateway = gateway;
+        this.store = store;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.DESTINATIONS, request -> gateway.exchange().caughtUp().compose(caughtUp -> list(request)))
+                .put(
+                        Call.ADD_DESTINATION,
+                        request -> gateway.exchange().caughtUp().compose(caughtUp -> add(request)))
+                .put(Call.REMOVE_DESTINATION, this::remove);
+    }
+
+    private Future<Reply> list(Request request) {
+        boolean ofExchange = request.principal().role() != Role.TRADER
+                && request.parameters().whole("account", 0, Integer.MAX_VALUE, 0) == 0;
+        int account = ofExchange
+                ? Accounts.EXCHANGE
+                : gateway.accounts()
+                        .readSingle(request.principal(), request.parameters())
+                        .id();
+        return store.ofAccount(account)
+                .map(all -> Reply.ok(JsonObject.of(
+                        "destinations",
+                        new JsonArray(all.stream().map(Payees::document).toList()))));
+    }
+
+    /** The same destination again is no error, so the call can be repeated. */
+    private Future<Reply> add(Request request) {
+        int account = owner(request);
+        if (account != Accounts.EXCHANGE) {
+            requireVerified(gateway.accounts().account(account));
+        }
+        Destination added = read(request.body(), account);
+        return store.ofAccount(account)
+                .compose(all -> all.stream()
+                        .filter(known -> terms(known).equals(terms(added)))
+                        .findFirst()
+                        .map(known -> Future.succeededFuture(Reply.ok(Payees.document(known))))
+                        .orElseGet(() -> store.add(added).map(stored -> {
+                            if (!stored) {
+                                throw Problem.of(ErrorCode.MAX_DESTINATIONS);
+                            }
+                            return Reply.created(Payees.document(added));
+                        })));
+    }
+
+    private Future<Reply> remove(Request request) {
+        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        return store.remove(owner(request), id).map(known -> {
+            if (!known) {
+                throw Payees.unknown(id, "id");
+            }
+            return Reply.ok(JsonObject.of("id", String.valueOf(id)));
+        });
+    }
+
+    /** An operator cannot choose where a customer's money goes, only where the fees go. */
+    private int owner(Request request) {
+        if (request.principal().role() == Role.TRADER) {
+            return gateway.accounts().named(request, Fields.ABSENT, FirmRight.TRANSFER);
+        }
+        if (request.parameters().whole("account", 0, Integer.MAX_VALUE, 0) != Accounts.EXCHANGE) {
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "Operators can only change the destinations of account 0")
+                    .field("account");
+        }
+        return Accounts.EXCHANGE;
+    }
+
+    private static void requireVerified(Account account) {
+        if (account.isFirm()) {
+            throw Rejections.problem(RejectReason.ACCOUNT_IS_FIRM);
+        }
+        if (account.isClosed() || account.kyc() != Kyc.VERIFIED) {
+            throw Rejections.problem(
+                    account.isClosed() ? RejectReason.ACCOUNT_CLOSED : RejectReason.ACCOUNT_NOT_VERIFIED);
+        }
+    }
+
+    private Destination read(Fields body, int account) {
+        String type = body.text("type", MAX_TEXT_LENGTH);
+        String address = Payees.line(body, "address", MAX_TEXT_LENGTH);
+        if (type.equals("iban")) {
+            address = address.replace(" ", "").toUpperCase(Locale.ROOT);
+            if (!isIban(address)) {
+                throw body.invalid("address", "an IBAN with the right check digits");
+            }
+        }
+        return new Destination(
+                random.nextLong(1, 1L << 53),
+                account,
+                Payees.line(body, "label", MAX_TEXT_LENGTH),
+                type,
+                address,
+                body.has("institution") ? Payees.line(body, "institution", MAX_TEXT_LENGTH) : "",
+                gateway.clock().micros());
+    }
+
+    private static List<String> terms(Destination of) {
+        return List.of(of.label(), of.type(), of.address(), of.institution());
+    }
+
+    /** ISO 13616: with its first four characters at the end and letters as 10 to 35, it leaves 1 when divided by 97. */
+    private static boolean isIban(String text) {
+        return IBAN.matcher(text).matches()
+                && (text.substring(4) + text.substring(0, 4))
+                                .chars()
+                                .map(character -> Character.digit(character, Character.MAX_RADIX))
+                                .reduce(0, (rest, value) -> (rest * (value < 10 ? 10 : 100) + value) % 97)
+                        == 1;
+    }
+}

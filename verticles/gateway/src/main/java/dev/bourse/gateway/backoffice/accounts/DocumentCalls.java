@@ -1,0 +1,139 @@
+package dev.bourse.gateway.backoffice.accounts;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.backoffice.store.DocumentStore;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.identity.AccountClaim;
+import dev.bourse.gateway.identity.KycDocument;
+import dev.bourse.gateway.identity.User;
+import dev.bourse.gateway.identity.Users;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** Takes the files of the documents with which traders open an account, and shows them to operators. */
+final class DocumentCalls {
+    private static final int MAX_ACCOUNT = (1 << 22) - 1;
+    private static final int SHA256_LENGTH = 64;
+
+    /** Addresses that it takes to fill the room for the files of unverified users. */
+    private static final int PARTS = 100;
+
+    private final Vertx vertx;
+    private final Users users;
+    private final DocumentStore store;
+    private final long maxUnverifiedBytes;
+
+    DocumentCalls(Vertx vertx, Users users, DocumentStore store, long maxUnverifiedBytes) {
+        this.vertx = vertx;
+        this.users = users;
+        this.store = store;
+        this.maxUnverifiedBytes = maxUnverifiedBytes;
+    }
+
+    void addTo(Calls calls) {
+        calls.putIndependent(Call.SEND_DOCUMENT, this::send).putIndependent(Call.DOCUMENT, this::read);
+    }
+
+    private Future<Reply> send(Request request) {
+        String sha256 = request.parameters().text("sha256", SHA256_LENGTH);
+        User user = users.user(request.principal().user()).orElseThrow();
+        KycDocument document = document(Optional.of(user), sha256);
+        String content = String.valueOf(request.body().value("content"));
+        return vertx.executeBlocking(() -> decode(content, sha256, document.bytes()), false)
+                .compose(file -> requireRoom(user, document).map(file))
+                .compose(file -> store.save(user.name(), sha256, file)
+                        .compose(saved -> saved
+                                ? Future.succeededFuture()
+                                : Future.failedFuture(unknown("The documents of the account were replaced meanwhile")))
+                        .map(saved -> Reply.ok(new JsonObject()
+                                .put("fileName", document.fileName())
+                                .put("bytes", file.length)
+                                .put("sha256", sha256))));
+    }
+
+    /** A full database would stop all withdrawals. Uploads that arrive together can exceed the room by their size. */
+    private Future<?> requireRoom(User user, KycDocument document) {
+        if (!user.registered()) {
+            return Future.succeededFuture();
+        }
+        long share = maxUnverifiedBytes / PARTS;
+        return store.bytes(users.registeredBeside(user), user.name(), document.sha256())
+                .compose(ofAddress -> ofAddress + document.bytes() > share
+                        ? noRoom(ErrorCode.TOO_MANY_REQUESTS, "The unverified users of an address", share)
+                        : store.bytes(users.registeredNames(), user.name(), document.sha256()))
+                .compose(ofAll -> ofAll + document.bytes() > maxUnverifiedBytes
+                        ? noRoom(ErrorCode.TOO_MANY_USERS, "All unverified users", maxUnverifiedBytes)
+                        : Future.succeededFuture());
+    }
+
+    private static Future<Long> noRoom(ErrorCode code, String who, long bytes) {
+        return Future.failedFuture(
+                Problem.of(code, who + " can store " + bytes + " bytes (gateway.max-unverified-files). Try again later")
+                        .field("content")
+                        .retryAfter(3_600));
+    }
+
+    private Future<Reply> read(Request request) {
+        return read((int) request.parameters().whole("account", 1, MAX_ACCOUNT), request);
+    }
+
+    /** The file of an account whose digest is in the path of a request. */
+    Future<Reply> read(int account, Request request) {
+        String sha256 = request.parameters().text("sha256", SHA256_LENGTH);
+        Optional<User> user = users.ofAccount(account);
+        KycDocument document = document(user, sha256);
+        return store.file(user.orElseThrow().name(), sha256)
+                .map(file -> Reply.ok(new JsonObject()
+                        .put("type", document.type())
+                        .put("fileName", document.fileName())
+                        .put(
+                                "content",
+                                Base64.getEncoder()
+                                        .encodeToString(file.orElseThrow(
+                                                () -> unknown("The trader has not sent the file yet"))))));
+    }
+
+    private static KycDocument document(Optional<User> user, String sha256) {
+        return user.flatMap(User::claim).map(AccountClaim::documents).stream()
+                .flatMap(documents -> documents.stream())
+                .filter(document -> document.sha256().equals(sha256))
+                .findFirst()
+                .orElseThrow(() -> unknown("The account has no document with this digest. POST /v1/account adds one"));
+    }
+
+    private static Problem unknown(String detail) {
+        return Problem.of(ErrorCode.UNKNOWN_DOCUMENT, detail).field("sha256");
+    }
+
+    private static byte[] decode(String content, String sha256, long bytes) throws NoSuchAlgorithmException {
+        byte[] file;
+        try {
+            file = Base64.getDecoder().decode(content);
+        } catch (IllegalArgumentException invalid) {
+            throw Problem.of(ErrorCode.INVALID_FIELD, "content is not Base64").field("content");
+        }
+        String digest =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(file));
+        if (!digest.equals(sha256)) {
+            throw Problem.of(ErrorCode.INVALID_FIELD, "The digest of content is " + digest + ", not " + sha256)
+                    .field("content");
+        }
+        if (file.length != bytes) {
+            throw Problem.of(
+                            ErrorCode.INVALID_FIELD,
+                            "content has " + file.length + " bytes, but the application says " + bytes)
+                    .field("content");
+        }
+        return file;
+    }
+}

@@ -1,0 +1,76 @@
+package dev.bourse.gateway.backoffice.accounts;
+
+import dev.bourse.exchange.account.FeeSchedule;
+import dev.bourse.exchange.account.Money;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.RuleDocuments;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Asset;
+import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.order.FeeFields;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.NewInstrument;
+import dev.bourse.platform.http.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+
+/** Reads, sets and removes the fee schedules of accounts and firms. */
+final class FeeCalls {
+    private final ExchangeService exchange;
+    private final AccountAccess accounts;
+
+    FeeCalls(FeatureContext gateway) {
+        exchange = gateway.exchange();
+        accounts = gateway.accounts();
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.FEE_SCHEDULE, request -> exchange.caughtUp().map(caughtUp -> read(request)))
+                .put(
+                        Call.SET_FEE_SCHEDULE,
+                        request ->
+                                change(exchange.commands().setFeeSchedule(account(request), schedule(request.body()))))
+                .put(
+                        Call.REMOVE_FEE_SCHEDULE,
+                        request -> change(exchange.commands().removeFeeSchedule(account(request))));
+    }
+
+    private Reply read(Request request) {
+        Account account = accounts.read(request.principal(), request.parameters());
+        JsonObject json = JsonObject.of("account", account.id());
+        RuleDocuments.feeSchedule(account, exchange.model()).ifPresent(schedule -> json.put("feeSchedule", schedule));
+        return Reply.ok(json.put("sequence", exchange.model().applied()));
+    }
+
+    private FeeSchedule schedule(Fields body) {
+        ReadModel model = exchange.model();
+        int maker = FeeFields.maker(body, model, 0);
+        int taker = FeeFields.taker(body, model, 0);
+        if (!body.has("minimumFee") && !body.has("minimumAsset")) {
+            return FeeSchedule.of(maker, taker);
+        }
+        body.require("minimumFee");
+        Asset asset = NewInstrument.asset(body, "minimumAsset", model);
+        if (!model.isQuoteAsset(asset.id())) {
+            throw body.invalid("minimumAsset", "the quote asset of an instrument");
+        }
+        long minimum = body.steps("minimumFee", asset.step());
+        if (minimum > Money.MAX) {
+            throw body.invalid("minimumFee", "at most " + asset.text(Money.MAX));
+        }
+        return new FeeSchedule(maker, taker, minimum, asset.id());
+    }
+
+    private Future<Reply> change(byte[] command) {
+        return exchange.change(command, answer -> RuleDocuments.feeSchedule(answer, exchange.model()));
+    }
+
+    private static int account(Request request) {
+        return AccountAccess.number(request.parameters(), "account");
+    }
+}

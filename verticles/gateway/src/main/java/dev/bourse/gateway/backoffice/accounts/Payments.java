@@ -1,0 +1,137 @@
+package dev.bourse.gateway.backoffice.accounts;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.TransferState;
+import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.backoffice.webhooks.OpenRequests;
+import dev.bourse.gateway.backoffice.webhooks.Webhooks;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.model.Transfer;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.http.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The approved transfers as requests to the bank, and the bank's answers. The bank claims a payment before it pays. The
+ * exchange puts the claim and a cancellation into one order, so only one of them succeeds.
+ */
+final class Payments implements OpenRequests {
+    private static final List<TransferState> ANSWERS =
+            List.of(TransferState.SENT, TransferState.PAID, TransferState.FAILED);
+    private static final Set<RejectReason> WAITS = EnumSet.of(
+            RejectReason.WITHDRAWALS_FROZEN,
+            RejectReason.WITHDRAWALS_HALTED,
+            RejectReason.REDUCE_ONLY,
+            RejectReason.ACCOUNT_KILLED,
+            RejectReason.FIRM_KILLED,
+            RejectReason.ACCOUNT_NOT_VERIFIED);
+
+    private final ExchangeService exchange;
+    private final TransferCalls transfers;
+    private final Payees payees;
+    private final Webhooks webhooks;
+
+    Payments(ExchangeService exchange, TransferCalls transfers, Payees payees, Webhooks webhooks) {
+        this.exchange = exchange;
+        this.transfers = transfers;
+        this.payees = payees;
+        this.webhooks = webhooks;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(
+                Call.ANSWER_PAYMENT,
+                request -> transfers.named(request).compose(transfer -> answer(transfer, request.body())));
+    }
+
+    private Future<Reply> answer(Transfer transfer, Fields body) {
+        TransferState next = body.choice("status", ANSWERS);
+        JsonObject answered = JsonObject.of("id", String.valueOf(transfer.id()), "status", Fields.word(next));
+        return transfers
+                .move(transfer, List.of(next), TransferCalls.reason(body))
+                .compose(reason -> {
+                    if (reason == RejectReason.NULL_VAL || reason == RejectReason.TRANSFER_REPEATED) {
+                        return Future.succeededFuture(
+                                Reply.ok(answered.put("repeated", reason != RejectReason.NULL_VAL)));
+                    }
+                    Future<Void> restarted =
+                            WAITS.contains(reason) ? webhooks.restart(id(transfer)) : Future.succeededFuture();
+                    return restarted.compose(done -> Future.failedFuture(Rejections.problem(reason)));
+                });
+    }
+
+    @Override
+    public int count() {
+        return exchange.model().transfers().payments().size();
+    }
+
+    @Override
+    public long[] numbers() {
+        return exchange.model().transfers().payments().stream()
+                .mapToLong(Long::longValue)
+                .toArray();
+    }
+
+    @Override
+    public Optional<Webhook> webhook(long number) {
+        return exchange.model()
+                .transfers()
+                .find(number)
+                .filter(transfer ->
+                        transfer.state() == TransferState.APPROVED || transfer.state() == TransferState.SENT)
+                .filter(transfer -> transfer.terms().type() == TransferType.DEPOSIT || mayLeave(transfer.account()))
+                .map(transfer -> new Webhook(
+                        id(transfer),
+                        Fields.word(transfer.terms().type()) + ".approved",
+                        transfer.account(),
+                        transfer.createdMicros(),
+                        transfer.state() == TransferState.SENT,
+                        () -> data(transfer)));
+    }
+
+    /** The time tells transfers apart that got the same id after the exchange was restored. */
+    private static String id(Transfer transfer) {
+        return "payment_" + transfer.id() + "_" + transfer.createdMicros();
+    }
+
+    /** This only spares the bank requests that it could not claim. The exchange decides. */
+    private boolean mayLeave(int id) {
+        ReadModel model = exchange.model();
+        Account account = model.account(id).orElseThrow();
+        boolean ofStoppedFirm = account.firm() != 0
+                && model.account(account.firm()).filter(Payments::isStopped).isPresent();
+        return !model.isHalted()
+                && !model.transfers().isMarketFrozen()
+                && !isStopped(account)
+                && !ofStoppedFirm
+                && (id == Accounts.EXCHANGE || account.kyc() == Kyc.VERIFIED);
+    }
+
+    private static boolean isStopped(Account account) {
+        return account.isFrozen() || account.isKilled();
+    }
+
+    private Future<JsonObject> data(Transfer transfer) {
+        return payees.describe(List.of(transfer)).map(described -> {
+            JsonObject data = described.getFirst();
+            if (transfer.terms().type() == TransferType.WITHDRAWAL && !data.containsKey("destination")) {
+                throw new IllegalStateException("the destination of the transfer " + transfer.id() + " cannot be read");
+            }
+            // Each attempt has the same content.
+            List.of("status", "updateTime", "reason").forEach(data::remove);
+            return data;
+        });
+    }
+}

@@ -1,0 +1,353 @@
+package dev.bourse.gateway.backoffice.accounts;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.message.TransferKey;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.TransferState;
+import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRight;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.json.RuleDocuments;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Asset;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.Transfer;
+import dev.bourse.gateway.model.Transfers;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.NewInstrument;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Moves money and shares in and out. A bank outside of the gateway pays approved transfers, so no call waits for it.
+ */
+final class TransferCalls {
+    private static final int MAX_ACCOUNT = (1 << 22) - 1;
+    private static final int MAX_REASON_LENGTH = 36;
+    /** Maximum number of transfers that are checked for a page. */
+    private static final int MAX_CHECKED = 10_000;
+
+    private static final List<TransferState> DECISIONS =
+            List.of(TransferState.APPROVED, TransferState.SENT, TransferState.PAID, TransferState.REFUSED);
+    private static final List<TransferState> STATES = Arrays.stream(TransferState.values())
+            .filter(state -> state != TransferState.NULL_VAL)
+            .toList();
+    private static final List<TransferType> TYPES = List.of(TransferType.DEPOSIT, TransferType.WITHDRAWAL);
+
+    private final ExchangeService exchange;
+    private final AccountAccess accounts;
+    private final Payees payees;
+    private final boolean hasBank;
+
+    /** @param hasBank whether a bank gets the approved transfers */
+    TransferCalls(ExchangeService exchange, AccountAccess accounts, Payees payees, boolean hasBank) {
+        this.payees = payees;
+        this.hasBank = hasBank;
+        this.exchange = exchange;
+        this.accounts = accounts;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.DEPOSIT, this::deposit)
+                .put(Call.REQUEST_DEPOSIT, this::requestDeposit)
+                .put(
+                        Call.WITHDRAW,
+                        request -> withdraw(request, accounts.named(request, Fields.ABSENT, FirmRight.TRANSFER)))
+                .put(Call.WITHDRAW_FEES, request -> withdraw(request, Accounts.EXCHANGE))
+                .put(Call.TRANSFERS, request -> exchange.caughtUp().compose(caughtUp -> transfers(request)))
+                .put(
+                        Call.CHANGE_TRANSFER,
+                        request -> named(request).compose(transfer -> change(transfer, request.body())))
+                .put(Call.CANCEL_TRANSFER, this::cancel)
+                .put(
+                        Call.CORRECT_TRANSFER,
+                        request -> named(request).compose(transfer -> correct(transfer, request.body())))
+                .put(Call.APPROVAL_LIMIT, request -> exchange.caughtUp().map(caughtUp -> approvalLimit(request)))
+                .put(Call.SET_APPROVAL_LIMIT, this::setApprovalLimit);
+    }
+
+    private Future<Reply> deposit(Request request) {
+        Fields body = request.body();
+        int account =
+                accounts.account((int) body.whole("account", 1, MAX_ACCOUNT)).id();
+        Asset asset = asset(body);
+        return transfer(
+                body,
+                account,
+                exchange.commands()
+                        .deposit(
+                                account,
+                                asset.id(),
+                                amount(body, asset),
+                                body.clientId("reference"),
+                                cost(body, asset)));
+    }
+
+    private Future<Reply> requestDeposit(Request request) {
+        Fields body = request.body();
+        int account = accounts.named(request, Fields.ABSENT, FirmRight.TRANSFER);
+        Asset asset = asset(body);
+        return transfer(
+                body,
+                account,
+                exchange.commands()
+                        .announceDeposit(
+                                account,
+                                asset.id(),
+                                amount(body, asset),
+                                body.clientId("reference"),
+                                cost(body, asset)));
+    }
+
+    private Future<Reply> withdraw(Request request, int account) {
+        Fields body = request.body();
+        Asset asset = asset(body);
+        long amount = amount(body, asset);
+        return payees.destinationId(account, body)
+                .compose(destination -> transfer(
+                        body,
+                        account,
+                        exchange.commands()
+                                .withdraw(account, asset.id(), amount, body.clientId("reference"), destination)));
+    }
+
+    private Future<Reply> correct(Transfer corrected, Fields body) {
+        return transfer(
+                body,
+                corrected.account(),
+                exchange.commands()
+                        .correctTransfer(
+                                key(corrected),
+                                body.choice("type", TYPES),
+                                amount(body, corrected.terms().asset()),
+                                body.clientId("reference")));
+    }
+
+    private Problem problem(RejectReason reason, int account) {
+        return switch (reason) {
+            case INSUFFICIENT_FUNDS ->
+                Problem.of(
+                                ErrorCode.INSUFFICIENT_FUNDS,
+                                "The account's available balance does not cover the withdrawal")
+                        .field("amount");
+            case WITHDRAWALS_FROZEN ->
+                Problem.of(
+                        ErrorCode.WITHDRAWALS_FROZEN,
+                        "The withdrawals of " + frozen(accounts.account(account))
+                                + " are frozen until an operator releases them");
+            default -> Rejections.problem(reason);
+        };
+    }
+
+    private String frozen(Account account) {
+        if (exchange.model().transfers().isMarketFrozen()) {
+            return "the whole market";
+        }
+        return exchange.model()
+                        .account(account.firm())
+                        .filter(Account::isFrozen)
+                        .isPresent()
+                ? "the firm"
+                : "the account";
+    }
+
+    /** Sends the command of a new transfer. A repeated command returns the earlier transfer. */
+    private Future<Reply> transfer(Fields body, int account, byte[] command) {
+        String reference = body.clientId("reference");
+        return exchange.submit(command).compose(answer -> {
+            RejectReason reason = CommandOutcome.of(answer, 0).rejection().orElse(null);
+            boolean repeated = reason == RejectReason.TRANSFER_REPEATED;
+            if (reason != null && !repeated) {
+                throw problem(reason, account);
+            }
+            return exchange.reached(answer.lastOutput()).map(reached -> {
+                Transfer transfer = exchange.model()
+                        .transfers()
+                        .find(account, reference)
+                        .orElseThrow(() -> Problem.of(
+                                        ErrorCode.TRANSFER_REPEATED,
+                                        "The same transfer was made before, and is no longer stored here")
+                                .field("reference"));
+                JsonObject done = Documents.transfer(transfer)
+                        .mergeIn(Documents.balance(
+                                transfer.terms().asset(),
+                                accounts.account(account)
+                                        .balance(transfer.terms().asset())))
+                        .put("sequence", answer.lastOutput());
+                return repeated ? Reply.ok(done.put("repeated", true)) : Reply.created(done);
+            });
+        });
+    }
+
+    private Future<Reply> transfers(Request request) {
+        Fields parameters = request.parameters();
+        Optional<Account> account = request.principal().role() == Role.TRADER || parameters.has("account")
+                ? Optional.of(accounts.readSingle(request.principal(), parameters))
+                : Optional.empty();
+        Predicate<Transfer> filter = filter(parameters);
+        long before = parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE);
+        int limit = parameters.pageLimit();
+        Iterator<Transfer> newestFirst = account.map(
+                        owner -> exchange.model().transfers().before(owner.id(), before))
+                .orElseGet(() -> exchange.model().transfers().before(before))
+                .iterator();
+        List<Transfer> found = new ArrayList<>();
+        long last = 0;
+        int checked = 0;
+        while (newestFirst.hasNext() && found.size() < limit && checked++ < MAX_CHECKED) {
+            Transfer transfer = newestFirst.next();
+            last = transfer.id();
+            if (filter.test(transfer)) {
+                found.add(transfer);
+            }
+        }
+        JsonObject page = new JsonObject().put("sequence", exchange.model().applied());
+        if (newestFirst.hasNext()) {
+            page.put("next", String.valueOf(last));
+        }
+        return payees.describe(found).map(described -> Reply.ok(page.put("transfers", new JsonArray(described))));
+    }
+
+    private Predicate<Transfer> filter(Fields parameters) {
+        TransferState state = parameters.choice("status", STATES, TransferState.NULL_VAL);
+        TransferType type = parameters.choice("type", TYPES, TransferType.NULL_VAL);
+        long start = parameters.whole("startTime", 0, Long.MAX_VALUE, 0);
+        long end = parameters.whole("endTime", 0, Long.MAX_VALUE, Long.MAX_VALUE);
+        if (start >= end) {
+            throw parameters.invalid("endTime", "a time after startTime");
+        }
+        return transfer -> (state == TransferState.NULL_VAL || transfer.state() == state)
+                && (type == TransferType.NULL_VAL || transfer.terms().type() == type)
+                && transfer.createdMicros() >= start
+                && transfer.createdMicros() < end;
+    }
+
+    /** An operator's decision. One who pays by hand claims the transfer first, or does both in one step. */
+    private Future<Reply> change(Transfer transfer, Fields body) {
+        TransferState next = body.choice("status", DECISIONS);
+        if (next == TransferState.SENT && hasBank) {
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "A bank is connected, and only it can set the status sent")
+                    .field("status");
+        }
+        return reply(
+                transfer,
+                move(
+                        transfer,
+                        next == TransferState.PAID ? List.of(TransferState.SENT, next) : List.of(next),
+                        reason(body)));
+    }
+
+    private Future<Reply> cancel(Request request) {
+        accounts.refuseApplicant(accounts.home(request.principal()));
+        return named(request).compose(transfer -> cancel(transfer, request));
+    }
+
+    private Future<Reply> cancel(Transfer transfer, Request request) {
+        if (!accounts.mayRead(request.principal(), transfer.account())) {
+            throw Transfers.unknown(transfer.id());
+        }
+        accounts.require(request.principal(), FirmRight.TRANSFER, transfer.account());
+        return reply(transfer, move(transfer, List.of(TransferState.CANCELLED), ""));
+    }
+
+    /** The state that a transfer already has is no error, so a call can be repeated. */
+    private Future<Reply> reply(Transfer transfer, Future<RejectReason> moved) {
+        return moved.map(reason -> {
+            if (reason != RejectReason.NULL_VAL && reason != RejectReason.TRANSFER_REPEATED) {
+                throw problem(reason, transfer.account());
+            }
+            return Reply.ok(Documents.transfer(transfer));
+        });
+    }
+
+    /** Takes a transfer through states with no command in between. Returns why it is not in the last, or NULL_VAL. */
+    Future<RejectReason> move(Transfer transfer, List<TransferState> states, String why) {
+        List<byte[]> steps = states.stream()
+                .map(step -> exchange.commands().changeTransfer(key(transfer), step, why))
+                .toList();
+        return exchange.submitTogether(steps).compose(answers -> {
+            RejectReason last =
+                    CommandOutcome.of(answers.getLast(), 0).rejection().orElse(RejectReason.NULL_VAL);
+            RejectReason cause = last == RejectReason.INVALID_TRANSFER_STATE
+                    ? CommandOutcome.of(answers.getFirst(), 0).rejection().orElse(last)
+                    : last;
+            return exchange.reached(answers.getLast().lastOutput()).map(cause);
+        });
+    }
+
+    static String reason(Fields body) {
+        return body.text("reason", MAX_REASON_LENGTH, "");
+    }
+
+    private Reply approvalLimit(Request request) {
+        Asset asset = asset(request.parameters());
+        long units = exchange.model().transfers().approvalLimit(asset);
+        return Reply.ok(new JsonObject().put("amount", asset.text(units)));
+    }
+
+    private Future<Reply> setApprovalLimit(Request request) {
+        Asset asset = asset(request.parameters());
+        Object amount = request.body().value("amount");
+        long units = asset.step().count("amount", amount);
+        return exchange.reply(
+                exchange.commands().setApprovalLimit(asset.id(), units),
+                answer -> Reply.ok(RuleDocuments.approvalLimit(answer, asset).put("sequence", answer.lastOutput())));
+    }
+
+    /** The transfer in the path of a request. Another gateway may have made it a moment ago. */
+    Future<Transfer> named(Request request) {
+        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        Future<?> current = id > exchange.model().applied() ? exchange.synchronise() : exchange.caughtUp();
+        return current.map(reached -> exchange.model().transfers().get(id));
+    }
+
+    private Asset asset(Fields fields) {
+        return NewInstrument.asset(fields, "asset", exchange.model());
+    }
+
+    private static long amount(Fields body, Asset asset) {
+        return asset.step().count("amount", body.value("amount"));
+    }
+
+    /** What deposited shares have cost, in the money of the instrument whose position they join. */
+    private long cost(Fields body, Asset asset) {
+        if (!body.has("cost")) {
+            return 0;
+        }
+        if (exchange.model().version() < 3) {
+            throw body.invalid("cost", "no cost until all nodes of the exchange are upgraded");
+        }
+        Asset money = exchange.model()
+                .firstInstrument(asset)
+                .map(ListedInstrument::quote)
+                .orElseThrow(() -> body.invalid("cost", "no cost, because no instrument trades " + asset.symbol()));
+        long cost = money.step().count("cost", body.value("cost"));
+        if (cost >= Money.MAX) {
+            throw body.invalid("cost", "less than " + money.text(Money.MAX));
+        }
+        return cost;
+    }
+
+    private static TransferKey key(Transfer transfer) {
+        return new TransferKey(transfer.account(), transfer.id(), transfer.reference());
+    }
+}

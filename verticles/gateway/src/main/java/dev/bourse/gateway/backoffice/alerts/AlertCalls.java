@@ -1,0 +1,227 @@
+package dev.bourse.gateway.backoffice.alerts;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.backoffice.users.RandomIds;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.TokenBuckets;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The calls for a user's own alerts, firings and webhook. */
+final class AlertCalls {
+    private static final int MAX_WORD = 64;
+    private static final int MAX_URL = 1_000;
+    private static final int SECRET_BYTES = 32;
+    private static final int REMEMBERED = 10_000;
+
+    private final FeatureContext gateway;
+    private final AlertBooks books;
+    private final AnalysisChecks analysis;
+    private final WebhookClient client;
+    private final Deliveries deliveries;
+    private final SecureRandom random;
+    /** These calls reach the database, so their limits are far below that of orders. */
+    private final TokenBuckets<String> reads = new TokenBuckets<>(10, 200, REMEMBERED);
+
+    private final TokenBuckets<String> verifiedChanges = new TokenBuckets<>(2, 150, REMEMBERED);
+    private final TokenBuckets<String> otherChanges = new TokenBuckets<>(0.5, 50, REMEMBERED);
+    private final TokenBuckets<String> lookups = new TokenBuckets<>(0.1, 10, REMEMBERED);
+
+    AlertCalls(
+            FeatureContext gateway,
+            AlertBooks books,
+            AnalysisChecks analysis,
+            WebhookClient client,
+            Deliveries deliveries,
+            SecureRandom random) {
+        this.gateway = gateway;
+        this.books = books;
+        this.analysis = analysis;
+        this.client = client;
+        this.deliveries = deliveries;
+        this.random = random;
+    }
+
+    void addTo(Calls calls) {
+        calls.putIndependent(Call.ALERTS, this::list)
+                .putIndependent(Call.SET_ALERT, this::set)
+                .putIndependent(Call.DELETE_ALERT, request -> change(request, book -> book.remove(id(request))))
+                .putIndependent(Call.MARK_FIRINGS_SEEN, this::markSeen)
+                .putIndependent(Call.SET_WEBHOOK, this::setWebhook)
+                .putIndependent(Call.DELETE_WEBHOOK, request -> change(request, AlertBook::withoutWebhook))
+                .putIndependent(
+                        Call.TEST_WEBHOOK,
+                        request -> deliveries
+                                .test(admit(request), RandomIds.next(random))
+                                .map(outcome -> Reply.ok(AlertJson.document(outcome))));
+    }
+
+    private Future<Reply> list(Request request) {
+        String user = request.principal().user();
+        String known = String.valueOf(books.version(user));
+        if (request.parameters().text("version", MAX_WORD, "").equals(known)) {
+            return Future.succeededFuture(Reply.ok(JsonObject.of("version", known)));
+        }
+        reads.admit(user, gateway.clock().monotonicNanos());
+        return all(user);
+    }
+
+    private Future<Reply> all(String user) {
+        return books.read(user)
+                .map(read -> Reply.ok(AlertJson.document(read.book(), books.limits(user))
+                        .put("version", String.valueOf(read.version()))));
+    }
+
+    private Future<Reply> set(Request request) {
+        String user = admit(request);
+        String id = id(request);
+        Function<JsonObject, Alert.Condition> condition = condition(request.body());
+        return present(request.body())
+                .map(now -> new Alert(
+                        id,
+                        now.getString("symbol"),
+                        condition.apply(now),
+                        now.getLong("nextTime"),
+                        now.getLong("splitTime")))
+                .compose(alert -> books.change(user, book -> book.put(alert, books.limits(user)))
+                        .map(Reply.ok(AlertJson.document(alert))));
+    }
+
+    /** The condition depends on the instrument's present state, if the direction is left out. */
+    private static Function<JsonObject, Alert.Condition> condition(Fields body) {
+        boolean onPrice = body.text("type", MAX_WORD).equals("price");
+        for (String field : onPrice ? List.of("engine", "class", "repeat") : List.of("price", "direction")) {
+            if (body.has(field)) {
+                throw Problem.of(ErrorCode.INVALID_FIELD, field + " is not allowed with the type " + body.value("type"))
+                        .field(field);
+            }
+        }
+        if (!onPrice) {
+            Alert.Condition signal = new Alert.OnSignal(
+                    body.text("engine", MAX_WORD, ""), body.text("class", MAX_WORD, ""), body.flag("repeat"));
+            return now -> signal;
+        }
+        BigDecimal price = new BigDecimal(body.text("price", MAX_WORD));
+        return now -> {
+            boolean isBelow = now.containsKey("price") && price.compareTo(new BigDecimal(now.getString("price"))) < 0;
+            Alert.Direction usual = isBelow ? Alert.Direction.FALLS : Alert.Direction.RISES;
+            return new Alert.OnPrice(body.choice("direction", List.of(Alert.Direction.values()), usual), price);
+        };
+    }
+
+    /** Refuses an alert that could never fire. */
+    private Future<JsonObject> present(Fields body) {
+        String symbol = body.text("symbol", Instrument.LONGEST_SYMBOL);
+        if (gateway.exchange()
+                .model()
+                .instrument(symbol)
+                .filter(ListedInstrument::isDelisted)
+                .isPresent()) {
+            throw Problem.of(ErrorCode.INSTRUMENT_DELISTED, "The instrument " + symbol + " is delisted")
+                    .field("symbol");
+        }
+        JsonObject question = JsonObject.of("symbol", symbol, "type", "present");
+        Stream.of("engine", "class")
+                .filter(body::has)
+                .forEach(field -> question.put(field, body.text(field, MAX_WORD)));
+        return analysis.check(List.of(question))
+                .otherwise(List.of(JsonObject.of("status", "unavailable")))
+                .map(results -> switch (results.getFirst().getString("status")) {
+                    case "waiting" -> withPrice(results.getFirst());
+                    case "unknown" -> {
+                        String field = results.getFirst().getString("missing", "symbol");
+                        if (!field.equals("symbol")) {
+                            throw Problem.of(
+                                            ErrorCode.INVALID_FIELD,
+                                            results.getFirst().getString("detail"))
+                                    .field(field);
+                        }
+                        yield beforeFirstTrade(symbol);
+                    }
+                    default ->
+                        throw Problem.of(ErrorCode.UNAVAILABLE, "Alerts need the analysis, which does not answer")
+                                .retryAfter(1);
+                });
+    }
+
+    /** The analysis may know a listed instrument only from its first trade on. */
+    private JsonObject beforeFirstTrade(String symbol) {
+        ListedInstrument listed = gateway.exchange()
+                .model()
+                .instrument(symbol)
+                .orElseThrow(
+                        () -> Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "No instrument has the symbol '" + symbol + "'")
+                                .field("symbol"));
+        return withPrice(JsonObject.of("symbol", listed.symbol(), "splitTime", 0));
+    }
+
+    /** While the analysis has no price of a listed instrument, the exchange gives price and time. */
+    private JsonObject withPrice(JsonObject present) {
+        if (!present.containsKey("price")) {
+            gateway.exchange().model().instrument(present.getString("symbol")).ifPresent(listed -> {
+                long ticks = listed.lastPrice() > 0
+                        ? listed.lastPrice()
+                        : listed.rules().referencePrice();
+                present.put("price", listed.tick().text(ticks))
+                        .put("nextTime", gateway.marketClock().millis() * 1_000);
+            });
+        }
+        return present;
+    }
+
+    private Future<Reply> markSeen(Request request) {
+        long number = request.body().whole("number", 1, Long.MAX_VALUE);
+        return change(request, book -> book.seenUpTo(number));
+    }
+
+    private Future<Reply> setWebhook(Request request) {
+        String user = admit(request);
+        String url = request.body().text("url", MAX_URL);
+        lookups.admit(user, gateway.clock().monotonicNanos());
+        byte[] bytes = new byte[SECRET_BYTES];
+        random.nextBytes(bytes);
+        String secret = "whsec_" + Base64.getEncoder().encodeToString(bytes);
+        return client.locate(WebhookTargets.parse(url), gateway.users().isVerified(user))
+                .recover(failure -> Future.failedFuture(
+                        failure instanceof Problem
+                                ? failure
+                                : Problem.of(ErrorCode.UNAVAILABLE, "The host of the URL was not found in time")
+                                        .retryAfter(1)))
+                .compose(address -> books.change(user, book -> book.withWebhook(url, secret)))
+                .map(change ->
+                        Reply.ok(AlertJson.document(change.after().webhook().orElseThrow())
+                                .put("secret", secret)));
+    }
+
+    private Future<Reply> change(Request request, UnaryOperator<AlertBook> rule) {
+        String user = admit(request);
+        return books.change(user, rule).compose(changed -> all(user));
+    }
+
+    /** Returns the user. */
+    private String admit(Request request) {
+        String user = request.principal().user();
+        (gateway.users().isVerified(user) ? verifiedChanges : otherChanges)
+                .admit(user, gateway.clock().monotonicNanos());
+        return user;
+    }
+
+    private static String id(Request request) {
+        return request.parameters().text("id", MAX_WORD);
+    }
+}

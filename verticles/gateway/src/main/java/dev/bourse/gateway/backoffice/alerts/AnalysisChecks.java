@@ -1,0 +1,52 @@
+package dev.bourse.gateway.backoffice.alerts;
+
+import dev.bourse.platform.cluster.ConditionChecks;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.http.Origin;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpResponseExpectation;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The analysis, which knows the trades and signals of all instruments, whether the exchange lists them or not. */
+@FunctionalInterface
+interface AnalysisChecks {
+    long TIMEOUT_MILLIS = 5_000;
+
+    /** One result for each condition, as in {@code POST /v1/analysis/checks}. */
+    Future<List<JsonObject>> check(List<JsonObject> conditions);
+
+    /** Asks the owners of the states directly. The answers arrive on the given context. */
+    static AnalysisChecks ofCluster(Node node, Context context) {
+        return new ConditionChecks(node, context)::check;
+    }
+
+    /** Asks a web process, for a gateway outside the cluster. */
+    static AnalysisChecks ofWeb(Vertx vertx, Context context, Supplier<Future<Origin>> web) {
+        HttpClientAgent http = vertx.createHttpClient();
+        return conditions -> Future.<Origin>future(
+                        found -> web.get().onComplete(origin -> context.runOnContext(back -> found.handle(origin))))
+                .compose(origin -> http.request(new RequestOptions()
+                        .setMethod(HttpMethod.POST)
+                        .setAbsoluteURI(origin + "/v1/analysis/checks")
+                        .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
+                        .setTimeout(TIMEOUT_MILLIS)))
+                .compose(request -> request.send(JsonObject.of("conditions", new JsonArray(conditions))
+                                .toBuffer())
+                        .expecting(HttpResponseExpectation.SC_OK)
+                        .compose(HttpClientResponse::body)
+                        .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                        .onFailure(late -> request.reset()))
+                .map(body -> AlertJson.list(body.toJsonObject().getJsonArray("results"), result -> result));
+    }
+}

@@ -1,0 +1,42 @@
+package dev.bourse.gateway.backoffice.alerts;
+
+/**
+ * An alert has fired.
+ *
+ * @param number counts the firings of a user from 1, and jumps after a restore
+ * @param id lets a receiver recognise a webhook that it gets twice
+ */
+record Firing(long number, String id, Alert alert, Cause cause, Delivery delivery) {
+    /**
+     * What has met the condition.
+     *
+     * @param time microseconds since 1970
+     * @param price a decimal, empty if a signal has none
+     * @param signal the JSON document of a signal, empty for a price
+     */
+    record Cause(long time, String price, String signal) {}
+
+    /**
+     * How far the webhook has got.
+     *
+     * @param dueMillis when a pending one may be sent next
+     * @param result of the last attempt, for the user to read
+     */
+    record Delivery(Status status, int attempts, long dueMillis, String result) {}
+
+    enum Status {
+        /** The user had no webhook. */
+        NONE,
+        PENDING,
+        DELIVERED,
+        FAILED
+    }
+
+    boolean isPending() {
+        return delivery.status() == Status.PENDING;
+    }
+
+    Firing with(Delivery next) {
+        return new Firing(number, id, alert, cause, next);
+    }
+}

@@ -1,0 +1,150 @@
+package dev.bourse.gateway.backoffice.console;
+
+import dev.bourse.exchange.protocol.TransferState;
+import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.backoffice.store.ProposalStore;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.identity.User;
+import dev.bourse.gateway.identity.Users;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Asset;
+import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.model.Transfer;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Pages;
+import dev.bourse.platform.http.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.math.BigInteger;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What waits for an operator, and which accounts are stopped. The overview has counts and sums but names nobody, so a
+ * console can repeat it without entries in the audit log.
+ */
+final class OverviewCalls {
+    private static final int MAX_PROPOSALS = 1_000;
+
+    private final ExchangeService exchange;
+    private final Users users;
+    private final ProposalStore proposals;
+
+    private record TransferKind(TransferType type, TransferState state, Asset asset) {}
+
+    OverviewCalls(FeatureContext gateway, ProposalStore proposals) {
+        exchange = gateway.exchange();
+        users = gateway.users();
+        this.proposals = proposals;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.OVERVIEW, request -> exchange.caughtUp().compose(caughtUp -> overview()))
+                .put(Call.RESTRICTED_ACCOUNTS, request -> exchange.caughtUp().map(caughtUp -> restricted(request)));
+    }
+
+    /** Only the proposals need the database. An operator must see the rest while it is down. */
+    private Future<Reply> overview() {
+        return proposals.before(Long.MAX_VALUE, true, MAX_PROPOSALS).transform(open -> {
+            ReadModel model = exchange.model();
+            JsonObject json = new JsonObject()
+                    .put("openOrders", model.openOrders().size())
+                    .put(
+                            "traders",
+                            users.all().stream().filter(OverviewCalls::isTrader).count())
+                    .put("firms", model.firms().all().size())
+                    .put("accounts", accounts(model))
+                    .put("verifications", waiting(model.pending().stream().map(Account::kycMicros)))
+                    .put("transfers", transfers(model));
+            if (open.succeeded()) {
+                json.put("proposals", waiting(open.result().stream().map(each -> each.createdMillis() * 1_000)));
+            }
+            return Future.succeededFuture(Reply.ok(json.put("sequence", model.applied())));
+        });
+    }
+
+    private static boolean isTrader(User user) {
+        return user.role() == Role.TRADER && !user.name().startsWith(Users.INTERNAL_PREFIX);
+    }
+
+    private static JsonObject accounts(ReadModel model) {
+        int open = 0;
+        int killed = 0;
+        int frozen = 0;
+        int reduceOnly = 0;
+        for (Account account : model.accounts()) {
+            if (!account.isClosed()) {
+                open += account.isFirm() || account.id() == 0 ? 0 : 1;
+                killed += account.isKilled() ? 1 : 0;
+                frozen += account.isFrozen() ? 1 : 0;
+                reduceOnly += isReduceOnly(account) ? 1 : 0;
+            }
+        }
+        return JsonObject.of("open", open, "killed", killed, "withdrawalsFrozen", frozen, "reduceOnly", reduceOnly);
+    }
+
+    private static boolean isReduceOnly(Account account) {
+        return !account.collaterals().isEmpty() && account.isReduceOnly();
+    }
+
+    private static JsonArray transfers(ReadModel model) {
+        Map<TransferKind, List<Transfer>> byKind = model.transfers()
+                .open()
+                .collect(Collectors.groupingBy(
+                        each -> new TransferKind(
+                                each.terms().type(), each.state(), each.terms().asset()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        JsonArray sums = new JsonArray();
+        byKind.forEach((kind, transfers) -> {
+            BigInteger units = transfers.stream()
+                    .map(each -> BigInteger.valueOf(each.terms().amount()))
+                    .reduce(BigInteger.ZERO, BigInteger::add);
+            sums.add(waiting(transfers.stream().map(Transfer::createdMicros))
+                    .put("type", Fields.word(kind.type()))
+                    .put("status", Fields.word(kind.state()))
+                    .put("asset", kind.asset().symbol())
+                    .put("amount", kind.asset().text(units)));
+        });
+        return sums;
+    }
+
+    private static JsonObject waiting(Stream<Long> sinceMicros) {
+        var times = sinceMicros.mapToLong(Long::longValue).summaryStatistics();
+        JsonObject json = JsonObject.of("count", times.getCount());
+        return times.getCount() == 0 ? json : json.put("oldestTime", times.getMin());
+    }
+
+    private Reply restricted(Request request) {
+        int limit = request.parameters().pageLimit();
+        long after = request.parameters().whole("after", 0, Long.MAX_VALUE, -1);
+        List<JsonObject> page = exchange.model().accounts().stream()
+                .filter(account -> account.id() > after && !account.isClosed())
+                .filter(account -> account.isKilled() || account.isFrozen() || isReduceOnly(account))
+                .sorted(Comparator.comparingInt(Account::id))
+                .limit(limit)
+                .map(this::document)
+                .toList();
+        return Reply.ok(Pages.byKey(JsonObject.of("accounts", new JsonArray(page)), "accounts", "account", limit));
+    }
+
+    private JsonObject document(Account account) {
+        return new JsonObject()
+                .put("account", account.id())
+                .put("name", users.ofAccount(account.id()).map(User::name).orElseGet(account::name))
+                .put("isFirm", account.isFirm())
+                .put("killed", account.isKilled())
+                .put("withdrawalsFrozen", account.isFrozen())
+                .put("reduceOnly", isReduceOnly(account));
+    }
+}

@@ -1,0 +1,201 @@
+package dev.bourse.gateway.backoffice.console;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.backoffice.console.system.HopBursts;
+import dev.bourse.gateway.backoffice.console.system.KillDrill;
+import dev.bourse.gateway.backoffice.console.system.KillOutcome;
+import dev.bourse.gateway.backoffice.console.system.SystemLatency;
+import dev.bourse.gateway.backoffice.console.system.SystemMap;
+import dev.bourse.gateway.backoffice.console.system.SystemQueues;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.latency.Breach;
+import dev.bourse.platform.latency.FlowHop;
+import dev.bourse.platform.management.ProcessSurvey;
+import dev.bourse.platform.redis.RedisLink;
+import dev.bourse.platform.survey.LatencyReport;
+import dev.bourse.platform.survey.ProcessReport;
+import dev.bourse.platform.survey.SurveyQuery;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The calls below {@code /v1/system}, which show all running processes. Runs on the gateway's context. */
+final class SystemCalls {
+    /** Callers share an answer for this time, so that the load on the processes does not grow with their number. */
+    private static final long SHARED_MILLIS = 250;
+
+    private static final int MAX_NAME_LENGTH = 253;
+    private static final int MAX_SECONDS = 60;
+    private static final int MAX_BREACHES = 100;
+    private static final Set<Integer> PERIODS = Set.of(1, 10, MAX_SECONDS);
+
+    private final Vertx vertx;
+    private final ProcessSurvey survey;
+    private final Optional<RedisLink> redis;
+    private final Optional<KillDrills> drills;
+    private final Clock clock;
+    private final SystemMap map = new SystemMap();
+    private final Map<SurveyQuery, Future<List<ProcessReport>>> recentReports = new HashMap<>();
+    private final Map<SurveyQuery, Future<Reply>> recentLatencies = new HashMap<>();
+
+    private record ListedBreach(
+            String process, Breach.Passage late, long thresholdNanos, List<Breach.Passage> traffic) {}
+
+    private record ListedKill(long number, long time, String process, String user, KillOutcome outcome) {
+        ListedKill(KillDrill drill) {
+            this(drill.number(), drill.before().time(), drill.victim().name(), drill.user(), drill.outcome());
+        }
+    }
+
+    /** @param redis empty if the gateway has no Redis */
+    SystemCalls(Vertx vertx, ProcessSurvey survey, Optional<RedisLink> redis, Clock clock) {
+        this.vertx = vertx;
+        this.survey = survey;
+        this.redis = redis;
+        this.clock = clock;
+        drills = redis.map(link -> new KillDrills(vertx, link, survey, this::reports, clock));
+    }
+
+    void addTo(Calls calls) {
+        calls.putIndependent(Call.SYSTEM, request -> system())
+                .putIndependent(
+                        Call.QUEUES,
+                        request -> reports().compose(reports -> reply(() -> SystemQueues.of(now(), reports))))
+                .putIndependent(Call.LATENCY, request -> latency(request.parameters()))
+                .putIndependent(Call.BURSTS, request -> bursts(request.parameters()))
+                .putIndependent(
+                        Call.BREACHES,
+                        request -> breaches(new SurveyQuery.Breaches())
+                                .compose(all -> reply(() -> Map.of("breaches", all))))
+                .putIndependent(Call.BREACH, request -> breach(request.parameters()))
+                .putIndependent(Call.KILLS, request -> kills())
+                .putIndependent(Call.KILL_PROCESS, this::kill);
+    }
+
+    private Future<Reply> system() {
+        Future<ProcessReport.Check> server = redisCheck();
+        return reports()
+                .compose(reports -> server.map(check -> map.draw(now(), reports, check)))
+                .compose(drawn -> reply(() -> drawn));
+    }
+
+    private Future<ProcessReport.Check> redisCheck() {
+        return redis.map(RedisLink::info)
+                .orElseGet(() -> Future.failedFuture("redis.url is not set"))
+                .map(info -> new ProcessReport.Check(
+                        "Redis",
+                        true,
+                        "version %s, %s in use, %s replicas"
+                                .formatted(
+                                        info.get("redis_version"),
+                                        info.get("used_memory_human"),
+                                        info.get("connected_slaves"))))
+                .otherwise(failure -> new ProcessReport.Check(
+                        "Redis", false, "other processes cannot be asked: " + failure.getMessage()));
+    }
+
+    private Future<List<ProcessReport>> reports() {
+        return shared(
+                recentReports,
+                new SurveyQuery.Status(SystemMap.METERS),
+                question -> survey.ask(question, ProcessReport.class));
+    }
+
+    private Future<Reply> latency(Fields parameters) {
+        int seconds = (int) parameters.whole("seconds", 1, MAX_SECONDS, 10);
+        if (!PERIODS.contains(seconds)) {
+            throw Problem.of(
+                            ErrorCode.INVALID_PARAMETER,
+                            "seconds: " + seconds + " is not allowed, allowed are 1, 10 and 60")
+                    .field("seconds");
+        }
+        return shared(
+                recentLatencies,
+                new SurveyQuery.Latency(seconds, SystemMap.METERS),
+                question -> survey.ask(question, LatencyReport.class)
+                        .compose(reports -> reply(() -> SystemLatency.of(now(), seconds, reports))));
+    }
+
+    private Future<Reply> bursts(Fields parameters) {
+        String name = parameters.text("hop", MAX_NAME_LENGTH, FlowHop.MATCH.word());
+        FlowHop hop = FlowHop.of(name)
+                .orElseThrow(() -> Problem.of(
+                                ErrorCode.INVALID_PARAMETER,
+                                "hop: '" + name + "' is not allowed, allowed are " + FlowHop.words())
+                        .field("hop"));
+        SurveyQuery.Bursts question =
+                HopBursts.question(hop, now(), (int) parameters.whole("seconds", 1, MAX_SECONDS, 10));
+        return survey.ask(question, SurveyQuery.Bursts.Answer.class)
+                .compose(answers -> reply(() -> HopBursts.of(question, answers)));
+    }
+
+    private Future<List<ListedBreach>> breaches(SurveyQuery question) {
+        return survey.ask(question, SurveyQuery.Breaches.Answer.class)
+                .map(answers -> answers.stream()
+                        .flatMap(answer -> answer.breaches().stream()
+                                .map(breach -> new ListedBreach(
+                                        answer.process(), breach.late(), breach.thresholdNanos(), breach.traffic())))
+                        .sorted(Comparator.comparingLong(
+                                breach -> -breach.late().time()))
+                        .limit(MAX_BREACHES)
+                        .toList());
+    }
+
+    private Future<Reply> breach(Fields parameters) {
+        String process = parameters.text("process", MAX_NAME_LENGTH);
+        long time = parameters.whole("time", 0, Long.MAX_VALUE);
+        return breaches(new SurveyQuery.Traffic(process, time))
+                .compose(found -> found.isEmpty()
+                        ? Future.failedFuture(Problem.of(
+                                ErrorCode.UNKNOWN_BREACH,
+                                process + " keeps no breach at " + time
+                                        + ". It keeps only the newest ones, until it ends"))
+                        : reply(found::getFirst));
+    }
+
+    private Future<Reply> kills() {
+        return drills.map(KillDrills::all)
+                .orElse(Future.succeededFuture(List.of()))
+                .compose(all -> reply(
+                        () -> Map.of("kills", all.stream().map(ListedKill::new).toList())));
+    }
+
+    private Future<Reply> kill(Request request) {
+        return drills.orElseThrow(() -> Problem.of(ErrorCode.NOT_CONFIGURED, "The gateway has no Redis. Set redis.url"))
+                .kill(
+                        request.body().text("process", MAX_NAME_LENGTH),
+                        request.principal().user())
+                .compose(drill -> reply(() -> new ListedKill(drill)));
+    }
+
+    private <T> Future<T> shared(
+            Map<SurveyQuery, Future<T>> recent, SurveyQuery question, Function<SurveyQuery, Future<T>> ask) {
+        return recent.computeIfAbsent(
+                question,
+                first -> ask.apply(question)
+                        .onComplete(answered -> vertx.setTimer(SHARED_MILLIS, due -> recent.remove(question))));
+    }
+
+    /** A worker makes the document, because this event loop also serves the orders. */
+    private Future<Reply> reply(Supplier<Object> document) {
+        return vertx.executeBlocking(() -> Reply.ok(JsonObject.mapFrom(document.get())), false);
+    }
+
+    private long now() {
+        return clock.micros();
+    }
+}

@@ -1,0 +1,207 @@
+package dev.bourse.gateway.backoffice.firms;
+
+import dev.bourse.exchange.protocol.AllocationState;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.state.Allocation;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRight;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.CommandBatches;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.PreparedCommand;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.FirmDocuments;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Asset;
+import dev.bourse.gateway.model.FirmDirectory;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Function;
+
+/** Allocates the trades of block accounts, and answers give-ups. All changes can be repeated safely. */
+final class AllocationCalls {
+    private static final int MAX_ITEMS = 100;
+    /** Maximum number of allocations that are checked for a page. */
+    private static final int MAX_CHECKED = 10_000;
+
+    private static final List<AllocationState> STATES = List.of(
+            AllocationState.PENDING, AllocationState.BOOKED, AllocationState.REFUSED, AllocationState.CANCELLED);
+
+    private final ExchangeService exchange;
+    private final AccountAccess accounts;
+
+    AllocationCalls(ExchangeService exchange, AccountAccess accounts) {
+        this.exchange = exchange;
+        this.accounts = accounts;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.ALLOCATE, this::allocate)
+                .put(Call.END_GIVE_UP, request -> exchange.caughtUp().compose(caughtUp -> end(request)))
+                .put(Call.ALLOCATIONS, request -> exchange.caughtUp().map(caughtUp -> list(request)));
+    }
+
+    private Future<Reply> allocate(Request request) {
+        Fields body = request.body();
+        int block = accounts.named(request, body, FirmRight.ALLOCATE);
+        ListedInstrument instrument = exchange.model().listed(body.text("symbol", 16));
+        Side side = body.choice("side", List.of(Side.BUY, Side.SELL));
+        Function<Fields, PreparedCommand> prepare = item -> {
+            String reference = item.clientId("reference");
+            long lots = item.steps("quantity", instrument.lot());
+            int receiver = receiver(request, item);
+            byte[] command = exchange.commands().allocate(block, reference, instrument.id(), side, lots, receiver);
+            return new PreparedCommand(
+                    command,
+                    answer -> result(answer, block, reference, instrument, receiver, side == Side.BUY)
+                            .map(done -> done.containsKey("repeated") ? Reply.ok(done) : Reply.created(done)));
+        };
+        return CommandBatches.execute(
+                exchange, body.list("allocations", MAX_ITEMS, item -> item), prepare, "allocation");
+    }
+
+    /** A firm decides itself whether it takes a give-up. An account has no choice, so the caller needs the right. */
+    private int receiver(Request request, Fields fields) {
+        int receiver = AccountAccess.number(fields, "receiver");
+        return firms().firmOf(receiver) == receiver
+                ? receiver
+                : accounts.require(request.principal(), FirmRight.ALLOCATE, receiver);
+    }
+
+    private Future<Reply> end(Request request) {
+        Principal principal = request.principal();
+        int own = accounts.home(principal);
+        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        Allocation giveUp = firms().allocation(id)
+                .filter(found -> firms().firmOf(found.account()) == own || firms().firmOf(found.receiver()) == own)
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ALLOCATION).field("id"));
+        AllocationState next = request.body().choice("status", STATES);
+        accounts.require(
+                principal,
+                FirmRight.ALLOCATE,
+                next == AllocationState.CANCELLED ? giveUp.account() : firms().firmOf(giveUp.receiver()));
+        int receiver = next == AllocationState.BOOKED ? receiver(request, request.body()) : 0;
+        ListedInstrument instrument =
+                exchange.model().instrument(giveUp.portion().instrument()).orElseThrow();
+        return exchange.submit(exchange.commands().endGiveUp(giveUp, next, receiver))
+                .compose(answer -> result(
+                        answer,
+                        giveUp.account(),
+                        giveUp.reference(),
+                        instrument,
+                        receiver,
+                        giveUp.portion().buy()))
+                .map(Reply::ok);
+    }
+
+    private Future<JsonObject> result(
+            CommittedAnswer answer,
+            int block,
+            String reference,
+            ListedInstrument instrument,
+            int receiver,
+            boolean buy) {
+        CommandOutcome outcome = CommandOutcome.of(answer, 0);
+        RejectReason reason = outcome.rejection().orElse(null);
+        if (reason != null && reason != RejectReason.ALLOCATION_REPEATED) {
+            // The block account gives shares for a buy and money for a sale, and the receiver gives the other.
+            int lacking = buy == (reason == RejectReason.INSUFFICIENT_SHARES) ? block : receiver;
+            throw switch (reason) {
+                case INVALID_RECEIVER ->
+                    Problem.of(ErrorCode.INVALID_RECEIVER, "The receiver " + receiver + whyNot(receiver, block))
+                            .field("receiver");
+                case EXCEEDS_UNALLOCATED -> unallocated(block, outcome.allowed(), instrument, buy);
+                case INSUFFICIENT_FUNDS -> lacks(ErrorCode.INSUFFICIENT_FUNDS, lacking, instrument.quote());
+                case INSUFFICIENT_SHARES ->
+                    lacks(ErrorCode.INSUFFICIENT_SHARES, lacking, instrument.base())
+                            .field("quantity");
+                case MAX_OPEN_TRANSFERS ->
+                    Problem.of(ErrorCode.MAX_OPEN_TRANSFERS, "The account has 100 pending give-ups");
+                default -> Rejections.problem(reason, outcome.allowed(), instrument, buy);
+            };
+        }
+        return exchange.reached(answer.lastOutput()).map(reached -> {
+            Allocation stored = firms().allocation(block, reference)
+                    .orElseThrow(() -> Rejections.problem(RejectReason.ALLOCATION_REPEATED));
+            JsonObject json = FirmDocuments.allocation(stored, exchange.model());
+            return reason == null ? json : json.put("repeated", true);
+        });
+    }
+
+    private Problem unallocated(int block, long lots, ListedInstrument instrument, boolean buy) {
+        if (exchange.model()
+                .account(block)
+                .filter(account -> !account.isBlock())
+                .isPresent()) {
+            return Problem.of(ErrorCode.EXCEEDS_UNALLOCATED, "The account " + block + " is no block account")
+                    .field("account");
+        }
+        return lots > 0
+                ? Rejections.problem(RejectReason.EXCEEDS_UNALLOCATED, lots, instrument, buy)
+                : Problem.of(
+                                ErrorCode.EXCEEDS_UNALLOCATED,
+                                "The account %d has no %s of %s left to allocate"
+                                        .formatted(block, buy ? "buys" : "sales", instrument.symbol()))
+                        .field("quantity");
+    }
+
+    private static Problem lacks(ErrorCode code, int account, Asset asset) {
+        return Problem.of(
+                code,
+                "The available " + asset.symbol() + " of the account " + account + " do not cover the allocation");
+    }
+
+    private String whyNot(int receiver, int block) {
+        if (receiver == block) {
+            return " is the block account itself";
+        }
+        return firms().firmOf(receiver) == receiver
+                ? " is the own firm. Name one of its accounts"
+                : " is an account of another firm";
+    }
+
+    private Reply list(Request request) {
+        Fields parameters = request.parameters();
+        Account account = accounts.read(request.principal(), parameters);
+        AllocationState state = parameters.choice("status", STATES, AllocationState.NULL_VAL);
+        long last = parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE);
+        int limit = parameters.pageLimit();
+        int firm = firms().firmOf(account.id());
+        Iterator<Allocation> newestFirst = firm == 0
+                ? Collections.emptyIterator()
+                : firms().get(firm).allocationsBefore(last).iterator();
+        JsonArray found = new JsonArray();
+        for (int checked = 0; newestFirst.hasNext() && found.size() < limit && checked < MAX_CHECKED; checked++) {
+            Allocation allocation = newestFirst.next();
+            last = allocation.id();
+            boolean concerned =
+                    account.isFirm() || allocation.account() == account.id() || allocation.receiver() == account.id();
+            if (concerned && (state == AllocationState.NULL_VAL || allocation.state() == state)) {
+                found.add(FirmDocuments.allocation(allocation, exchange.model()));
+            }
+        }
+        JsonObject page = new JsonObject()
+                .put("allocations", found)
+                .put("sequence", exchange.model().applied());
+        return Reply.ok(newestFirst.hasNext() ? page.put("next", String.valueOf(last)) : page);
+    }
+
+    private FirmDirectory firms() {
+        return exchange.model().firms();
+    }
+}

@@ -1,0 +1,130 @@
+package dev.bourse.gateway.backoffice.firms;
+
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.CommandBatches;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.PreparedCommand;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.identity.FirmMembership;
+import dev.bourse.gateway.json.FirmDocuments;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Firm;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Pages;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Creates firms, opens their accounts, and lists both. */
+final class FirmCalls {
+    private static final int MAX_NEW_ACCOUNTS = 100;
+
+    private final ExchangeService exchange;
+    private final AccountAccess accounts;
+
+    FirmCalls(ExchangeService exchange, AccountAccess accounts) {
+        this.exchange = exchange;
+        this.accounts = accounts;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.SET_FIRM, this::setFirm)
+                .put(Call.FIRMS, request -> exchange.caughtUp().map(caughtUp -> firms()))
+                .put(Call.OPEN_FIRM_ACCOUNTS, this::openAccounts)
+                .put(Call.ACCOUNTS, request -> exchange.caughtUp().map(caughtUp -> accounts(request)));
+    }
+
+    private Future<Reply> setFirm(Request request) {
+        String name = request.body().clientId("name");
+        int maxAccounts = (int) request.body().whole("maxAccounts", 0, Integer.MAX_VALUE);
+        return exchange.reply(
+                exchange.commands().setFirm(name, maxAccounts),
+                answer -> Reply.ok(exchange.model().firms().all().stream()
+                        .filter(firm -> firm.name().equals(name))
+                        .map(FirmDocuments::firm)
+                        .findFirst()
+                        .orElseThrow()));
+    }
+
+    private Reply firms() {
+        List<JsonObject> firms =
+                exchange.model().firms().all().stream().map(FirmDocuments::firm).toList();
+        return Reply.ok(new JsonObject().put("firms", new JsonArray(firms)));
+    }
+
+    private Future<Reply> openAccounts(Request request) {
+        int firm = accounts.managedFirm(request).id();
+        List<Fields> items = request.body().list("accounts", MAX_NEW_ACCOUNTS, item -> item);
+        return CommandBatches.execute(exchange, items, item -> open(firm, item), "account");
+    }
+
+    /** A repeated request returns the account that has the name. */
+    private PreparedCommand open(int firm, Fields item) {
+        String name = item.clientId("name");
+        boolean block = item.flag("block");
+        return new PreparedCommand(
+                exchange.commands().openInFirm(firm, name, block),
+                answer -> exchange.reached(answer.lastOutput()).map(reached -> {
+                    Optional<RejectReason> reason = CommandOutcome.of(answer, 0).rejection();
+                    JsonObject account = exchange.model()
+                            .firms()
+                            .get(firm)
+                            .account(name)
+                            .filter(found -> found.isBlock() == block)
+                            .map(FirmDocuments::summary)
+                            .orElseThrow(() -> reason.orElseThrow() == RejectReason.ACCOUNT_EXISTS
+                                    ? Problem.of(
+                                                    ErrorCode.ACCOUNT_EXISTS,
+                                                    "The firm's account '" + name + "' exists, and is "
+                                                            + (block ? "no" : "a") + " block account")
+                                            .field("name")
+                                    : Rejections.problem(reason.orElseThrow()));
+                    return reason.isEmpty() ? Reply.created(account) : Reply.ok(account);
+                }));
+    }
+
+    /** A trader without a firm gets an empty list. */
+    private Reply accounts(Request request) {
+        Fields parameters = request.parameters();
+        Principal principal = request.principal();
+        Optional<FirmMembership> member = accounts.membership(principal);
+        JsonObject page = new JsonObject();
+        if (member.isEmpty() && principal.role() == Role.TRADER) {
+            return Reply.ok(page.put("accounts", new JsonArray()));
+        }
+        Firm firm = exchange.model()
+                .firms()
+                .get(member.map(FirmMembership::firm).orElseGet(() -> AccountAccess.number(parameters, "firm")));
+        String search = parameters.text("search", 36, "").toLowerCase(Locale.ROOT);
+        int after = (int) parameters.whole("after", 0, Integer.MAX_VALUE, 0);
+        int limit = parameters.pageLimit();
+        List<Account> found = firm.accounts().tailMap(after, false).values().stream()
+                .filter(account -> accounts.mayRead(principal, account.id()) && matches(account, search))
+                .limit(limit)
+                .toList();
+        page.put("firm", firm.id()).put("name", firm.name());
+        member.ifPresent(known -> page.put("role", Fields.word(known.role())));
+        page.put(
+                "accounts",
+                new JsonArray(found.stream().map(FirmDocuments::summary).toList()));
+        return Reply.ok(Pages.byKey(page, "accounts", "account", limit));
+    }
+
+    private static boolean matches(Account account, String search) {
+        return account.name().toLowerCase(Locale.ROOT).contains(search)
+                || String.valueOf(account.id()).equals(search);
+    }
+}

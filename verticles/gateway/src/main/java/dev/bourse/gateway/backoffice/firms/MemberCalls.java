@@ -1,0 +1,129 @@
+package dev.bourse.gateway.backoffice.firms;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.FirmRole;
+import dev.bourse.gateway.backoffice.users.UsersFeature;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Audit;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.identity.FirmMembership;
+import dev.bourse.gateway.identity.User;
+import dev.bourse.gateway.identity.Users;
+import dev.bourse.gateway.json.FirmDocuments;
+import dev.bourse.gateway.model.Firm;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Manages the members of firms. A firm creates its own users, so it never gets hold of a user who exists. Each change
+ * takes effect at once, also on open connections.
+ */
+final class MemberCalls {
+    private static final int MAX_MEMBERS = 1_000;
+
+    private final Users users;
+    private final UsersFeature management;
+    private final AccountAccess accounts;
+    private final Audit audit;
+
+    MemberCalls(Users users, UsersFeature management, AccountAccess accounts, Audit audit) {
+        this.users = users;
+        this.management = management;
+        this.accounts = accounts;
+        this.audit = audit;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.MEMBERS, this::list)
+                .put(Call.ADD_MEMBER, this::add)
+                .put(Call.CHANGE_MEMBER, this::change)
+                .put(Call.MEMBER_AUDIT, this::audit);
+    }
+
+    private Future<Reply> list(Request request) {
+        List<JsonObject> found = members(accounts.managedFirm(request))
+                .map(MemberCalls::document)
+                .toList();
+        return Future.succeededFuture(Reply.ok(new JsonObject().put("members", new JsonArray(found))));
+    }
+
+    private Future<Reply> add(Request request) {
+        Firm firm = accounts.managedFirm(request);
+        if (members(firm).count() >= MAX_MEMBERS) {
+            throw Problem.of(ErrorCode.TOO_MANY_USERS, "A firm can have " + MAX_MEMBERS + " members");
+        }
+        return management
+                .createMember(request.body(), membership(firm, request.body()))
+                .map(user -> Reply.created(document(user)));
+    }
+
+    private Future<Reply> change(Request request) {
+        Firm firm = accounts.managedFirm(request);
+        FirmMembership membership = membership(firm, request.body());
+        boolean keepsAccounts = !request.body().has("accounts")
+                && !request.body().flag("allAccounts")
+                && membership.role() != FirmRole.ADMIN;
+        return management
+                .changes()
+                .change(
+                        member(firm, request).name(),
+                        newest -> newest.withMembership(
+                                keepsAccounts
+                                        ? newest.membership().orElseThrow().withRole(membership.role())
+                                        : membership))
+                .map(changed -> Reply.ok(document(member(firm, request))));
+    }
+
+    /** Older entries belong to an earlier user with the same name. */
+    private Future<Reply> audit(Request request) {
+        return audit.readSince(
+                request.parameters(),
+                member(accounts.managedFirm(request), request).createdMillis());
+    }
+
+    private static FirmMembership membership(Firm firm, Fields body) {
+        FirmRole role = body.choice("role", List.of(FirmRole.values()));
+        Set<Integer> restricted = body.wholes("accounts", 1, Integer.MAX_VALUE).stream()
+                .map(Long::intValue)
+                .collect(Collectors.toSet());
+        if (!firm.accounts().keySet().containsAll(restricted)) {
+            throw body.invalid("accounts", "a list of accounts of the firm " + firm.id());
+        }
+        if (role == FirmRole.ADMIN && !restricted.isEmpty()) {
+            throw body.invalid("accounts", "no list for the role admin, which has all accounts");
+        }
+        return new FirmMembership(firm.id(), role, restricted);
+    }
+
+    private User member(Firm firm, Request request) {
+        String name = request.parameters().text("user", 64);
+        return users.user(name)
+                .filter(user -> belongsTo(user, firm))
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_USER, "The firm has no member " + name)
+                        .field("user"));
+    }
+
+    private Stream<User> members(Firm firm) {
+        return users.all().stream().filter(user -> belongsTo(user, firm));
+    }
+
+    private static boolean belongsTo(User user, Firm firm) {
+        return user.membership().filter(member -> member.firm() == firm.id()).isPresent();
+    }
+
+    private static JsonObject document(User user) {
+        return new JsonObject()
+                .put("user", user.name())
+                .mergeIn(FirmDocuments.membership(user.membership().orElseThrow()));
+    }
+}

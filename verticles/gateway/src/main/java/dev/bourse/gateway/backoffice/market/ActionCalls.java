@@ -1,0 +1,212 @@
+package dev.bourse.gateway.backoffice.market;
+
+import dev.bourse.exchange.protocol.ActionChangedDecoder;
+import dev.bourse.exchange.protocol.ActionKind;
+import dev.bourse.exchange.protocol.ActionState;
+import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.exchange.state.CorporateAction;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.NewInstrument;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Lists splits, dividends and changes of symbols. Operators schedule and cancel them. */
+final class ActionCalls {
+    private static final List<ActionKind> KINDS =
+            List.of(ActionKind.SPLIT, ActionKind.DIVIDEND, ActionKind.SYMBOL_CHANGE);
+    private static final List<ActionState> STATES =
+            List.of(ActionState.SCHEDULED, ActionState.APPLIED, ActionState.CANCELLED, ActionState.FAILED);
+    private static final Map<ActionKind, List<String>> FIELDS = Map.of(
+            ActionKind.SPLIT, List.of("newShares", "oldShares"),
+            ActionKind.DIVIDEND, List.of("amount"),
+            ActionKind.SYMBOL_CHANGE, List.of("newSymbol"));
+    /** A page with a filter ends after this many actions, even if few of them have matched. */
+    private static final int MAX_SEARCHED = 10_000;
+
+    private final ExchangeService exchange;
+
+    ActionCalls(ExchangeService exchange) {
+        this.exchange = exchange;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.CORPORATE_ACTIONS, request -> exchange.caughtUp().map(caughtUp -> list(request.parameters())))
+                .put(Call.SCHEDULE_ACTION, this::schedule)
+                .put(Call.CANCEL_ACTION, this::cancel);
+    }
+
+    private Reply list(Fields parameters) {
+        Predicate<CorporateAction> wanted = filter(parameters);
+        int limit = parameters.pageLimit();
+        JsonArray found = new JsonArray();
+        JsonObject page = JsonObject.of("actions", found);
+        int searched = 0;
+        for (CorporateAction action :
+                exchange.model().actions().before(parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE))) {
+            if (wanted.test(action)) {
+                found.add(document(action));
+            }
+            if (found.size() == limit || ++searched == MAX_SEARCHED) {
+                return Reply.ok(page.put("next", String.valueOf(action.id())));
+            }
+        }
+        return Reply.ok(page);
+    }
+
+    /** A split or a dividend belongs to all instruments of its asset. */
+    private Predicate<CorporateAction> filter(Fields parameters) {
+        ActionState state = parameters.choice("status", STATES, ActionState.NULL_VAL);
+        long start = parameters.whole("startTime", 0, Long.MAX_VALUE, 0);
+        Predicate<CorporateAction> inState =
+                action -> (state == ActionState.NULL_VAL || action.state() == state) && action.timeMicros() >= start;
+        if (!parameters.has("symbol")) {
+            return inState;
+        }
+        ListedInstrument instrument = exchange.model().listed(parameters.text("symbol", 16));
+        return inState.and(action -> action.terms().kind() == ActionKind.SYMBOL_CHANGE
+                ? action.instrument() == instrument.id()
+                : action.asset() == instrument.base().id());
+    }
+
+    /** The answer begins with the output that schedules the action, and may lack later ones. */
+    private Future<Reply> schedule(Request request) {
+        Fields body = request.body();
+        ListedInstrument instrument = exchange.model().listed(body.text("symbol", 16));
+        int exDate = exDate(body);
+        CorporateAction.Terms terms = terms(body, instrument);
+        Future<Reply> scheduled =
+                exchange.reply(exchange.commands().scheduleAction(instrument.id(), exDate, terms), answer -> {
+                    long id = new ActionChangedDecoder()
+                            .wrapAndApplyHeader(
+                                    new UnsafeBuffer(answer.messages()),
+                                    answer.lastOf(ActionChangedDecoder.TEMPLATE_ID),
+                                    new MessageHeaderDecoder())
+                            .actionId();
+                    return Reply.created(document(exchange.model().actions().get(id)));
+                });
+        return scheduled.recover(failure -> Future.failedFuture(explain(failure, terms, instrument)));
+    }
+
+    private static Throwable explain(Throwable failure, CorporateAction.Terms terms, ListedInstrument instrument) {
+        if (terms.kind() != ActionKind.SPLIT) {
+            String rule = terms.amount() > 0 ? "below the market price" : "above 0";
+            return Rejections.explain(failure, ErrorCode.INVALID_DIVIDEND, "amount", "The dividend must be " + rule);
+        }
+        String rule = terms.newShares() == terms.oldShares()
+                ? "newShares and oldShares must differ, but both are " + terms.newShares()
+                : instrument.base().symbol() + " cannot be split, because it is the currency of an instrument";
+        return Rejections.explain(failure, ErrorCode.INVALID_SPLIT, "newShares", rule);
+    }
+
+    private Future<Reply> cancel(Request request) {
+        long id = request.parameters().whole("id", 1, Long.MAX_VALUE);
+        return exchange.reply(
+                exchange.commands().cancelAction(id),
+                answer -> Reply.ok(document(exchange.model().actions().get(id))));
+    }
+
+    /** An action cannot be undone, so a forgotten date must not mean now. */
+    private static int exDate(Fields body) {
+        if (body.flag("now")) {
+            if (body.has("exDate")) {
+                throw body.invalid("exDate", "no date together with now");
+            }
+            return 0;
+        }
+        try {
+            long day = LocalDate.parse(body.text("exDate", 10)).toEpochDay();
+            if (day > 0) {
+                return Math.toIntExact(day);
+            }
+            throw Problem.of(ErrorCode.INVALID_EX_DATE).field("exDate");
+        } catch (DateTimeException invalid) {
+            throw body.invalid("exDate", "a date such as 2027-03-15");
+        }
+    }
+
+    private static CorporateAction.Terms terms(Fields body, ListedInstrument instrument) {
+        ActionKind kind = body.choice("type", KINDS);
+        for (ActionKind other : KINDS) {
+            for (String field : FIELDS.getOrDefault(other, List.of())) {
+                if (other != kind && body.has(field)) {
+                    throw body.invalid(field, "no value with the type " + Fields.word(kind));
+                }
+            }
+        }
+        return switch (kind) {
+            case SPLIT ->
+                CorporateAction.Terms.split((int) body.whole("newShares", 1, CorporateAction.MAX_SHARES), (int)
+                        body.whole("oldShares", 1, CorporateAction.MAX_SHARES));
+            case DIVIDEND -> CorporateAction.Terms.dividend(dividend(body, instrument));
+            case SYMBOL_CHANGE, NULL_VAL ->
+                CorporateAction.Terms.symbolChange(NewInstrument.newSymbol(body, "newSymbol"));
+        };
+    }
+
+    /** The request has the dividend of a share, and the exchange that of a lot. */
+    private static long dividend(Fields body, ListedInstrument instrument) {
+        int decimals = instrument.quote().decimals() + CorporateAction.DIVIDEND_DECIMALS;
+        try {
+            return body.decimal("amount")
+                    .multiply(instrument.lot().size())
+                    .movePointRight(decimals)
+                    .longValueExact();
+        } catch (ArithmeticException unfit) {
+            throw body.invalid(
+                    "amount",
+                    "an amount below the price, of which a lot gets a multiple of "
+                            + BigDecimal.ONE.movePointLeft(decimals).toPlainString());
+        }
+    }
+
+    private JsonObject document(CorporateAction action) {
+        ListedInstrument instrument =
+                exchange.model().instrument(action.instrument()).orElseThrow();
+        CorporateAction.Terms terms = action.terms();
+        JsonObject json = new JsonObject()
+                .put("id", String.valueOf(action.id()))
+                .put("symbol", instrument.symbol())
+                .put("type", Fields.word(terms.kind()))
+                .put("exDate", LocalDate.ofEpochDay(action.exDate()).toString())
+                .put("status", Fields.word(action.state()))
+                .put("updateTime", action.timeMicros())
+                .put("sequence", action.sequence());
+        if (action.state() == ActionState.FAILED) {
+            json.put("reason", Fields.word(action.failure()));
+        }
+        return switch (terms.kind()) {
+            case SPLIT -> json.put("newShares", terms.newShares()).put("oldShares", terms.oldShares());
+            case DIVIDEND ->
+                json.put("amount", perShare(terms.amount(), instrument))
+                        .put("asset", instrument.quote().symbol());
+            case SYMBOL_CHANGE, NULL_VAL ->
+                json.put("oldSymbol", action.formerSymbol()).put("newSymbol", terms.symbol());
+        };
+    }
+
+    private static String perShare(long amount, ListedInstrument instrument) {
+        int decimals = instrument.quote().decimals();
+        BigDecimal share = BigDecimal.valueOf(amount, decimals + CorporateAction.DIVIDEND_DECIMALS)
+                .divide(instrument.lot().size(), MathContext.DECIMAL64)
+                .stripTrailingZeros();
+        return share.setScale(Math.max(decimals, share.scale())).toPlainString();
+    }
+}

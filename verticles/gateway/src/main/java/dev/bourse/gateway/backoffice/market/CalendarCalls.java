@@ -1,0 +1,131 @@
+package dev.bourse.gateway.backoffice.market;
+
+import dev.bourse.exchange.protocol.DayOverride;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.model.MarketPlan;
+import dev.bourse.gateway.model.MarketPlan.Planned;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** Returns the planned trading days of the market, and changes a day for an operator. */
+final class CalendarCalls {
+    private static final List<DayOverride> ACTIONS =
+            List.of(DayOverride.OPEN, DayOverride.CLOSE, DayOverride.EXTEND, DayOverride.HOLIDAY);
+    private static final int MAX_REASON_LENGTH = 80;
+    private static final int MAX_SECONDS = 86_400;
+
+    private final ExchangeService exchange;
+    private final Clock clock;
+
+    CalendarCalls(ExchangeService exchange, Clock clock) {
+        this.exchange = exchange;
+        this.clock = clock;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.CALENDAR, request -> Future.succeededFuture(Reply.ok(calendar())))
+                .put(Call.OVERRIDE_DAY, this::override);
+    }
+
+    private Future<Reply> override(Request request) {
+        Fields body = request.body();
+        DayOverride action = body.choice("action", ACTIONS);
+        String reason = body.text("reason", MAX_REASON_LENGTH);
+        if (!reason.chars().allMatch(character -> character < 128)) {
+            throw body.invalid("reason", "ASCII text");
+        }
+        boolean later = action == DayOverride.EXTEND;
+        boolean holiday = action == DayOverride.HOLIDAY;
+        rejectUnless(later, body, "seconds");
+        rejectUnless(holiday, body, "date");
+        long byMicros = later ? TimeUnit.SECONDS.toMicros(body.whole("seconds", 1, MAX_SECONDS)) : 0;
+        int date = holiday ? Math.toIntExact(date(body).toEpochDay()) : 0;
+        Future<Reply> changed = exchange.reply(
+                exchange.commands().overrideDay(action, date, byMicros, reason), answer -> Reply.ok(calendar()));
+        return changed.recover(failure -> Future.failedFuture(
+                        Rejections.explain(failure, ErrorCode.INVALID_OVERRIDE, "action", brokenRule(action))))
+                .recover(failure -> Future.failedFuture(Rejections.explain(
+                        failure,
+                        ErrorCode.DATE_NOT_SCHEDULED,
+                        holiday ? "date" : "action",
+                        holiday ? whyNotScheduled(date(body)) : "The market has no trading day to change")));
+    }
+
+    private String whyNotScheduled(LocalDate date) {
+        return exchange.model().plan().planned().stream()
+                .map(Planned::date)
+                .min(LocalDate::compareTo)
+                .map(first -> date.isBefore(first)
+                        ? "The date " + date + " is over"
+                        : "The date " + date + " is not scheduled yet. Such a holiday belongs in the calendar")
+                .orElse("The market has no scheduled dates");
+    }
+
+    private static String brokenRule(DayOverride action) {
+        return switch (action) {
+            case OPEN -> "The market is open already";
+            case CLOSE -> "The market is closed already";
+            case EXTEND -> "The market has no close left today that could move this far before the day ends";
+            case HOLIDAY, NULL_VAL -> "The date has no session that has yet to begin";
+        };
+    }
+
+    private static void rejectUnless(boolean belongs, Fields body, String field) {
+        if (!belongs && body.has(field)) {
+            throw Problem.of(ErrorCode.UNKNOWN_FIELD, "The action has no field " + field)
+                    .field(field);
+        }
+    }
+
+    private static LocalDate date(Fields body) {
+        try {
+            return LocalDate.parse(body.text("date", 10));
+        } catch (DateTimeException invalid) {
+            throw body.invalid("date", "a date such as 2026-12-24");
+        }
+    }
+
+    private JsonObject calendar() {
+        MarketPlan plan = exchange.model().plan();
+        Map<LocalDate, JsonObject> days = new TreeMap<>();
+        for (Planned each : plan.planned()) {
+            JsonObject day = days.computeIfAbsent(
+                    each.date(),
+                    date -> new JsonObject().put("date", date.toString()).put("phases", new JsonArray()));
+            if (each.endsDay()) {
+                day.put("end", each.timeMicros());
+            } else {
+                day.getJsonArray("phases")
+                        .add(new JsonObject()
+                                .put("phase", Fields.word(each.phase()))
+                                .put("time", each.timeMicros()));
+            }
+        }
+        return new JsonObject()
+                .put("time", TimeUnit.MILLISECONDS.toMicros(clock.millis()))
+                .put("calendar", plan.calendar())
+                .put(
+                        "date",
+                        plan.planned().isEmpty()
+                                ? plan.date().toString()
+                                : days.keySet().iterator().next().toString())
+                .put("phase", Fields.word(plan.phase()))
+                .put("days", new JsonArray(List.copyOf(days.values())));
+    }
+}

@@ -1,0 +1,86 @@
+package dev.bourse.gateway.backoffice.market;
+
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.risk.Capacities;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.RuleDocuments;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Order;
+import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.http.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import org.agrona.collections.Int2IntCounterMap;
+
+/** Reads and changes the capacities of the exchange. */
+final class CapacityCalls {
+    private final ExchangeService exchange;
+
+    CapacityCalls(ExchangeService exchange) {
+        this.exchange = exchange;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.CAPACITIES, request -> read()).put(Call.SET_CAPACITIES, this::set);
+    }
+
+    private Future<Reply> read() {
+        return exchange.caughtUp().compose(current -> known()).map(known -> {
+            ReadModel model = exchange.model();
+            return Reply.ok(RuleDocuments.capacities(model.maxima().orElseThrow())
+                    .put("used", used(model))
+                    .put("sequence", model.applied()));
+        });
+    }
+
+    /**
+     * The snapshots of a model of release 0.2.0 lack the capacities. One command that keeps them tells all gateways.
+     */
+    private Future<?> known() {
+        return exchange.model().maxima().isPresent()
+                ? Future.succeededFuture()
+                : exchange.submitAndApply(exchange.commands().setCapacities(field -> 0));
+    }
+
+    private Future<Reply> set(Request request) {
+        Fields body = request.body().notEmpty();
+        return exchange.change(
+                exchange.commands().setCapacities(field -> capacity(body, field)), RuleDocuments::capacities);
+    }
+
+    /** The new capacity, 0 to keep the current one. */
+    private static int capacity(Fields body, String field) {
+        int max = field.equals("idSeconds") ? Capacities.MAX_ID_SECONDS : Integer.MAX_VALUE;
+        return body.has(field) ? (int) body.whole(field, 1, max) : 0;
+    }
+
+    private static JsonObject used(ReadModel model) {
+        Int2IntCounterMap ofSides = new Int2IntCounterMap(0);
+        int fullestSide = 0;
+        for (Order order : model.openOrders()) {
+            int side = 2 * order.instrument().id() + (order.side() == Side.BUY ? 0 : 1);
+            fullestSide = Math.max(fullestSide, ofSides.incrementAndGet(side));
+        }
+        int accounts = 0;
+        int fullestAccount = 0;
+        long holdings = 0;
+        for (Account account : model.accounts()) {
+            accounts += account.isClosed() && account.balances().isEmpty() ? 0 : 1;
+            if (!account.isFirm()) {
+                fullestAccount = Math.max(fullestAccount, account.openOrders(0).size());
+                holdings += Math.max(0, account.balances().size() - 1)
+                        + account.positions().size();
+            }
+        }
+        return new JsonObject()
+                .put("orders", model.openOrders().size())
+                .put("ordersPerSide", fullestSide)
+                .put("ordersPerAccount", fullestAccount)
+                .put("accounts", accounts)
+                .put("holdings", holdings);
+    }
+}

@@ -1,0 +1,120 @@
+package dev.bourse.gateway.backoffice.market;
+
+import static dev.bourse.exchange.message.CommandWriter.KEEP_INT;
+
+import dev.bourse.exchange.account.FeeSchedule;
+import dev.bourse.exchange.protocol.MatchingPolicy;
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.Documents;
+import dev.bourse.gateway.model.Asset;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.order.Commands;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.NewInstrument;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Lists assets and instruments. Operators add them, and change trading phases. */
+final class MarketCalls {
+    private static final List<Phase> PHASES = List.of(
+            Phase.PRE_OPEN,
+            Phase.OPENING_AUCTION,
+            Phase.CONTINUOUS,
+            Phase.HALTED,
+            Phase.CLOSING_AUCTION,
+            Phase.CLOSED,
+            Phase.VOLATILITY_AUCTION,
+            Phase.REOPENING_AUCTION);
+
+    private final ExchangeService exchange;
+
+    MarketCalls(ExchangeService exchange) {
+        this.exchange = exchange;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.ADD_ASSET, this::addAsset)
+                .put(Call.ADD_INSTRUMENT, request -> exchange.synchronise().compose(current -> addInstrument(request)))
+                .put(Call.CHANGE_PHASE, this::changePhase)
+                .put(Call.INSTRUMENTS, request -> Future.succeededFuture(instruments()))
+                .put(Call.ASSETS, request -> Future.succeededFuture(assets()));
+    }
+
+    private Future<Reply> addAsset(Request request) {
+        Fields body = request.body();
+        return exchange.reply(
+                addAsset(exchange.commands(), body),
+                answer -> Reply.created(document(NewInstrument.asset(body, "symbol", exchange.model()))));
+    }
+
+    /** The command that adds the asset in a body. */
+    static byte[] addAsset(Commands commands, Fields body) {
+        return commands.addAsset((int) body.whole("decimals", 0, 18), NewInstrument.symbol(body, "symbol"));
+    }
+
+    static JsonObject document(Asset asset) {
+        return new JsonObject().put("symbol", asset.symbol()).put("decimals", asset.decimals());
+    }
+
+    private Future<Reply> addInstrument(Request request) {
+        String symbol = NewInstrument.newSymbol(request.body(), "symbol");
+        NewInstrument terms = NewInstrument.of(request.body(), exchange.model());
+        MatchingPolicy policy = NewInstrument.matchingPolicy(request.body());
+        Supplier<ListedInstrument> listed = () -> exchange.model().listed(symbol);
+        Function<byte[], Future<Reply>> send =
+                command -> exchange.reply(command, answer -> Reply.created(Documents.instrument(listed.get())));
+        Future<Reply> added = send.apply(exchange.commands().addInstrument(terms));
+        // The instrument is still closed, so no order trades before the fees, the policy and the price are set.
+        FeeSchedule fees = terms.fees();
+        if (FeeSchedule.extraPpm(fees.makerPpm()) != 0 || FeeSchedule.extraPpm(fees.takerPpm()) != 0) {
+            added = added.compose(reply ->
+                    send.apply(exchange.commands().setFees(listed.get().id(), fees.makerPpm(), fees.takerPpm())));
+        }
+        if (policy != MatchingPolicy.PRICE_TIME) {
+            added = added.compose(reply -> send.apply(
+                    exchange.commands().setMatchingPolicy(listed.get().id(), policy)));
+        }
+        if (terms.referenceTicks() != 0) {
+            added = added.compose(reply -> send.apply(
+                    exchange.commands().setPriceBand(listed.get().id(), KEEP_INT, KEEP_INT, terms.referenceTicks())));
+        }
+        return added;
+    }
+
+    private Future<Reply> changePhase(Request request) {
+        ListedInstrument instrument =
+                exchange.model().listed(request.parameters().text("symbol", 16));
+        Phase phase = request.body().choice("phase", PHASES);
+        if (phase == Phase.REOPENING_AUCTION && exchange.model().version() < 3) {
+            throw Problem.of(ErrorCode.UPGRADE_INCOMPLETE).field("phase");
+        }
+        byte[] command = InterruptionCalls.skipsAuction(
+                        request.body(), phase == Phase.CONTINUOUS, "phase: continuous", exchange.model())
+                ? exchange.commands().changePhaseImmediately(instrument.id(), phase)
+                : exchange.commands().changePhase(instrument.id(), phase);
+        return exchange.reply(command, answer -> Reply.ok(Documents.instrument(instrument)));
+    }
+
+    private Reply instruments() {
+        JsonArray instruments = new JsonArray();
+        exchange.model().instruments().forEach(instrument -> instruments.add(Documents.instrument(instrument)));
+        return Reply.ok(new JsonObject().put("instruments", instruments));
+    }
+
+    private Reply assets() {
+        JsonArray assets = new JsonArray();
+        exchange.model().assets().forEach(asset -> assets.add(document(asset)));
+        return Reply.ok(new JsonObject().put("assets", assets));
+    }
+}

@@ -1,0 +1,192 @@
+package dev.bourse.gateway.backoffice.market;
+
+import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.risk.Bounds;
+import dev.bourse.exchange.state.Timelines;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.RuleDocuments;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.Commands;
+import dev.bourse.gateway.order.FeeFields;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.NewInstrument;
+import dev.bourse.gateway.order.NewTicks;
+import dev.bourse.gateway.order.OrderReader;
+import dev.bourse.gateway.order.PartialUpdate;
+import dev.bourse.platform.http.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+
+/**
+ * Reads and changes the limits, fees and price bands of instruments and of the market. A change applies from the next
+ * order on. Its answer has the values before and after the change.
+ */
+final class RuleCalls {
+
+    private static final int FULL_BPS = 10_000;
+
+    private final ExchangeService exchange;
+
+    RuleCalls(ExchangeService exchange) {
+        this.exchange = exchange;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.MARKET, request -> exchange.caughtUp().map(caughtUp -> market()))
+                .put(Call.HALT_MARKET, this::haltMarket)
+                .put(Call.RULES, request -> exchange.caughtUp().map(caughtUp -> rules(request)))
+                .put(Call.SET_LIMITS, this::setLimits)
+                .put(Call.SET_BOUNDS, this::setBounds)
+                .put(Call.SET_TICKS, request -> exchange.synchronise().compose(current -> setTicks(request)))
+                .put(Call.SET_FEES, this::setFees)
+                .put(Call.SET_MATCHING_POLICY, this::setMatchingPolicy)
+                .put(Call.SET_PRICE_BAND, this::setPriceBand)
+                .put(Call.CANCEL_INSTRUMENT, this::cancelInstrument)
+                .put(Call.DELIST, this::delist);
+    }
+
+    private Reply market() {
+        Timelines timelines = exchange.model().timelines();
+        JsonObject json = new JsonObject();
+        if (!timelines.all().isEmpty()) {
+            json.put("exchange", Timelines.name(timelines.exchange()))
+                    .put("timeline", timelines.current().number())
+                    .put("fork", timelines.current().fork());
+        }
+        if (exchange.model().isHalted()) {
+            json.put(
+                    "haltReason", exchange.model().circuitBreaker().index().halting() ? "circuit-breaker" : "operator");
+        }
+        return Reply.ok(json.put("halted", exchange.model().isHalted())
+                .put("withdrawalsFrozen", exchange.model().transfers().isMarketFrozen())
+                .put("sequence", exchange.model().applied()));
+    }
+
+    private Future<Reply> haltMarket(Request request) {
+        Fields body = request.body();
+        boolean halted = body.flag("halted");
+        byte[] command = InterruptionCalls.skipsAuction(body, !halted, "halted: false", exchange.model())
+                ? exchange.commands().resumeMarketImmediately()
+                : exchange.commands().haltMarket(halted);
+        return exchange.change(command, RuleDocuments::halt);
+    }
+
+    private Reply rules(Request request) {
+        return Reply.ok(RuleDocuments.rules(instrument(request))
+                .put("sequence", exchange.model().applied()));
+    }
+
+    private Future<Reply> setLimits(Request request) {
+        ListedInstrument instrument = instrument(request);
+        return exchange.change(
+                limits(exchange.commands(), instrument, request.body().notEmpty()),
+                answer -> RuleDocuments.limits(answer, instrument));
+    }
+
+    /** The command that sets the limits in a body. */
+    static byte[] limits(Commands commands, ListedInstrument instrument, Fields body) {
+        return commands.setLimits(
+                instrument.id(),
+                PartialUpdate.limit(body, "maxOrderQuantity", instrument.lot()),
+                PartialUpdate.limit(body, "maxOrderValue", instrument.quote().step()),
+                PartialUpdate.limit(body, "maxPosition", instrument.lot()),
+                PartialUpdate.limit(body, "maxDayVolume", instrument.lot()));
+    }
+
+    private Future<Reply> setBounds(Request request) {
+        ListedInstrument instrument = instrument(request);
+        return exchange.change(
+                bounds(exchange.commands(), instrument, request.body().notEmpty()),
+                answer -> RuleDocuments.bounds(answer, instrument));
+    }
+
+    /** The command that sets the bounds in a body. */
+    static byte[] bounds(Commands commands, ListedInstrument instrument, Fields body) {
+        long minValue =
+                PartialUpdate.limit(body, "minOrderValue", instrument.quote().step());
+        Bounds low = Bounds.LOWEST;
+        Bounds high = Bounds.HIGHEST;
+        Bounds change = new Bounds(
+                minValue == CommandWriter.KEEP ? minValue : Math.max(0, minValue),
+                PartialUpdate.whole(body, "maxIcebergParts", low.maxIcebergParts(), high.maxIcebergParts()),
+                PartialUpdate.whole(body, "maxTrailingStops", low.maxTrailingStops(), high.maxTrailingStops()),
+                PartialUpdate.whole(body, "maxTrades", low.maxTrades(), high.maxTrades()),
+                PartialUpdate.whole(body, "maxRoundOrders", low.maxRoundOrders(), high.maxRoundOrders()));
+        return commands.setBounds(instrument.id(), change);
+    }
+
+    private Future<Reply> setTicks(Request request) {
+        ListedInstrument instrument =
+                exchange.model().tradable(request.parameters().text("symbol", 16));
+        NewTicks ticks = NewTicks.of(request.body(), instrument, exchange.model());
+        return exchange.change(
+                exchange.commands().setTicks(instrument.id(), ticks),
+                answer -> RuleDocuments.ticks(answer, instrument));
+    }
+
+    private Future<Reply> setFees(Request request) {
+        ListedInstrument instrument = instrument(request);
+        Fields body = request.body().notEmpty();
+        byte[] command = exchange.commands()
+                .setFees(
+                        instrument.id(),
+                        FeeFields.maker(body, exchange.model(), CommandWriter.KEEP_INT),
+                        FeeFields.taker(body, exchange.model(), CommandWriter.KEEP_INT));
+        return exchange.change(command, answer -> RuleDocuments.fees(answer, instrument));
+    }
+
+    private Future<Reply> setMatchingPolicy(Request request) {
+        ListedInstrument instrument = instrument(request);
+        byte[] command = exchange.commands()
+                .setMatchingPolicy(
+                        instrument.id(),
+                        NewInstrument.matchingPolicy(request.body().notEmpty()));
+        return exchange.change(command, answer -> RuleDocuments.matchingPolicy(answer, instrument));
+    }
+
+    private Future<Reply> setPriceBand(Request request) {
+        ListedInstrument instrument = instrument(request);
+        return exchange.change(
+                priceBand(exchange.commands(), instrument, request.body().notEmpty()),
+                answer -> RuleDocuments.bands(answer, instrument));
+    }
+
+    /** The command that sets the price band in a body. */
+    static byte[] priceBand(Commands commands, ListedInstrument instrument, Fields body) {
+        boolean hasReference = body.all().containsKey("referencePrice");
+        long reference = hasReference
+                ? instrument.tick().count("referencePrice", body.value("referencePrice"))
+                : CommandWriter.KEEP;
+        if (hasReference && reference == 0) {
+            throw body.invalid("referencePrice", "a price above 0");
+        }
+        return commands.setPriceBand(
+                instrument.id(),
+                PartialUpdate.distance(body, "bandBps", FULL_BPS),
+                PartialUpdate.distance(body, "collarBps", FULL_BPS),
+                reference);
+    }
+
+    private Future<Reply> cancelInstrument(Request request) {
+        ListedInstrument instrument = instrument(request);
+        return exchange.change(
+                exchange.commands().cancelInstrument(instrument.id(), OrderReader.sides(request.parameters())),
+                answer -> new JsonObject()
+                        .put("symbol", instrument.symbol())
+                        .put("cancelledOrders", CommandOutcome.of(answer, 0).ordersCancelled()));
+    }
+
+    private Future<Reply> delist(Request request) {
+        ListedInstrument instrument = instrument(request);
+        return exchange.change(
+                exchange.commands().delist(instrument.id()), answer -> RuleDocuments.delisted(answer, instrument));
+    }
+
+    private ListedInstrument instrument(Request request) {
+        return exchange.model().listed(request.parameters().text("symbol", 16));
+    }
+}

@@ -1,0 +1,139 @@
+package dev.bourse.gateway.backoffice.market;
+
+import dev.bourse.exchange.protocol.AmendTradeEncoder;
+import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.RejectedDecoder;
+import dev.bourse.exchange.state.AmendedTrades;
+import dev.bourse.exchange.state.ExchangeTrade;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.RecordedTrades;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.json.TradeDocuments;
+import dev.bourse.gateway.model.Asset;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Shows a trade to operators, and cancels or corrects it. A change names the revision, so it can be repeated. */
+final class TradeCalls {
+    private static final int MAX_REASON_LENGTH = AmendTradeEncoder.reasonLength();
+
+    private final ExchangeService exchange;
+    private final RecordedTrades trades;
+
+    TradeCalls(ExchangeService exchange, RecordedTrades trades) {
+        this.exchange = exchange;
+        this.trades = trades;
+    }
+
+    void addTo(Calls calls) {
+        calls.put(Call.TRADE_OF_EXECUTION, request -> find(request).map(trade -> Reply.ok(document(trade))))
+                .put(Call.CANCEL_TRADE, request -> find(request).compose(trade -> amend(trade, request.body(), 0, 0)))
+                .put(Call.CORRECT_TRADE, request -> find(request).compose(trade -> correct(trade, request.body())));
+    }
+
+    private Future<ExchangeTrade> find(Request request) {
+        return trades.find(request.parameters().whole("execution", 1, Long.MAX_VALUE));
+    }
+
+    private Future<Reply> correct(ExchangeTrade trade, Fields body) {
+        ListedInstrument instrument = instrument(trade);
+        ExchangeTrade.Terms now = exchange.model().amended().terms(trade, true);
+        if (!body.has("price") && !body.has("quantity")) {
+            body.require("price");
+        }
+        if (now.quantity() == 0) {
+            throw Rejections.problem(RejectReason.TRADE_CANCELLED);
+        }
+        instrument.requireOnGrid("price", body.all().get("price"));
+        long price = body.has("price") ? body.steps("price", instrument.tick()) : now.price();
+        long lots = body.has("quantity") ? body.steps("quantity", instrument.lot()) : now.quantity();
+        long matched = trade.buyer().terms().quantity();
+        if (lots > matched) {
+            throw body.invalid(
+                    "quantity", "at most the matched " + instrument.lot().text(matched));
+        }
+        return amend(trade, body, price, lots);
+    }
+
+    private Future<Reply> amend(ExchangeTrade trade, Fields body, long price, long lots) {
+        String reason = body.text("reason", MAX_REASON_LENGTH);
+        if (!reason.matches("[ -~]*") || reason.isBlank()) {
+            throw body.invalid("reason", "printable ASCII text");
+        }
+        int revision = (int) body.whole("revision", 0, Integer.MAX_VALUE, 0);
+        return exchange.submitAndApply(exchange.commands().amendTrade(trade, revision, price, lots, reason))
+                .map(answer -> {
+                    RejectReason rejection =
+                            CommandOutcome.of(answer, 0).rejection().orElse(null);
+                    if (rejection != null && rejection != RejectReason.AMENDMENT_REPEATED) {
+                        throw problem(answer, instrument(trade), revision);
+                    }
+                    return Reply.ok(
+                            rejection == null
+                                    ? document(trade)
+                                    : document(trade).put("repeated", true));
+                });
+    }
+
+    /** The texts of orders would not say which of the three accounts is meant. */
+    private static Problem problem(CommittedAnswer answer, ListedInstrument instrument, int revision) {
+        RejectedDecoder rejected = new RejectedDecoder()
+                .wrapAndApplyHeader(
+                        new UnsafeBuffer(answer.messages()),
+                        answer.lastOf(RejectedDecoder.TEMPLATE_ID),
+                        new MessageHeaderDecoder());
+        return switch (rejected.reason()) {
+            case INSUFFICIENT_FUNDS -> lacks(ErrorCode.INSUFFICIENT_FUNDS, rejected, instrument.quote());
+            case INSUFFICIENT_SHARES -> lacks(ErrorCode.INSUFFICIENT_SHARES, rejected, instrument.base());
+            case ACCOUNT_CLOSED ->
+                Problem.of(
+                        ErrorCode.ACCOUNT_CLOSED,
+                        "The account " + rejected.accountId() + " is closed, so its trades are final");
+            case TRADE_ALLOCATED ->
+                Problem.of(
+                        ErrorCode.TRADE_ALLOCATED,
+                        "The block account " + rejected.accountId() + " has allocated the trade");
+            case INVALID_CORRECTION ->
+                Problem.of(ErrorCode.INVALID_CORRECTION, "The trade has this price and this quantity already");
+            case TRADE_REVISED ->
+                Problem.of(
+                                ErrorCode.TRADE_REVISED,
+                                "The trade has the revision %d, not %d. Look at it again"
+                                        .formatted(rejected.allowed(), revision))
+                        .field("revision")
+                        .allowed(String.valueOf(rejected.allowed()));
+            case CAPACITY ->
+                Problem.of(
+                        ErrorCode.CAPACITY,
+                        "The exchange can amend " + AmendedTrades.MAX_TRADES + " trades of two trading days");
+            default -> Rejections.problem(rejected.reason());
+        };
+    }
+
+    private static Problem lacks(ErrorCode code, RejectedDecoder rejected, Asset asset) {
+        return Problem.of(
+                code,
+                "The account %d needs %s %s more. Cancel its orders or withdrawals, or wait for a deposit"
+                        .formatted(rejected.accountId(), asset.text(rejected.allowed()), asset.symbol()));
+    }
+
+    private JsonObject document(ExchangeTrade trade) {
+        return TradeDocuments.trade(trade, exchange.model());
+    }
+
+    private ListedInstrument instrument(ExchangeTrade trade) {
+        return exchange.model().instrument(trade.instrument()).orElseThrow();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.bourse.gateway.backoffice.store;
+
+import dev.bourse.gateway.identity.SeenSignatures;
+import dev.bourse.gateway.identity.SessionState;
+import dev.bourse.gateway.port.AuditLog;
+import dev.bourse.platform.access.Secret;
+import java.util.Map;
+import java.util.function.ObjLongConsumer;
+
+/** All that a gateway keeps outside the exchange. Used on the gateway's context. */
+public interface GatewayStores {
+    /** The users with their keys. */
+    UserStore users();
+
+    /** @param listener receives the sessions of all gateways, with the number of the change */
+    SessionStore sessions(ObjLongConsumer<SessionState> listener);
+
+    /** The signatures that must not be accepted again. */
+    SeenSignatures signatures();
+
+    /** Who has done what. */
+    AuditLog audit();
+
+    /** The files of identity documents. */
+    DocumentStore documents();
+
+    /** The calls that wait for a second operator. */
+    ProposalStore proposals();
+
+    /** Where withdrawals go. */
+    DestinationStore destinations();
+
+    /** When webhooks are due. */
+    DeliveryStore deliveries();
+
+    /** The layouts and other documents of users. */
+    PreferenceStore preferences();
+
+    /** The alerts of users. */
+    AlertStore alerts();
+
+    /** The orders that algorithms execute. */
+    ParentStore parents();
+
+    /** The secrets that were chosen together with their API keys, by key. All others are derived. */
+    default Map<String, Secret> givenSecrets() {
+        return Map.of();
+    }
+}

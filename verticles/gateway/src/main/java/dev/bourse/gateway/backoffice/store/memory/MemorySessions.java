@@ -1,0 +1,51 @@
+package dev.bourse.gateway.backoffice.store.memory;
+
+import static io.vertx.core.Future.succeededFuture;
+
+import dev.bourse.gateway.backoffice.store.SessionStore;
+import dev.bourse.gateway.identity.SessionState;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.ObjLongConsumer;
+
+/** The sessions of gateways that follow each other, so that one that has ended stays so. Thread-safe. */
+final class MemorySessions {
+    private final Clock clock;
+    private final Map<String, NumberedSession> sessions = new LinkedHashMap<>();
+    private long changes;
+
+    private record NumberedSession(SessionState state, long number) {}
+
+    MemorySessions(Clock clock) {
+        this.clock = clock;
+    }
+
+    synchronized void replay(ObjLongConsumer<SessionState> listener) {
+        sessions.values().forEach(session -> listener.accept(session.state(), session.number()));
+    }
+
+    /** The store of one gateway. No other one runs beside it, so it sees for itself if a token is used twice. */
+    SessionStore reportingTo(ObjLongConsumer<SessionState> listener) {
+        return new SessionStore() {
+            @Override
+            public void add(SessionState session) {
+                listener.accept(session, put(session));
+            }
+
+            @Override
+            public Future<Boolean> refresh(SessionState session) {
+                add(session);
+                return succeededFuture(true);
+            }
+        };
+    }
+
+    private synchronized long put(SessionState session) {
+        long now = clock.retentionMillis();
+        sessions.values().removeIf(old -> old.state().expiresMillis() <= now);
+        sessions.put(session.id(), new NumberedSession(session, ++changes));
+        return changes;
+    }
+}

@@ -1,0 +1,237 @@
+package dev.bourse.gateway.backoffice.users;
+
+import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.identity.User;
+import dev.bourse.gateway.identity.Users;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.Asset;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.TokenBuckets;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Creates a user with a verified account, play money, a limit for short sales and a destination, for people who try the
+ * exchange on their own machine. It makes the same calls as a trader and an operator, so the audit log has them, too.
+ * The simulated traders get their accounts in the same way.
+ */
+final class DemoCalls implements SimulatedAccounts {
+    private static final String MONEY = "100000";
+    private static final String SHORT_LIMIT = "200000";
+    private static final double PER_SECOND = 0.2;
+    private static final int BURST = 10;
+    private static final long REVIEW_MILLIS = 5_000;
+    private static final int REMEMBERED = 100;
+    private static final Principal OPERATOR = Principal.ofSession("~demo", Role.OPERATOR, "demo");
+    private static final Address HERE = Address.parse("127.0.0.1");
+    private static final Map<String, Object> PASSPORT =
+            Map.of("type", "passport", "country", "CH", "fileName", "demo.pdf", "bytes", "1", "sha256", "0".repeat(64));
+    private static final Map<String, Object> BANK_ACCOUNT =
+            Map.of("label", "Demo bank", "type", "other", "address", "simulated");
+
+    private final Calls calls;
+    private final FeatureContext gateway;
+    private final UserChanges changes;
+    private final Passwords passwords;
+    private final IdentityCalls identity;
+    private final SecureRandom random;
+    private final Clock clock;
+    private final int maxUsers;
+    private final TokenBuckets<Address> rateLimit = new TokenBuckets<>(PER_SECOND, BURST, REMEMBERED);
+
+    DemoCalls(
+            FeatureContext gateway,
+            Calls calls,
+            UserChanges changes,
+            Passwords passwords,
+            IdentityCalls identity,
+            SecureRandom random,
+            int maxUsers) {
+        this.gateway = gateway;
+        this.calls = calls;
+        this.changes = changes;
+        this.passwords = passwords;
+        this.identity = identity;
+        this.random = random;
+        this.maxUsers = maxUsers;
+        clock = gateway.clock();
+    }
+
+    void addTo() {
+        calls.put(Call.DEMO, this::begin).putIndependent(Call.NAME_DEMO, this::name);
+        if (gateway.simulated()) {
+            gateway.vertx().setPeriodic(REVIEW_MILLIS, timer -> allowEarlierAccounts());
+        }
+    }
+
+    /** Accounts from before version 3 get their limit once the exchange has switched. One that was set stays. */
+    private void allowEarlierAccounts() {
+        if (gateway.exchange().isCurrent()) {
+            gateway.users().all().stream()
+                    .filter(User::isDemo)
+                    .flatMap(user -> account(user).stream())
+                    .filter(account ->
+                            account.collaterals().isEmpty() && !account.isClosed() && account.kyc() == Kyc.VERIFIED)
+                    .forEach(account -> allowShortSales(account.id()));
+        }
+    }
+
+    /** Dollars, or the currencies of the instruments in a market without them. */
+    private List<Asset> currencies() {
+        ReadModel model = gateway.exchange().model();
+        return model.asset("USD")
+                .map(List::of)
+                .orElseGet(() -> model.instruments().stream()
+                        .map(ListedInstrument::quote)
+                        .distinct()
+                        .toList());
+    }
+
+    private Future<?> allowShortSales(int account) {
+        ExchangeService exchange = gateway.exchange();
+        return Future.all(currencies().stream()
+                .filter(money -> exchange.model().version() >= 3)
+                .map(money -> exchange.submit(exchange.commands()
+                        .setShortLimit(account, money.id(), money.step().count("maxShortValue", SHORT_LIMIT))))
+                .toList());
+    }
+
+    private Future<Reply> begin(Request request) {
+        Address address = request.address();
+        if (!gateway.simulated()) {
+            throw notSimulated();
+        }
+        if (!address.isLoopback()) {
+            throw Problem.of(ErrorCode.DEMO_CLOSED, "Only a client on the server's own machine gets a demo account");
+        }
+        rateLimit.admit(address.counted(), clock.monotonicNanos());
+        UserCalls.requireRoom(gateway.users(), maxUsers);
+        if (currencies().isEmpty()) {
+            throw Problem.of(ErrorCode.UNKNOWN_ASSET, "The market has no currency yet");
+        }
+        String name = User.DEMO_PREFIX + Integer.toHexString(random.nextInt());
+        Principal trader = Principal.ofSession(name, Role.TRADER, name);
+        return changes.create(User.created(name, Role.TRADER, clock.millis(), passwords.unmatchable(), true))
+                .compose(created -> open(trader, "Demo Trader", address))
+                .compose(account -> verify(account, address)
+                        .compose(verified -> pay(account, address))
+                        .compose(paid -> allowShortSales(account)))
+                .compose(paid -> call(Call.ADD_DESTINATION, address, trader, Map.of(), BANK_ACCOUNT))
+                .map(added -> Reply.created(identity.begin(name)));
+    }
+
+    private static Problem notSimulated() {
+        return Problem.of(ErrorCode.DEMO_CLOSED, "Only a simulated market has demo accounts");
+    }
+
+    /** Only the way to sign in changes. The user keeps its first name, and with it all that it has. */
+    private Future<Reply> name(Request request) {
+        if (!gateway.simulated()) {
+            throw notSimulated();
+        }
+        String user = request.principal().user();
+        requireUnnamed(gateway.users().user(user).orElseThrow());
+        String name = IdentityCalls.newName(request.body(), gateway.users());
+        String password = IdentityCalls.newPassword(request.body(), "password");
+        return passwords
+                .hashOfStranger("password", password, name)
+                .compose(hash -> changes.change(user, newest -> {
+                    requireUnnamed(newest);
+                    // Another user may have taken the name in the meantime.
+                    return newest.withSignIn(IdentityCalls.newName(request.body(), gateway.users()), hash);
+                }))
+                .map(named -> Reply.ok(
+                        JsonObject.of("user", user, "role", Role.TRADER.word(), "demo", true, "signInName", name)));
+    }
+
+    private static void requireUnnamed(User user) {
+        if (!user.isUnnamedDemo()) {
+            throw Problem.of(ErrorCode.CONFLICT, "The user " + user.name() + " has a name and a password already");
+        }
+    }
+
+    private Future<?> pay(int account, Address address) {
+        List<Asset> currencies = currencies();
+        return Future.all(IntStream.range(0, currencies.size())
+                .mapToObj(index -> Map.<String, Object>of(
+                        "account", String.valueOf(account),
+                        "asset", currencies.get(index).symbol(),
+                        "amount", MONEY,
+                        "reference", String.valueOf(index + 1)))
+                .map(deposit -> call(Call.DEPOSIT, address, OPERATOR, Map.of(), deposit))
+                .toList());
+    }
+
+    @Override
+    public Future<Integer> open(String program) {
+        if (!gateway.simulated()) {
+            return Future.failedFuture(notSimulated());
+        }
+        String name = Users.INTERNAL_PREFIX + program;
+        Future<Void> created = gateway.users().user(name).isPresent()
+                ? Future.succeededFuture()
+                : changes.create(User.created(name, Role.TRADER, clock.millis(), passwords.unmatchable(), false));
+        return created.compose(done -> gateway.users()
+                        .user(name)
+                        .flatMap(this::account)
+                        .map(account -> Future.succeededFuture(account.id()))
+                        .orElseGet(() -> open(Principal.ofSession(name, Role.TRADER, name), "Simulated Trader", HERE)))
+                .compose(account -> gateway.exchange()
+                                .model()
+                                .account(account)
+                                .filter(found -> found.kyc() == Kyc.VERIFIED)
+                                .isPresent()
+                        ? Future.succeededFuture(account)
+                        : verify(account, HERE).map(account));
+    }
+
+    @Override
+    public List<Account> all() {
+        return gateway.users().all().stream()
+                .filter(user -> InternalUsers.isInternal(user.name()))
+                .flatMap(user -> account(user).stream())
+                .toList();
+    }
+
+    private Optional<Account> account(User user) {
+        return user.claim().flatMap(claim -> gateway.exchange().model().account(claim.account()));
+    }
+
+    private Future<Integer> open(Principal trader, String legalName, Address address) {
+        Map<String, Object> application = Map.of("legalName", legalName, "documents", List.of(PASSPORT));
+        return call(Call.OPEN_ACCOUNT, address, trader, Map.of(), application)
+                .map(opened -> opened.body().getInteger("account"));
+    }
+
+    private Future<Reply> verify(int account, Address address) {
+        Map<String, Object> parameters = Map.of("account", String.valueOf(account));
+        return call(Call.VERIFY, address, OPERATOR, parameters, Map.of("decision", "verified"));
+    }
+
+    private Future<Reply> call(
+            Call call, Address address, Principal principal, Map<String, Object> parameters, Map<String, Object> body) {
+        // The contract replaces texts by numbers in the maps that it checks.
+        Fields query = new Fields(new HashMap<>(parameters));
+        return calls.answer(call, new Request(principal, address, query, new Fields(new HashMap<>(body))));
+    }
+}

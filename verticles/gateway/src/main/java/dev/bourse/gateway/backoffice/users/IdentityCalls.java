@@ -1,0 +1,278 @@
+package dev.bourse.gateway.backoffice.users;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.backoffice.store.SessionStore;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.identity.LoginGuard;
+import dev.bourse.gateway.identity.Password;
+import dev.bourse.gateway.identity.SessionState;
+import dev.bourse.gateway.identity.Sessions;
+import dev.bourse.gateway.identity.User;
+import dev.bourse.gateway.identity.Users;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.limit.TokenBuckets;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.security.SecureRandom;
+import java.util.regex.Pattern;
+
+/** Registration, login, and password changes of users. */
+final class IdentityCalls {
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{2,31}");
+    private static final int MAX_REMEMBERED = 100_000;
+    private static final double REFRESHES_PER_SECOND = 1;
+    private static final int REFRESH_BURST = 100;
+
+    private final Users users;
+    private final UserChanges changes;
+    private final Sessions sessions;
+    private final SessionStore sessionStore;
+    private final Passwords passwords;
+    private final SecondFactors factors;
+    private final SecureRandom random;
+    private final Clock clock;
+    private final IdentityOptions options;
+    private final TokenBuckets<Source> attempts;
+    private final TokenBuckets<String> refreshes =
+            new TokenBuckets<>(REFRESHES_PER_SECOND, REFRESH_BURST, MAX_REMEMBERED);
+    private final LoginGuard guard = new LoginGuard(MAX_REMEMBERED);
+
+    /** @param user empty unless a verified user has a session, or has logged in from the address before */
+    private record Source(Address address, String user) {}
+
+    IdentityCalls(
+            FeatureContext gateway,
+            UserChanges changes,
+            Sessions sessions,
+            SessionStore sessionStore,
+            Passwords passwords,
+            SecondFactors factors,
+            SecureRandom random,
+            IdentityOptions options) {
+        users = gateway.users();
+        this.changes = changes;
+        this.sessions = sessions;
+        this.sessionStore = sessionStore;
+        this.passwords = passwords;
+        this.factors = factors;
+        this.random = random;
+        clock = gateway.clock();
+        this.options = options;
+        double perSecond = options.passwords().attemptsPerSecond();
+        attempts = new TokenBuckets<>(perSecond, (int) Math.max(1, 10 * perSecond), MAX_REMEMBERED);
+    }
+
+    void addTo(Calls calls) {
+        calls.putIndependent(Call.REGISTER, this::register)
+                .putIndependent(Call.LOG_IN, this::logIn)
+                .putIndependent(Call.REFRESH, this::refresh)
+                .putIndependent(Call.LOG_OUT, this::logOut)
+                .putIndependent(Call.ENDED_SESSIONS, this::endedSessions)
+                .putIndependent(Call.CHANGE_PASSWORD, this::changePassword);
+    }
+
+    private Future<Reply> register(Request request) {
+        if (!options.registration().open()) {
+            throw Problem.of(
+                    ErrorCode.REGISTRATION_CLOSED, "Registration is closed. Only an operator can create users");
+        }
+        admit(request.address());
+        Fields body = request.body();
+        String name = newName(body, users);
+        String password = newPassword(body, "password");
+        int share = options.registration().maxUnverifiedOfAddress();
+        if (users.registeredFrom(request.address()) >= share) {
+            throw Problem.of(
+                            ErrorCode.TOO_MANY_REQUESTS,
+                            "An address can register " + share + " users that are not verified yet. Try again when"
+                                    + " one of them is verified")
+                    .retryAfter(3_600);
+        }
+        if (users.registered() >= options.registration().maxUnverified()) {
+            throw Problem.of(
+                            ErrorCode.TOO_MANY_USERS, "Too many registered users are not verified yet. Try again later")
+                    .retryAfter(3_600);
+        }
+        return passwords
+                .hashOfStranger("password", password, name)
+                .compose(hash -> changes.create(User.registered(
+                        name, clock.millis(), hash, request.address().counted().toString())))
+                .map(added -> Reply.created(new JsonObject().put("user", name).put("role", Role.TRADER.word())));
+    }
+
+    private Future<Reply> logIn(Request request) {
+        Fields body = request.body();
+        String given = body.text("user", 64);
+        String password = body.text("password", 1_000);
+        User user = users.named(given).orElse(null);
+        String name = user == null ? given : user.name();
+        String from = request.address().counted().toString();
+        boolean known = user != null && user.credentials().addresses().contains(from);
+        // Others at the same address must not use up the attempts of a regular, or its places for hashing.
+        boolean regular = known && users.isVerified(name);
+        admit(new Source(request.address().counted(), regular ? name : ""));
+        admit(request.address(), name, known);
+        return passwords
+                .matches(
+                        password,
+                        user == null
+                                ? passwords.unmatchable()
+                                : user.credentials().passwordHash(),
+                        regular)
+                .compose(correct -> {
+                    if (!correct || user == null) {
+                        throw Problem.of(ErrorCode.WRONG_PASSWORD).field("password");
+                    }
+                    guard.succeeded(request.address(), name);
+                    if (!users.user(name).map(User::enabled).orElse(false)) {
+                        throw Problem.of(ErrorCode.USER_DISABLED, "The user is disabled. Ask an operator");
+                    }
+                    return factors.signIn(name, request.code(), known)
+                            .compose(used -> known ? Future.succeededFuture() : remember(name, from))
+                            .map(stored -> Reply.created(beginIfUnchanged(user)));
+                });
+    }
+
+    /** A password or a second factor that was changed while the login was checked must not let the old one in. */
+    private JsonObject beginIfUnchanged(User checked) {
+        if (users.user(checked.name())
+                .filter(now ->
+                        now.credentials().generation() == checked.credentials().generation())
+                .isEmpty()) {
+            throw Problem.of(ErrorCode.CONFLICT, "The user was changed during the login. Log in again");
+        }
+        return begin(checked.name());
+    }
+
+    /** Adds an address to a user. Without the database, the next login from there does it. */
+    private Future<Void> remember(String name, String address) {
+        return changes.change(name, newest -> newest.withAddress(address))
+                .recover(failure ->
+                        failure instanceof Problem problem && problem.code() == ErrorCode.DATABASE_UNAVAILABLE
+                                ? Future.succeededFuture()
+                                : Future.failedFuture(failure));
+    }
+
+    private Future<Reply> refresh(Request request) {
+        String token = request.body().text("refreshToken", 256);
+        sessions.sessionOf(token).ifPresent(session -> refreshes.admit(session, clock.monotonicNanos()));
+        SessionState next = sessions.refresh(token, clock.millis());
+        return sessionStore.refresh(next).map(first -> {
+            if (!first && !sessions.isReusable(token)) {
+                throw sessions.reused(next, clock.millis());
+            }
+            return Reply.ok(tokens(next.user(), sessions.tokens(next, clock.millis())));
+        });
+    }
+
+    private Future<Reply> logOut(Request request) {
+        sessions.end(request.principal(), clock.millis());
+        return Future.succeededFuture(Reply.ok(new JsonObject()));
+    }
+
+    private Future<Reply> endedSessions(Request request) {
+        long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
+        return Future.succeededFuture(Reply.ok(new JsonObject()
+                .put("key", sessions.verifying().text())
+                .put("statement", sessions.ended(after, clock.millis()))));
+    }
+
+    private Future<Reply> changePassword(Request request) {
+        Fields body = request.body();
+        String next = newPassword(body, "newPassword");
+        boolean keepKeys = body.has("keepKeys") && body.flag("keepKeys");
+        String name = request.principal().user();
+        return checkPassword(request)
+                .compose(user -> passwords.hashNew("newPassword", next, name))
+                .compose(hash -> changes.change(name, newest -> newest.withPassword(hash, keepKeys)))
+                .map(changed -> Reply.ok(new JsonObject()));
+    }
+
+    /** The user of a session, if the request also has the user's password. Wrong ones count as at a login. */
+    Future<User> checkPassword(Request request) {
+        User user = users.user(request.principal().user()).orElseThrow();
+        boolean known = user.credentials()
+                .addresses()
+                .contains(request.address().counted().toString());
+        boolean verified = users.isVerified(user.name());
+        admit(new Source(request.address().counted(), verified ? user.name() : ""));
+        admit(request.address(), user.name(), known);
+        return passwords
+                .matches(
+                        request.body().text("password", 1_000),
+                        user.credentials().passwordHash(),
+                        verified)
+                .map(correct -> {
+                    if (!correct) {
+                        throw Problem.of(ErrorCode.WRONG_PASSWORD, "The password is wrong")
+                                .field("password");
+                    }
+                    guard.succeeded(request.address(), user.name());
+                    return user;
+                });
+    }
+
+    /** Reads the name of a new user. It must be allowed and free. */
+    static String newName(Fields body, Users users) {
+        String name = body.text("user", 32);
+        if (!NAME.matcher(name).matches()) {
+            throw body.invalid("user", "3 to 32 of a-z, 0-9, '.', '_' and '-', the first a letter or digit");
+        }
+        if (users.named(name).isPresent()) {
+            throw Problem.of(ErrorCode.USER_EXISTS, "The name " + name + " is taken")
+                    .field("user");
+        }
+        return name;
+    }
+
+    static String newPassword(Fields body, String field) {
+        String password = body.text(field, 1_000);
+        Password.check(field, password);
+        return password;
+    }
+
+    private void admit(Address address) {
+        admit(new Source(address.counted(), ""));
+    }
+
+    private void admit(Source source) {
+        rejectIfEarly(attempts.take(source, clock.monotonicNanos()) / 1_000_000);
+    }
+
+    private void admit(Address address, String user, boolean known) {
+        rejectIfEarly(guard.take(address, user, known, clock.monotonicMillis()));
+    }
+
+    private static void rejectIfEarly(long waitMillis) {
+        if (waitMillis > 0) {
+            throw Problem.of(ErrorCode.TOO_MANY_ATTEMPTS, "Too many passwords were tried from this address. Wait")
+                    .retryAfter(1 + waitMillis / 1_000);
+        }
+    }
+
+    /** Starts a session of an authenticated user, and returns its tokens. */
+    JsonObject begin(String user) {
+        return tokens(user, sessions.begin(user, RandomIds.next(random), clock.millis()));
+    }
+
+    private JsonObject tokens(String user, Sessions.Tokens tokens) {
+        User known = users.user(user).orElseThrow();
+        JsonObject document = new JsonObject()
+                .put("user", user)
+                .put("role", known.role().word())
+                .put("accessToken", tokens.accessToken())
+                .put("refreshToken", tokens.refreshToken())
+                .put("tokenType", "Bearer")
+                .put("expiresInSeconds", tokens.expiresInSeconds());
+        UserCalls.describeDemo(known, document);
+        return users.mustEnrol(known) ? document.put("mustEnrol", true) : document;
+    }
+}

@@ -1,0 +1,13 @@
+package dev.bourse.gateway.backoffice.users;
+
+import dev.bourse.gateway.identity.Users;
+
+/** Users that stand for programs in the gateway's process. Nobody can register their names, or sign in as them. */
+public final class InternalUsers {
+    private InternalUsers() {}
+
+    /** Returns true if the user belongs to a program in this process. */
+    public static boolean isInternal(String user) {
+        return user.startsWith(Users.INTERNAL_PREFIX);
+    }
+}

@@ -1,0 +1,189 @@
+package dev.bourse.gateway.backoffice.users;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.KeyLimits;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.access.Scope;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.identity.Key;
+import dev.bourse.gateway.identity.Signatures;
+import dev.bourse.gateway.identity.User;
+import dev.bourse.gateway.identity.Users;
+import dev.bourse.gateway.json.KeyLimitsJson;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.limit.Network;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** Creates, lists and revokes the API keys of a user. The secret of a key is returned once, and never stored. */
+final class KeyCalls {
+    private static final int MAX_NETWORKS = 20;
+    /** The end of the year 9999, in microseconds since 1970 UTC. */
+    private static final long MAX_EXPIRE_TIME = 253_402_300_799_000_000L;
+
+    private final Users users;
+    private final UserChanges changes;
+    private final Signatures signatures;
+    private final SecureRandom random;
+    private final Clock clock;
+    private final ExchangeService exchange;
+
+    KeyCalls(
+            Users users,
+            UserChanges changes,
+            Signatures signatures,
+            SecureRandom random,
+            Clock clock,
+            ExchangeService exchange) {
+        this.users = users;
+        this.changes = changes;
+        this.signatures = signatures;
+        this.random = random;
+        this.clock = clock;
+        this.exchange = exchange;
+    }
+
+    void addTo(Calls calls) {
+        calls.putIndependent(Call.CREATE_KEY, this::createKey)
+                .putIndependent(Call.KEYS, this::keys)
+                .putIndependent(Call.REVOKE_KEY, this::revokeKey);
+    }
+
+    private Future<Reply> createKey(Request request) {
+        Fields body = request.body();
+        User user = own(request.principal());
+        if (user.credentials().keys().size() >= User.MAX_KEYS) {
+            throw Problem.of(
+                    ErrorCode.TOO_MANY_KEYS, "A user has " + User.MAX_KEYS + " keys at most. Revoke one first");
+        }
+        long now = clock.millis();
+        Set<Scope> scopes = scopes(body, user);
+        Key key = new Key(
+                RandomIds.next(random),
+                body.text("label", 64, ""),
+                now,
+                scopes,
+                networks(body),
+                body.has("expireTime") ? body.whole("expireTime", 1_000 * now + 1, MAX_EXPIRE_TIME) / 1_000 : 0,
+                limits(body, scopes));
+        return changes.change(user.name(), newest -> newest.withKey(key))
+                .map(added -> Reply.created(document(key)
+                        .put("secret", signatures.secretOf(key.id()).text())));
+    }
+
+    private Future<Reply> keys(Request request) {
+        return Future.succeededFuture(Reply.ok(new JsonObject().put("keys", keys(own(request.principal())))));
+    }
+
+    private Future<Reply> revokeKey(Request request) {
+        return revoke(own(request.principal()), request.parameters().text("key", 64), changes);
+    }
+
+    /** Revokes a key of a user, which also closes its connections. */
+    static Future<Reply> revoke(User user, String key, UserChanges changes) {
+        if (user.key(key).isEmpty()) {
+            throw Problem.of(ErrorCode.UNKNOWN_KEY, "The user has no key with this id")
+                    .field("key");
+        }
+        return changes.change(user.name(), newest -> newest.withoutKey(key)).map(revoked -> Reply.ok(new JsonObject()));
+    }
+
+    /** The keys of a user, without their secrets. */
+    static JsonArray keys(User user) {
+        JsonArray keys = new JsonArray();
+        user.credentials().keys().forEach(key -> keys.add(document(key)));
+        return keys;
+    }
+
+    private User own(Principal principal) {
+        return users.user(principal.user()).orElseThrow();
+    }
+
+    /** The requested scopes. The default is all scopes that the role can use, except to withdraw. */
+    private static Set<Scope> scopes(Fields body, User user) {
+        EnumSet<Scope> allowed = switch (user.role()) {
+            case TRADER -> EnumSet.of(Scope.READ, Scope.TRADE, Scope.WITHDRAW);
+            case OPERATOR -> EnumSet.of(Scope.READ, Scope.OPERATE);
+            case AUDITOR, PUBLIC, BANK, IDENTITY -> EnumSet.of(Scope.READ);
+        };
+        if (!body.has("scopes")) {
+            allowed.remove(Scope.WITHDRAW);
+            return allowed;
+        }
+        user.membership().ifPresent(member -> allowed.add(Scope.OPERATE));
+        EnumSet<Scope> requested = EnumSet.noneOf(Scope.class);
+        for (String word : body.texts("scopes", Scope.values().length)) {
+            requested.add(Scope.ofKey(word)
+                    .filter(allowed::contains)
+                    .orElseThrow(() -> body.invalid(
+                            "scopes",
+                            "some of " + allowed.stream().map(Scope::word).toList())));
+        }
+        if (requested.isEmpty()) {
+            throw body.invalid("scopes", "at least one scope");
+        }
+        return requested;
+    }
+
+    /** A key that can withdraw or manage a firm would get around limits on its orders. */
+    private KeyLimits limits(Fields body, Set<Scope> scopes) {
+        if (!body.has("limits")) {
+            return KeyLimits.NONE;
+        }
+        if (!scopes.contains(Scope.TRADE) || !Set.of(Scope.READ, Scope.TRADE).containsAll(scopes)) {
+            throw body.invalid("scopes", "trade, with or without read, for a key with limits");
+        }
+        exchange.requireCurrent();
+        KeyLimits limits = KeyLimitsReader.read(body.fields("limits"), exchange.model());
+        if (limits.isNone()) {
+            throw body.invalid("limits", "an object with at least one limit");
+        }
+        return limits;
+    }
+
+    private static List<Network> networks(Fields body) {
+        if (!body.has("addresses")) {
+            return List.of();
+        }
+        return body.texts("addresses", MAX_NETWORKS).stream()
+                .map(text -> {
+                    try {
+                        return Network.parse(text);
+                    } catch (IllegalArgumentException invalid) {
+                        throw body.invalid("addresses", "addresses or blocks such as 10.0.0.0/8 or 2001:db8::/32");
+                    }
+                })
+                .toList();
+    }
+
+    private static JsonObject document(Key key) {
+        JsonObject document = new JsonObject()
+                .put("key", key.id())
+                .put("label", key.label())
+                .put("creationTime", key.createdMillis() * 1_000)
+                .put(
+                        "scopes",
+                        new JsonArray(Arrays.stream(Scope.values())
+                                .filter(key.scopes()::contains)
+                                .map(Scope::word)
+                                .toList()))
+                .put(
+                        "addresses",
+                        new JsonArray(
+                                key.networks().stream().map(Network::toString).toList()));
+        KeyLimitsJson.addTo(document, key.limits());
+        return key.expiresMillis() == 0 ? document : document.put("expireTime", key.expiresMillis() * 1_000);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.bourse.gateway.backoffice.users;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.identity.Codes;
+import dev.bourse.gateway.identity.User;
+import dev.bourse.gateway.identity.Users;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/**
+ * Lets users enrol and remove their second factor, and renew its recovery codes. What hands out a secret asks for the
+ * password, so that a stolen token is not enough.
+ */
+final class SecondFactorCalls {
+    private final Users users;
+    private final UserChanges changes;
+    private final Codes codes;
+    private final SecondFactors factors;
+    private final IdentityCalls identity;
+    private final Clock clock;
+
+    SecondFactorCalls(
+            Users users, UserChanges changes, Codes codes, SecondFactors factors, IdentityCalls identity, Clock clock) {
+        this.users = users;
+        this.changes = changes;
+        this.codes = codes;
+        this.factors = factors;
+        this.identity = identity;
+        this.clock = clock;
+    }
+
+    void addTo(Calls calls) {
+        calls.putIndependent(Call.SECOND_FACTOR, request -> Future.succeededFuture(status(request)))
+                .putIndependent(Call.ENROL_SECOND_FACTOR, this::enrol)
+                .putIndependent(Call.CONFIRM_SECOND_FACTOR, this::confirm)
+                .putIndependent(Call.REMOVE_SECOND_FACTOR, this::remove)
+                .putIndependent(Call.RENEW_RECOVERY_CODES, this::renew);
+    }
+
+    private Reply status(Request request) {
+        User user = own(request);
+        boolean enrolled = user.credentials().secondFactor().isPresent();
+        JsonObject status = new JsonObject().put("enrolled", enrolled).put("required", users.needsSecondFactor(user));
+        return Reply.ok(
+                enrolled ? status.put("recoveryCodesLeft", factors.factor(user).recoveryCodesLeft()) : status);
+    }
+
+    private Future<Reply> enrol(Request request) {
+        return identity.checkPassword(request).map(user -> {
+            Codes.Enrolment enrolment = codes.enrol(user, clock.millis());
+            return Reply.ok(new JsonObject()
+                    .put("secret", enrolment.secret())
+                    .put("uri", enrolment.uri())
+                    .put("enrolmentToken", enrolment.token()));
+        });
+    }
+
+    private Future<Reply> confirm(Request request) {
+        Fields body = request.body();
+        String name = request.principal().user();
+        String token = body.text("enrolmentToken", 256);
+        String code = body.text("code", 64);
+        List<String> recoveryCodes = codes.recoveryCodes();
+        return changes.change(
+                        name,
+                        newest -> newest.withSecondFactor(
+                                codes.confirm(newest, token, code, recoveryCodes, clock.millis()),
+                                body.flag("keepKeys")))
+                .map(enrolled -> Reply.created(identity.begin(name).mergeIn(document(recoveryCodes))));
+    }
+
+    private Future<Reply> remove(Request request) {
+        User user = own(request);
+        if (users.needsSecondFactor(user)) {
+            throw Problem.of(
+                    ErrorCode.CONFLICT,
+                    "The role " + user.role().word() + " needs a second factor. To replace it, enrol the new one");
+        }
+        return changes.change(user.name(), User::withoutSecondFactor).map(removed -> status(request));
+    }
+
+    private Future<Reply> renew(Request request) {
+        List<String> recoveryCodes = codes.recoveryCodes();
+        return identity.checkPassword(request)
+                .compose(user -> changes.change(
+                        user.name(),
+                        newest -> newest.withCodesUsed(
+                                factors.factor(newest).withRecoveryCodes(codes.hashes(user.name(), recoveryCodes)))))
+                .map(renewed -> Reply.created(document(recoveryCodes)));
+    }
+
+    private User own(Request request) {
+        return users.user(request.principal().user()).orElseThrow();
+    }
+
+    private static JsonObject document(List<String> recoveryCodes) {
+        return new JsonObject().put("recoveryCodes", new JsonArray(recoveryCodes));
+    }
+}

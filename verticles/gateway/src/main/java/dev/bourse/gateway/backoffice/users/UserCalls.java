@@ -1,0 +1,230 @@
+package dev.bourse.gateway.backoffice.users;
+
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.identity.FirmMembership;
+import dev.bourse.gateway.identity.Sessions;
+import dev.bourse.gateway.identity.User;
+import dev.bourse.gateway.identity.Users;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.access.Role;
+import dev.bourse.platform.http.Pages;
+import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiFunction;
+
+/** Manages users for operators. Each change takes effect at once, also on open connections. */
+final class UserCalls {
+    private static final List<Role> ROLES = List.of(Role.TRADER, Role.OPERATOR, Role.AUDITOR);
+
+    private final Users users;
+    private final UserChanges changes;
+    private final Sessions sessions;
+    private final Passwords passwords;
+    private final SecureRandom random;
+    private final Clock clock;
+    private final int maxUsers;
+
+    /** @param maxUsers maximum number of users, without registered ones that are not verified yet */
+    UserCalls(
+            Users users,
+            UserChanges changes,
+            Sessions sessions,
+            Passwords passwords,
+            SecureRandom random,
+            Clock clock,
+            int maxUsers) {
+        this.users = users;
+        this.changes = changes;
+        this.sessions = sessions;
+        this.passwords = passwords;
+        this.random = random;
+        this.clock = clock;
+        this.maxUsers = maxUsers;
+    }
+
+    void addTo(Calls calls) {
+        calls.putIndependent(Call.CREATE_USER, this::create)
+                .putIndependent(Call.USERS, this::list)
+                .putIndependent(Call.USER, request -> Future.succeededFuture(Reply.ok(details(requestedUser(request)))))
+                .putIndependent(Call.CHANGE_USER, this::change)
+                .putIndependent(Call.CHANGE_ROLE, this::changeRole)
+                .putIndependent(Call.RESET_PASSWORD, this::resetPassword)
+                .putIndependent(Call.RESET_SECOND_FACTOR, this::resetSecondFactor)
+                .putIndependent(Call.END_SESSIONS, this::endSessions)
+                .putIndependent(
+                        Call.REVOKE_USER_KEY,
+                        request -> KeyCalls.revoke(
+                                requestedUser(request), request.parameters().text("key", 64), changes));
+    }
+
+    private Future<Reply> create(Request request) {
+        Fields body = request.body();
+        Role role = body.choice("role", ROLES);
+        return create(body, (name, hash) -> User.created(name, role, clock.millis(), hash, false))
+                .map(user ->
+                        Reply.created(new JsonObject().put("user", user.name()).put("role", role.word())));
+    }
+
+    /** Creates a member of a firm with the name and the password in a body. */
+    Future<User> createMember(Fields body, FirmMembership membership) {
+        return create(body, (name, hash) -> User.member(name, clock.millis(), hash, membership));
+    }
+
+    private Future<User> create(Fields body, BiFunction<String, String, User> ofNameAndHash) {
+        String name = IdentityCalls.newName(body, users);
+        String password = IdentityCalls.newPassword(body, "password");
+        requireRoom(users, maxUsers);
+        return passwords
+                .hashNew("password", password, name)
+                .map(hash -> ofNameAndHash.apply(name, hash))
+                .compose(user -> changes.create(user).map(user));
+    }
+
+    static void requireRoom(Users users, int maxUsers) {
+        if (users.all().size() - users.registered() >= maxUsers) {
+            throw Problem.of(ErrorCode.TOO_MANY_USERS, "The maximum number of users is reached (gateway.max-users)");
+        }
+    }
+
+    private Future<Reply> list(Request request) {
+        Fields parameters = request.parameters();
+        String search = parameters.text("search", 64, "").toLowerCase(Locale.ROOT);
+        List<User> matching =
+                users.all().stream().filter(user -> matches(user, search)).toList();
+        long after = parameters.whole("after", 0, Long.MAX_VALUE, 0);
+        long limit = parameters.whole("limit", 1, 1_000, 100);
+        return Future.succeededFuture(
+                Reply.ok(Pages.byPosition("users", matching.size(), after, limit, at -> document(matching.get(at)))));
+    }
+
+    private static boolean matches(User user, String search) {
+        return user.name().contains(search)
+                || user.credentials()
+                        .signInName()
+                        .filter(name -> name.contains(search))
+                        .isPresent()
+                || user.role().word().equals(search)
+                || user.claim()
+                        .filter(claim -> String.valueOf(claim.account()).equals(search))
+                        .isPresent();
+    }
+
+    private Future<Reply> changeRole(Request request) {
+        Role role = request.body().choice("role", ROLES);
+        User user = requestedUser(request);
+        if (role == user.role()) {
+            return Future.succeededFuture(Reply.ok(details(user)));
+        }
+        return changes.change(user.name(), newest -> withRole(newest, role))
+                .map(changed -> Reply.ok(details(requestedUser(request))));
+    }
+
+    private User withRole(User user, Role role) {
+        if (isLastOperator(user)) {
+            throw Problem.of(ErrorCode.LAST_OPERATOR, "The last operator must stay one. Create another one first");
+        }
+        if (user.affiliation().isPresent() || InternalUsers.isInternal(user.name())) {
+            throw Problem.of(
+                            ErrorCode.CONFLICT,
+                            "Owners of accounts, members of firms and programs keep their roles. Create another user")
+                    .field("role");
+        }
+        return user.withRole(role);
+    }
+
+    private Future<Reply> change(Request request) {
+        Fields body = request.body();
+        boolean enabled = body.flag("enabled");
+        User user = requestedUser(request);
+        if (!enabled && isLastOperator(user)) {
+            throw Problem.of(ErrorCode.LAST_OPERATOR, "The last operator cannot be disabled. Create another one first");
+        }
+        return changes.change(user.name(), newest -> newest.withEnabled(enabled))
+                .map(changed -> Reply.ok(details(requestedUser(request))));
+    }
+
+    /** If the request has no password, a random one is created and returned once. */
+    private Future<Reply> resetPassword(Request request) {
+        Fields body = request.body();
+        User user = requestedUser(request);
+        boolean generated = !body.has("newPassword");
+        String password = generated ? RandomIds.next(random) : IdentityCalls.newPassword(body, "newPassword");
+        boolean keepKeys = body.has("keepKeys") && body.flag("keepKeys");
+        return passwords
+                .hashNew("newPassword", password, user.name())
+                .compose(hash -> changes.change(user.name(), newest -> newest.withPassword(hash, keepKeys)))
+                .map(changed -> Reply.ok(generated ? new JsonObject().put("password", password) : new JsonObject()));
+    }
+
+    private Future<Reply> resetSecondFactor(Request request) {
+        User user = requestedUser(request);
+        if (user.credentials().secondFactor().isEmpty()) {
+            throw Problem.of(ErrorCode.NO_SECOND_FACTOR, user.name() + " has no second factor")
+                    .field("user");
+        }
+        return changes.change(
+                        user.name(),
+                        newest -> newest.recovered(newest.credentials().passwordHash()))
+                .map(changed -> Reply.ok(details(requestedUser(request))));
+    }
+
+    private Future<Reply> endSessions(Request request) {
+        User user = requestedUser(request);
+        int ended = sessions.of(user.name());
+        return changes.change(user.name(), User::withoutSessions)
+                .map(changed -> Reply.ok(new JsonObject().put("endedSessions", ended)));
+    }
+
+    private User requestedUser(Request request) {
+        String name = request.parameters().text("user", 64);
+        return users.user(name)
+                .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_USER, "The user " + name + " does not exist")
+                        .field("user"));
+    }
+
+    /** Users of internal programs do not count, because they cannot manage users. */
+    private boolean isLastOperator(User user) {
+        return user.role() == Role.OPERATOR
+                && users.all().stream()
+                        .noneMatch(other -> other.role() == Role.OPERATOR
+                                && other.enabled()
+                                && !other.name().equals(user.name())
+                                && !InternalUsers.isInternal(other.name()));
+    }
+
+    private JsonObject details(User user) {
+        return document(user).put("sessions", sessions.of(user.name())).put("keyList", KeyCalls.keys(user));
+    }
+
+    private static JsonObject document(User user) {
+        JsonObject json = new JsonObject()
+                .put("user", user.name())
+                .put("role", user.role().word())
+                .put("creationTime", user.createdMillis() * 1_000)
+                .put("enabled", user.enabled())
+                .put("secondFactor", user.credentials().secondFactor().isPresent())
+                .put("keys", user.credentials().keys().size());
+        user.claim().ifPresent(claim -> json.put("account", claim.account()));
+        user.claim().filter(claim -> claim.documents().isEmpty()).ifPresent(claim -> json.put("attached", true));
+        user.membership().ifPresent(member -> json.put("firm", member.firm()));
+        describeDemo(user, json);
+        return json;
+    }
+
+    /** Adds what only a demo user has to its document or its tokens. */
+    static void describeDemo(User user, JsonObject json) {
+        if (user.isDemo()) {
+            json.put("demo", true);
+        }
+        user.credentials().signInName().ifPresent(name -> json.put("signInName", name));
+    }
+}

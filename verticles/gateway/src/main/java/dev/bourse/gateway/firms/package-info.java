@@ -1,7 +1,0 @@
-/**
- * The calls of brokers: firms, their members and allocations. Requests flow in, and commands for the exchange flow out.
- */
-@NullMarked
-package dev.bourse.gateway.firms;
-
-import org.jspecify.annotations.NullMarked;

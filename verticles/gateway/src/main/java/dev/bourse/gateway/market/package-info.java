@@ -1,8 +1,0 @@
-/**
- * The calls that manage the market: instruments, their rules and phases, and the calendar. Requests of operators flow
- * in, and commands for the exchange flow out.
- */
-@NullMarked
-package dev.bourse.gateway.market;
-
-import org.jspecify.annotations.NullMarked;

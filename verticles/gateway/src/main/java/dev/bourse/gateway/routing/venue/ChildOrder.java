@@ -1,6 +1,0 @@
-package dev.bourse.gateway.routing.venue;
-
-import java.math.BigDecimal;
-
-/** The part of an order that goes to one venue, with its limit. */
-public record ChildOrder(String venue, BigDecimal quantity, BigDecimal price) {}

@@ -1,8 +1,0 @@
-/**
- * Users, passwords, sessions and API keys. Credentials, times and random bytes flow in. An authenticated caller or an
- * error flows out.
- */
-@NullMarked
-package dev.bourse.gateway.users.identity;
-
-import org.jspecify.annotations.NullMarked;

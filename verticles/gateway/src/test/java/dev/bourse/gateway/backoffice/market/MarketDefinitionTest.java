@@ -1,0 +1,108 @@
+package dev.bourse.gateway.backoffice.market;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.platform.config.MarketFile;
+import dev.bourse.platform.process.DocumentExamples;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A market file passes the checks of the API, and each of its faults is named with its line. */
+class MarketDefinitionTest {
+    @Test
+    void allFaultsAreListedWithTheirLines() {
+        assertThat(faults("""
+            calender: continuous
+            assets:
+              - {symbol: EUR, decimals: 2, approvalLimit: 0.001}
+              - {symbol: A, decimals: 0}
+              - {symbol: A, decimals: 0}
+              - {symbol: B, decimals: 19, colour: red}
+            instruments:
+              - symbol: A
+                base: A
+                quote: EUR
+                tickSize: 0.01
+                lotSize: 1
+                makerFeeBps: 10001
+                takerFeeBps: cheap
+                referencePrice: 1.005
+                limits:
+                  maxOrderQuantity: 0.5
+                  maxPositon: 5
+                priceBand: {bandBps: 0}
+              - {symbol: B, base: B, quote: USD, tickSize: 0.01}
+              - {symbol: C, base: A, quote: EUR, tickSize: 0.000000000001, lotSize: 1}
+              - {symbol: D, base: A, quote: A, tickSize: 1, lotSize: 1, lotSize: 2}
+            """))
+                .map(fault -> fault.replaceFirst(", (allowed|required|give).*", ""))
+                .containsExactlyInAnyOrder(
+                        "m.yaml:1: The field calender is unknown",
+                        "m.yaml:3: asset EUR, approvalLimit: amount 0.001 is not allowed",
+                        "m.yaml:5: asset A: line 4 has the same symbol",
+                        "m.yaml:6: asset B: decimals is 19",
+                        "m.yaml:6: asset B: The field colour is unknown",
+                        "m.yaml:13: instrument A: makerFeeBps '10001' is not allowed",
+                        "m.yaml:14: instrument A: takerFeeBps is \"cheap\"",
+                        "m.yaml:15: instrument A: referencePrice 1.005 is not allowed",
+                        "m.yaml:17: instrument A, limits: maxOrderQuantity 0.5 is not allowed",
+                        "m.yaml:18: instrument A, limits: The field maxPositon is unknown",
+                        "m.yaml:19: instrument A, priceBand: bandBps '0' is not allowed",
+                        "m.yaml:20: instrument B: lotSize is missing",
+                        "m.yaml:20: instrument B: quote is USD",
+                        "m.yaml:21: instrument C: tickSize '0.000000000001' is not allowed",
+                        "m.yaml:22: lotSize is given twice",
+                        "m.yaml:22: instrument D: The quote asset A must differ from the base asset");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ''                                     | m.yaml:1: the file has no sections
+        assets: [                              | m.yaml:1: this is not YAML
+        assets: {symbol: A}                    | m.yaml:1: assets is not a list
+        assets: [A]                            | m.yaml:1: asset: has no fields
+        assets: [{symbol: [A], decimals: 0}]   | m.yaml:1: asset: symbol has several values
+        assets: [{symbol: A B, decimals: 0}]   | m.yaml:1: asset A B: symbol
+        assets: &again [*again]                | m.yaml:1: this is not YAML: line 1 is more than 8 levels deep
+        """)
+    void aFileOfAnotherShapeIsRefused(String text, String fault) {
+        assertThat(faults(text)).singleElement().asString().startsWith(fault);
+    }
+
+    @Test
+    void valuesAreReadAsTheyAreWrittenAndCanBeShared() {
+        MarketDefinition market = MarketDefinition.parse("m.yaml", """
+            assets: [{symbol: NO, decimals: 2}, {symbol: 0700, decimals: 0}, {symbol: ON, decimals: 0}]
+            instruments:
+              - &stock {symbol: 0700, base: 0700, quote: NO, tickSize: 0.10, lotSize: 100, takerFeeBps: 010}
+              - {<<: *stock, symbol: ON, base: ON}
+            """);
+
+        assertThat(market.listings)
+                .map(MarketDefinition.Listing::symbol)
+                .containsExactly("NO", "0700", "ON", "0700", "ON");
+        Listed last = market.listings.getLast().wanted();
+        assertThat(last.fixed().encode()).isEqualTo("{\"base\":\"ON\",\"quote\":\"NO\",\"lotSize\":\"100\"}");
+        assertThat(last.rules().toString()).contains("\"takerFeeBps\":10");
+    }
+
+    @Test
+    void theExampleOfTheDocumentsAndTheFileOfTheManifestsHaveNoFault() throws IOException {
+        assertThat(faults(DocumentExamples.of("operate/market.md", "yaml").getFirst()))
+                .isEmpty();
+        assertThat(faults(Files.readString(Path.of("../../k8s/components/market/market.yaml"))))
+                .isEmpty();
+    }
+
+    private static List<String> faults(String text) {
+        List<String> faults = new ArrayList<>();
+        MarketFile.parse("m.yaml", text, faults::add).ifPresent(file -> MarketTrial.of(file, faults::add));
+        return faults;
+    }
+}
