@@ -27,5 +27,9 @@
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-exchange-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-platform</artifactId>
+    </dependency>
   </dependencies>
 </project>

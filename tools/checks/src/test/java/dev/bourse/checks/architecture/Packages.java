@@ -15,13 +15,16 @@ final class Packages {
             "chaos..",
             "cli..",
             "crashtest",
+            "crashtest.command",
             "standalone..",
             "sandbox",
+            "sandbox.command",
             "sandbox.control",
             "sandbox.front",
             "sandbox.market",
             "sandbox.page",
             "sandbox.scenario",
+            "simulator.scenario",
             "exchange",
             "exchange.access",
             "exchange.archive",
@@ -183,7 +186,7 @@ final class Packages {
         "dev.bourse.platform.cluster.member.MigrationDelay",
         // The main thread of a command.
         "dev.bourse.cli.configure.ConfigCommand",
-        "dev.bourse.cli.sandbox.SandboxCommand",
+        "dev.bourse.sandbox.command.SandboxCommand",
         // The main thread and the shutdown hook, while a strategy runs in its own process.
         "dev.bourse.cli.strategy.TradeCommand",
         "dev.bourse.platform.redis.RedisDump",
@@ -205,7 +208,7 @@ final class Packages {
         // The threads of a crash test, each of which follows one run.
         "dev.bourse.crashtest.SandboxPool",
         "dev.bourse.crashtest.TestedProcess",
-        "dev.bourse.cli.crashtest.WatchedRun",
+        "dev.bourse.crashtest.command.WatchedRun",
         // The thread that reads a file, which cannot continue without the instrument.
         "dev.bourse.data.feed.RegistryInstruments",
         // The main thread of a command, while the previous states are classified.

@@ -5,7 +5,7 @@ import dev.bourse.simulator.SimulatedExchange;
 import dev.bourse.simulator.crowd.Crowd;
 import dev.bourse.simulator.crowd.CrowdScenario;
 import dev.bourse.simulator.crowd.DayShape;
-import dev.bourse.standalone.scenario.ScenarioFile;
+import dev.bourse.simulator.scenario.ScenarioFile;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.LocalDate;

@@ -5,6 +5,7 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.sandbox.command.RecordingOptions;
 import dev.bourse.simulator.SimulatedExchange;
 import dev.bourse.simulator.facts.InstrumentFacts;
 import dev.bourse.simulator.facts.MarketFacts;

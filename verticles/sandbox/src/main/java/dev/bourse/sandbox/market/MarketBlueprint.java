@@ -1,9 +1,11 @@
 package dev.bourse.sandbox.market;
 
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.gateway.market.MarketDefinition;
 import dev.bourse.gateway.order.Commands;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.replay.MarketRecording;
+import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.sandbox.scenario.SandboxScenario;
 import dev.bourse.sandbox.scenario.SandboxTrader;
@@ -12,10 +14,8 @@ import dev.bourse.simulator.OrderFlow;
 import dev.bourse.simulator.crowd.Crowd;
 import dev.bourse.simulator.crowd.DayShape;
 import dev.bourse.simulator.replay.ReplayFlow;
-import dev.bourse.standalone.participants.CrowdParticipants;
-import dev.bourse.standalone.participants.MarketSetup;
-import dev.bourse.standalone.participants.RecordedParticipants;
-import dev.bourse.web.proxy.Simulation;
+import dev.bourse.simulator.scenario.FlowListing;
+import dev.bourse.simulator.scenario.InventedCompanies;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -26,7 +26,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -82,7 +81,8 @@ public final class MarketBlueprint {
         instruments = flow(0, 0).instruments();
         listing.add(new Commands().declareMarket(true));
         listing.add(capacities());
-        listing.addAll(MarketSetup.definition(instruments, this::terms).commands());
+        listing.addAll(MarketDefinition.parse(FlowListing.NAME, FlowListing.marketFile(instruments, this::terms))
+                .commands());
         for (SandboxScenario.Person each : scenario.traders()) {
             traders.add(new SandboxTrader(
                     each.name(),
@@ -170,13 +170,10 @@ public final class MarketBlueprint {
     Simulation simulation(long seed, long start) {
         return switch (others) {
             case Others.OfCrowd() ->
-                new CrowdParticipants(
-                        scenario.crowd(),
-                        OptionalLong.of(seed),
-                        calendar(),
-                        Instant.EPOCH.plus(joining(start), ChronoUnit.MICROS));
-            case Others.Recorded(var recording) -> new RecordedParticipants(recording);
-            case Others.Absent() -> new NoFlow(scenario.crowd());
+                InventedCompanies.ofCrowd(
+                        scenario.crowd(), seed, calendar(), Instant.EPOCH.plus(joining(start), ChronoUnit.MICROS));
+            case Others.Recorded _ -> InventedCompanies.ofRecording(instruments);
+            case Others.Absent() -> InventedCompanies.withoutPast(scenario.crowd());
         };
     }
 }

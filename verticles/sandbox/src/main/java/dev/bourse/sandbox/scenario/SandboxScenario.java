@@ -4,8 +4,8 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.crowd.CrowdScenario;
-import dev.bourse.standalone.participants.MarketSetup;
-import dev.bourse.standalone.scenario.ScenarioFile;
+import dev.bourse.simulator.scenario.FlowListing;
+import dev.bourse.simulator.scenario.ScenarioFile;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -39,7 +39,7 @@ public record SandboxScenario(
 
         /** The terms of an instrument about which the scenario says nothing. */
         public static Terms usual(FlowInstrument instrument) {
-            return new Terms(MarketSetup.base(instrument), BigDecimal.TEN, BigDecimal.TEN);
+            return new Terms(FlowListing.base(instrument), BigDecimal.TEN, BigDecimal.TEN);
         }
     }
 

@@ -1,14 +1,12 @@
 package dev.bourse.standalone.participants;
 
-import dev.bourse.market.bar.Bar;
-import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.simulation.Simulation;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OrderFlow;
 import dev.bourse.simulator.crowd.Crowd;
-import dev.bourse.simulator.crowd.CrowdPast;
 import dev.bourse.simulator.crowd.CrowdScenario;
-import dev.bourse.web.proxy.Simulation;
+import dev.bourse.simulator.scenario.InventedCompanies;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,25 +18,21 @@ import java.util.OptionalLong;
  * The crowd, with its companies and its invented past. It lives by the machine's time, so that it keeps the hours of
  * the calendar. Without a given seed, each crowd draws a secret one that is stored nowhere.
  */
-public final class CrowdParticipants implements Participants, Simulation {
+final class CrowdParticipants implements Participants {
     private final CrowdScenario scenario;
     private final OptionalLong seed;
     private final long origin;
-    private final CrowdPast past;
-    private final List<Company> companies;
+    private final Simulation simulation;
     private final List<FlowInstrument> instruments;
     private Crowd crowd;
 
     /** @param firstStart when this exchange was first started. The past ends there, and events count from there */
-    public CrowdParticipants(CrowdScenario scenario, OptionalLong seed, TradingCalendar calendar, Instant firstStart) {
+    CrowdParticipants(CrowdScenario scenario, OptionalLong seed, TradingCalendar calendar, Instant firstStart) {
         this.scenario = scenario;
         this.seed = seed;
         origin = ChronoUnit.MICROS.between(Instant.EPOCH, firstStart);
         // Everybody can read the past, so it must tell nothing about the secret seed.
-        past = new CrowdPast(scenario, seed.orElse(origin), calendar, firstStart);
-        companies = scenario.stocks().stream()
-                .map(stock -> new Company(stock.symbol(), stock.name(), stock.sector()))
-                .toList();
+        simulation = InventedCompanies.ofCrowd(scenario, seed.orElse(origin), calendar, firstStart);
         crowd = newCrowd();
         instruments = crowd.instruments();
     }
@@ -83,12 +77,7 @@ public final class CrowdParticipants implements Participants, Simulation {
     }
 
     @Override
-    public List<Company> companies() {
-        return companies;
-    }
-
-    @Override
-    public List<Bar> past(String symbol, BarSize period, Optional<Bar> next, long before, int limit) {
-        return past.bars(symbol, period, next, before, limit);
+    public Simulation simulation() {
+        return simulation;
     }
 }

@@ -1,5 +1,6 @@
 package dev.bourse.standalone.participants;
 
+import dev.bourse.market.simulation.Simulation;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OrderFlow;
 import java.util.List;
@@ -32,4 +33,7 @@ interface Participants {
 
     /** Whether a flow goes on at the right prices after a split, a dividend or a change of ticks. */
     boolean followsAdjustments();
+
+    /** Their companies and their past, for the page. */
+    Simulation simulation();
 }

@@ -6,6 +6,7 @@ import dev.bourse.exchange.ExchangeGroup;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.replay.MarketRecording;
+import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
@@ -16,8 +17,7 @@ import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.crowd.CrowdScenario;
 import dev.bourse.simulator.crowd.CrowdStock;
 import dev.bourse.simulator.replay.ReplayFlow;
-import dev.bourse.standalone.scenario.ScenarioFile;
-import dev.bourse.web.proxy.Simulation;
+import dev.bourse.simulator.scenario.ScenarioFile;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -170,8 +170,7 @@ public final class ParticipantsGroup implements Group {
         return begin(node, settings, new CrowdParticipants(checked, options.seed(), calendar, start), calendar);
     }
 
-    private <P extends Participants & Simulation> Future<?> begin(
-            Node node, Settings settings, P participants, TradingCalendar calendar) {
+    private Future<?> begin(Node node, Settings settings, Participants participants, TradingCalendar calendar) {
         ParticipantsOptions options = ParticipantsOptions.from(settings);
         GatewayMarket market = new GatewayMarket(node, gateway, participants, calendar);
         LiveFlow flow = new LiveFlow(participants, market, node.clock(), node.telemetry());
@@ -181,7 +180,7 @@ public final class ParticipantsGroup implements Group {
         boolean lists =
                 options.rate() > 0 || recording != null || options.scenario().isPresent();
         if (lists) {
-            simulation = participants;
+            simulation = participants.simulation();
             int count = participants.instruments().size();
             listing = "Listing " + count + (count == 1 ? " instrument" : " instruments");
             announcement = title().map(title -> "The recording of " + title + " is played")

@@ -1,12 +1,11 @@
 package dev.bourse.standalone.participants;
 
-import dev.bourse.market.bar.Bar;
-import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.replay.MarketRecording;
+import dev.bourse.market.simulation.Simulation;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OrderFlow;
 import dev.bourse.simulator.replay.ReplayFlow;
-import dev.bourse.web.proxy.Simulation;
+import dev.bourse.simulator.scenario.InventedCompanies;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * A recording, which each flow plays from its beginning. Its time waits whenever the exchange or the machine does, so
  * that no event is skipped and none comes in a rush. It has no invented past.
  */
-public final class RecordedParticipants implements Participants, Simulation {
+final class RecordedParticipants implements Participants {
     private static final Logger LOG = LoggerFactory.getLogger(RecordedParticipants.class);
     /** How much a flow may have to catch up, in microseconds of the machine. */
     private static final long MAX_LAG = TimeUnit.SECONDS.toMicros(1);
@@ -27,7 +26,7 @@ public final class RecordedParticipants implements Participants, Simulation {
     private ReplayFlow flow;
     private boolean over;
 
-    public RecordedParticipants(MarketRecording recording) {
+    RecordedParticipants(MarketRecording recording) {
         this.recording = recording;
         flow = ReplayFlow.fromJoining(recording, 1);
         instruments = flow.instruments();
@@ -81,14 +80,7 @@ public final class RecordedParticipants implements Participants, Simulation {
     }
 
     @Override
-    public List<Company> companies() {
-        return instruments.stream()
-                .map(instrument -> new Company(instrument.symbol(), "Recording of " + instrument.symbol(), "Recorded"))
-                .toList();
-    }
-
-    @Override
-    public List<Bar> past(String symbol, BarSize period, Optional<Bar> next, long before, int limit) {
-        return List.of();
+    public Simulation simulation() {
+        return InventedCompanies.ofRecording(instruments);
     }
 }

@@ -1,5 +1,6 @@
 package dev.bourse.web.proxy;
 
+import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.launch.StartStep;

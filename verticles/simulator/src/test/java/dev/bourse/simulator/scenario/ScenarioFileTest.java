@@ -1,4 +1,4 @@
-package dev.bourse.standalone.scenario;
+package dev.bourse.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

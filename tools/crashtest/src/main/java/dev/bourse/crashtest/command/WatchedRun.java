@@ -1,4 +1,4 @@
-package dev.bourse.cli.crashtest;
+package dev.bourse.crashtest.command;
 
 import dev.bourse.crashtest.CrashTest;
 import dev.bourse.crashtest.report.CrashReport;

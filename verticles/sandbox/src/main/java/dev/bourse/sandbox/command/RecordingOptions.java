@@ -1,4 +1,4 @@
-package dev.bourse.cli.simulate;
+package dev.bourse.sandbox.command;
 
 import dev.bourse.data.file.FileOptions;
 import dev.bourse.data.replay.ReplayFiles;

@@ -1,4 +1,4 @@
-package dev.bourse.standalone.scenario;
+package dev.bourse.simulator.scenario;
 
 import dev.bourse.platform.config.MarketFile;
 import dev.bourse.platform.config.MarketFile.Entry;

@@ -1,6 +1,5 @@
-package dev.bourse.cli.sandbox;
+package dev.bourse.sandbox.command;
 
-import dev.bourse.cli.simulate.RecordingOptions;
 import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.sandbox.SandboxOptions;

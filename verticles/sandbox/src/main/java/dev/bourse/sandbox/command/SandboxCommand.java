@@ -1,4 +1,4 @@
-package dev.bourse.cli.sandbox;
+package dev.bourse.sandbox.command;
 
 import dev.bourse.platform.launch.Application;
 import dev.bourse.sandbox.Sandbox;

@@ -1,6 +1,5 @@
-package dev.bourse.cli.crashtest;
+package dev.bourse.crashtest.command;
 
-import dev.bourse.cli.sandbox.SandboxMarketOptions;
 import dev.bourse.crashtest.CrashTest;
 import dev.bourse.crashtest.SandboxPool;
 import dev.bourse.crashtest.report.CrashReport;
@@ -17,6 +16,7 @@ import dev.bourse.platform.file.FileFailures;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.sandbox.SandboxOptions;
+import dev.bourse.sandbox.command.SandboxMarketOptions;
 import dev.bourse.sandbox.fault.FaultScript;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;

@@ -1,4 +1,4 @@
-package dev.bourse.web.proxy;
+package dev.bourse.market.simulation;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;

@@ -1,0 +1,59 @@
+package dev.bourse.simulator.scenario;
+
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.simulation.Simulation;
+import dev.bourse.simulator.FlowInstrument;
+import dev.bourse.simulator.crowd.CrowdPast;
+import dev.bourse.simulator.crowd.CrowdScenario;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The companies behind the instruments of a simulated market. Only those of a crowd have a past. */
+public final class InventedCompanies implements Simulation {
+    private final List<Company> companies;
+    private final Optional<CrowdPast> past;
+
+    private InventedCompanies(List<Company> companies, Optional<CrowdPast> past) {
+        this.companies = companies;
+        this.past = past;
+    }
+
+    /** The stocks of a crowd, whose past ends at a time. */
+    public static Simulation ofCrowd(CrowdScenario scenario, long seed, TradingCalendar calendar, Instant until) {
+        return new InventedCompanies(
+                companiesOf(scenario), Optional.of(new CrowdPast(scenario, seed, calendar, until)));
+    }
+
+    /** The stocks of a scenario whose crowd is absent. */
+    public static Simulation withoutPast(CrowdScenario scenario) {
+        return new InventedCompanies(companiesOf(scenario), Optional.empty());
+    }
+
+    public static Simulation ofRecording(List<FlowInstrument> instruments) {
+        return new InventedCompanies(
+                instruments.stream()
+                        .map(each -> new Company(each.symbol(), "Recording of " + each.symbol(), "Recorded"))
+                        .toList(),
+                Optional.empty());
+    }
+
+    private static List<Company> companiesOf(CrowdScenario scenario) {
+        return scenario.stocks().stream()
+                .map(stock -> new Company(stock.symbol(), stock.name(), stock.sector()))
+                .toList();
+    }
+
+    @Override
+    public List<Company> companies() {
+        return companies;
+    }
+
+    @Override
+    public List<Bar> past(String symbol, BarSize period, Optional<Bar> next, long before, int limit) {
+        return past.map(walks -> walks.bars(symbol, period, next, before, limit))
+                .orElse(List.of());
+    }
+}
