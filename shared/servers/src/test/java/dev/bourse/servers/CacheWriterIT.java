@@ -1,12 +1,13 @@
 package dev.bourse.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.platform.cache.CacheOptions;
 import dev.bourse.platform.cache.CacheSource;
 import dev.bourse.platform.cache.CacheUpdate;
 import dev.bourse.platform.cache.RedisCache;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.redis.RedisAddress;
@@ -46,7 +47,7 @@ class CacheWriterIT {
         RedisCache.open(node.node(), new CacheOptions(Optional.of(ofState), Duration.ofMillis(10), 2));
         reader = RedisLink.open(
                 node.node().vertx(), address, Duration.ofSeconds(10), connection -> Future.succeededFuture());
-        Eventually.equal(true, reader::isConnected);
+        await().until(reader::isConnected);
     }
 
     @AfterEach
@@ -59,17 +60,17 @@ class CacheWriterIT {
     void anEarlierOwnerCannotReplaceTheValuesOfALaterOne() {
         Prices earlier = write(0, 1);
         earlier.set(1, "ACME", "10.00");
-        Eventually.equal("10.00", () -> price("ACME"));
+        await().until(() -> price("ACME"), equalTo("10.00"));
         Prices later = write(0, 2);
         later.set(1, "ACME", "11.00");
-        Eventually.equal("11.00", () -> price("ACME"));
+        await().until(() -> price("ACME"), equalTo("11.00"));
 
         earlier.set(9, "ACME", "12.00");
-        Eventually.equal(1L, () -> node.telemetry().counter("cache.fenced", "").count());
+        await().until(() -> node.telemetry().counter("cache.fenced", "").count(), equalTo(1L));
 
         assertThat(price("ACME")).isEqualTo("11.00");
         later.set(2, "ACME", "11.50");
-        Eventually.equal("11.50", () -> price("ACME"));
+        await().until(() -> price("ACME"), equalTo("11.50"));
     }
 
     @Test
@@ -77,11 +78,11 @@ class CacheWriterIT {
         Prices prices = write(0, 1);
         prices.set(1, "ACME", "10.00");
         prices.set(2, "OTHER", "20.00");
-        Eventually.equal("20.00", () -> price("OTHER"));
+        await().until(() -> price("OTHER"), equalTo("20.00"));
 
         call(Command.FLUSHALL);
 
-        Eventually.equal(List.of("10.00", "20.00"), () -> List.of(price("ACME"), price("OTHER")));
+        await().until(() -> List.of(price("ACME"), price("OTHER")), equalTo(List.of("10.00", "20.00")));
     }
 
     @Test
@@ -90,11 +91,11 @@ class CacheWriterIT {
         Prices prices = write(0, 1);
         prices.set(1, "ACME", "10.00");
         prices.set(2, "OTHER", "20.00");
-        Eventually.equal(List.of("20.00", "30.00"), () -> List.of(price("OTHER"), price("NEXT")));
+        await().until(() -> List.of(price("OTHER"), price("NEXT")), equalTo(List.of("20.00", "30.00")));
 
         prices.remove("ACME");
 
-        Eventually.equal("", () -> price("ACME"));
+        await().until(() -> price("ACME"), equalTo(""));
         assertThat(List.of(price("OTHER"), price("NEXT"))).containsExactly("20.00", "30.00");
         assertThat(call(Command.EXISTS, "states:ACME")).isEqualTo("0");
     }
@@ -105,7 +106,7 @@ class CacheWriterIT {
         for (int batch = 1; batch <= 3; batch++) {
             String price = batch + ".00";
             prices.set(batch, "ACME", price);
-            Eventually.equal(price, () -> price("ACME"));
+            await().until(() -> price("ACME"), equalTo(price));
         }
 
         assertThat(call(Command.LRANGE, "states:ACME", "0", "-1")).isEqualTo("[3.00, 2.00]");

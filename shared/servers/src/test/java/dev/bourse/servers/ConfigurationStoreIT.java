@@ -1,6 +1,7 @@
 package dev.bourse.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -61,9 +63,7 @@ class ConfigurationStoreIT {
                 RedisAddress.parse(server.url("gateway")),
                 Duration.ofSeconds(5),
                 opened -> Future.succeededFuture());
-        while (!link.isConnected()) {
-            Thread.onSpinWait();
-        }
+        await().until(link::isConnected);
         unchecked = new ConfigurationService(vertx, link, Clock.SYSTEM, Optional.empty());
         // Stands for a program that knows all groups, and accepts any value of those that do not run.
         configuration = new ConfigurationService(
@@ -209,9 +209,7 @@ class ConfigurationStoreIT {
 
     private void process(Settings settings) {
         follow(open(), settings);
-        while (!configuration.processes().await().contains("test-1")) {
-            Thread.onSpinWait();
-        }
+        await().until(() -> configuration.processes().await().contains("test-1"));
     }
 
     private ProcessConfiguration open() {
@@ -242,12 +240,6 @@ class ConfigurationStoreIT {
     }
 
     private ChangeResult setWhenConnected(String key, String value) {
-        while (true) {
-            try {
-                return set(key, value);
-            } catch (RuntimeException notYet) {
-                Thread.onSpinWait();
-            }
-        }
+        return await().ignoreExceptions().until(() -> set(key, value), Objects::nonNull);
     }
 }

@@ -2,6 +2,7 @@ package dev.bourse.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
@@ -149,10 +150,6 @@ class RedisLinkIT {
     }
 
     private static void awaitConnection(RedisLink link, long number) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!(link.isConnected() && link.connections() >= number)) {
-            assertThat(System.nanoTime()).as("connected").isLessThan(end);
-            Thread.onSpinWait();
-        }
+        await("connection " + number).until(() -> link.isConnected() && link.connections() >= number);
     }
 }

@@ -2,9 +2,9 @@ package dev.bourse.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisDump;
@@ -136,7 +136,7 @@ class RedisUsersIT {
     private static RedisLink connected(Vertx vertx, String url) {
         RedisLink link = RedisLink.open(
                 vertx, RedisAddress.parse(url), Duration.ofSeconds(30), opened -> Future.succeededFuture());
-        Eventually.equal(true, link::isConnected);
+        await().until(link::isConnected);
         return link;
     }
 }

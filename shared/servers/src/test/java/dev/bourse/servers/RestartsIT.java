@@ -1,9 +1,9 @@
 package dev.bourse.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.Program;
 import java.io.IOException;
@@ -71,11 +71,11 @@ class RestartsIT {
     }
 
     private void killTwice(LongSupplier pid) {
-        Eventually.equal(true, this::listens);
+        await().until(this::listens);
         for (int crash = 0; crash < 2; crash++) {
             long killed = pid.getAsLong();
             ProcessHandle.of(killed).orElseThrow().destroyForcibly();
-            Eventually.equal(true, () -> pid.getAsLong() != killed && listens());
+            await().until(() -> pid.getAsLong() != killed && listens());
         }
     }
 

@@ -2,8 +2,8 @@ package dev.bourse.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.FreePorts;
@@ -48,7 +48,7 @@ class ServerProgramsIT {
         try {
             parent.destroyForcibly().waitFor(1, TimeUnit.MINUTES);
 
-            Eventually.equal(true, () -> Files.exists(folder.resolve("signal")));
+            await().until(() -> Files.exists(folder.resolve("signal")));
         } finally {
             child.destroyForcibly();
         }

@@ -1,6 +1,8 @@
 package dev.bourse.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.cli.analyse.SignalRow;
 import dev.bourse.market.message.BatchCodec;
@@ -8,7 +10,6 @@ import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.log.LogEntry;
 import java.util.List;
@@ -36,14 +37,14 @@ class ObserverTest {
                         .await();
             }
             Observer observer = Observer.on(node.node()).await();
-            Eventually.equal(4L, () -> observer.count().signals());
+            await().until(() -> observer.count().signals(), equalTo(4L));
 
             publish(node, batch(5, 4));
             publish(node, batch(4, 5));
             publish(node, batch(5, 5));
             publish(node, batch(5, 5));
 
-            Eventually.equal(new Observer.Count(5, 1, 1, 0, 0), observer::count);
+            await().until(observer::count, equalTo(new Observer.Count(5, 1, 1, 0, 0)));
             LongList hashes = new LongList();
             for (long sequence = 1; sequence <= 5; sequence++) {
                 hashes.addHash(SignalRow.of(signal(sequence)));

@@ -1,6 +1,8 @@
 package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.classification.engine.Engine;
@@ -12,7 +14,6 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.message.Signal;
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.TestNode.TestCluster;
@@ -145,7 +146,7 @@ class AnalysisFailoverIT {
 
     /** The cluster may lose a member only if all backups are complete. */
     private void kill(TestNode victim) {
-        Eventually.equal(true, () -> node.hazelcast().getPartitionService().isClusterSafe());
+        await().until(() -> node.hazelcast().getPartitionService().isClusterSafe());
         running.remove(victim);
         victim.kill();
     }
@@ -161,7 +162,7 @@ class AnalysisFailoverIT {
             ExpectedResults expected =
                     new ExpectedResults(partition, node.partitions(), all, engines, data.sent(partition));
             int number = partition;
-            Eventually.equal(expected.signals().size(), () -> signals.of(number).size());
+            await().until(() -> signals.of(number).size(), equalTo(expected.signals().size()));
             for (String engine : ENGINES) {
                 assertThat(of(engine, signals.of(partition))).as(engine).isEqualTo(of(engine, expected.signals()));
             }
@@ -178,7 +179,7 @@ class AnalysisFailoverIT {
     private List<Instrument> assertSameIndex() {
         List<IndexTick> expected = ExpectedIndex.of(node.partitions(), instruments, data::sent);
         assertThat(expected).hasSizeGreaterThan(3);
-        Eventually.equal(expected, data::index);
+        await().until(data::index, equalTo(expected));
         return List.copyOf(node.instruments().universe().instruments());
     }
 
@@ -197,14 +198,14 @@ class AnalysisFailoverIT {
                         .put("instrument", instrument.id())
                         .put("period", "1m");
                 // The owner rejects queries until it is up to date.
-                Eventually.equal(
-                        expected.bars(instrument.id(), BarSize.MINUTE),
+                await().until(
                         () -> node.vertx()
                                 .eventBus()
                                 .<JsonObject>request(Stage.STATES.query(partition), query)
                                 .map(answer -> answer.body().getJsonArray("bars"))
                                 .otherwise(new JsonArray())
-                                .await());
+                                .await(),
+                        equalTo(expected.bars(instrument.id(), BarSize.MINUTE)));
             }
         }
     }

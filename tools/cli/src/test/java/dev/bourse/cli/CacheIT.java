@@ -1,9 +1,11 @@
 package dev.bourse.cli;
 
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
+
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.TestNode.TestCluster;
@@ -89,7 +91,7 @@ class CacheIT {
                     RedisAddress.parse(servers.readerUrl()),
                     Duration.ofSeconds(5),
                     opened -> Future.succeededFuture());
-            Eventually.equal(true, reader::isConnected);
+            await().until(reader::isConnected);
             reader.close().await();
 
             // The former master returns as a replica, and is promoted again.
@@ -144,7 +146,7 @@ class CacheIT {
             signal(redis, "STOP");
             long before = failures(owner);
             sendAndAwaitStates();
-            Eventually.equal(true, () -> failures(owner) > before);
+            await().until(() -> failures(owner) > before);
             assertSameAfter("the end of the pause", cache, () -> signal(redis, "CONT"));
         }
     }
@@ -159,13 +161,13 @@ class CacheIT {
             data.send(20);
             assertSame(cache);
 
-            Eventually.equal(true, () -> node.hazelcast().getPartitionService().isClusterSafe());
+            await().until(() -> node.hazelcast().getPartitionService().isClusterSafe());
             running.remove(first);
             assertSameAfter("the kill of the owner", cache, () -> {
                 first.kill();
                 sendAndAwaitStates();
             });
-            Eventually.equal(Map.of(), () -> CacheReader.differences(signals.bySymbol(), messages));
+            await().until(() -> CacheReader.differences(signals.bySymbol(), messages), equalTo(Map.of()));
         }
     }
 
@@ -191,9 +193,7 @@ class CacheIT {
     private void awaitStates() {
         for (int partition = 0; partition < node.partitions().count(); partition++) {
             int number = partition;
-            Eventually.equal(
-                    true,
-                    () -> LiveStates.batch(node, number) >= data.sent(number).size());
+            await().until(() -> LiveStates.batch(node, number) >= data.sent(number).size());
         }
     }
 
@@ -208,9 +208,9 @@ class CacheIT {
     /** An empty cache equals an analysis that has not begun, and the signals come later than the states. */
     private void assertSame(CacheReader cache) {
         awaitStates();
-        Eventually.equal(Map.of(), () -> cache.differences(LiveStates.of(node)));
-        Eventually.equal(true, () -> signals.bySymbol().size() >= INSTRUMENTS);
-        Eventually.equal(Map.of(), () -> cache.otherSignals(signals.bySymbol()));
+        await().until(() -> cache.differences(LiveStates.of(node)), equalTo(Map.of()));
+        await().until(() -> signals.bySymbol().size() >= INSTRUMENTS);
+        await().until(() -> cache.otherSignals(signals.bySymbol()), equalTo(Map.of()));
     }
 
     private static long failures(TestNode owner) {

@@ -1,8 +1,10 @@
 package dev.bourse.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.SignalDocument;
 import dev.bourse.platform.redis.RedisAddress;
@@ -38,11 +40,11 @@ final class CacheReader {
     static void awaitSentinels(Vertx vertx, EmbeddedSentinels servers) {
         for (int number = 0; number < EmbeddedSentinels.SENTINELS; number++) {
             RedisLink sentinel = open(vertx, servers.sentinelUrl(number));
-            Eventually.equal(List.of("1", "2"), () -> {
+            await().untilAsserted(() -> {
                 Map<String, String> master = map(sentinel.send(Request.cmd(Command.SENTINEL, "MASTER", "bourse"))
                         .otherwise((Response) null)
                         .await());
-                return List.of(master.getOrDefault("num-slaves", ""), master.getOrDefault("num-other-sentinels", ""));
+                assertThat(master).containsEntry("num-slaves", "1").containsEntry("num-other-sentinels", "2");
             });
             sentinel.close().await();
         }
@@ -50,8 +52,7 @@ final class CacheReader {
 
     /** Returns when the master has a replica with the same data. */
     void awaitReplica() {
-        Eventually.equal(
-                true,
+        await().until(
                 () -> link.send(Request.cmd(Command.INFO, "replication"))
                         .map(info -> String.valueOf(info).contains("state=online"))
                         .otherwise(false)
@@ -69,7 +70,7 @@ final class CacheReader {
             });
             return connection.send(Request.cmd(Command.SUBSCRIBE, "signals"));
         });
-        Eventually.equal(true, subscriber::isConnected);
+        await().until(subscriber::isConnected);
         return messages;
     }
 

@@ -1,11 +1,12 @@
 package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.cli.analyse.UsTrades;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.TestNode.TestCluster;
+import dev.bourse.platform.time.Polling;
 import dev.bourse.state.bar.BarRules;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -70,18 +71,17 @@ class ClusterIT {
     private static void awaitAllResults(FourProcesses processes, AnalysisResult expected, SignalRecorder recorder) {
         Map<String, List<String>> last = new TreeMap<>();
         expected.last().forEach((symbol, state) -> last.put(symbol, lastOf(state)));
-        Eventually.equalSlowly(last, () -> {
+        await().pollInterval(Polling.SLOW).untilAsserted(() -> {
             Map<String, List<String>> now = new TreeMap<>();
             last.keySet().forEach(symbol -> now.put(symbol, lastOf(processes.rest("/v1/analysis/states/" + symbol))));
-            return now;
+            assertThat(now).isEqualTo(last);
         });
-        Eventually.equalSlowly(true, () -> {
+        await().pollInterval(Polling.SLOW).until(() -> {
             long before = sentStates(processes);
             long classified = processes.metric("classification", "bourse_classification_states_total");
             return before == classified && sentStates(processes) == classified;
         });
-        Eventually.equalSlowly(
-                true,
+        await().pollInterval(Polling.SLOW).until(
                 () -> processes.metric("classification", "bourse_classification_signals_total") == recorder.count());
     }
 

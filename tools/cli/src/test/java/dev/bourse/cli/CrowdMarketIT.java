@@ -1,12 +1,14 @@
 package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.store.ProcessConfiguration;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
+import dev.bourse.platform.time.Polling;
 import dev.bourse.servers.EmbeddedRedis;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -73,20 +75,19 @@ class CrowdMarketIT {
     @Order(1)
     void theCrowdQuotesTradesWithAUserAndMakesNews() {
         String book = "marketdata/orderBook/L2?depth=50&symbol=" + STOCK;
-        Eventually.equalSlowly(true, () -> api.rows(book, "asks").size() >= 10);
+        await().pollInterval(Polling.SLOW).until(() -> api.rows(book, "asks").size() >= 10);
 
         JsonObject bought =
                 api.demoUser().post("order", "{'symbol':'AERO01','side':'buy','orderType':'market','quantity':'10'}");
 
         assertThat(bought.getString("status")).as(bought.encode()).isEqualTo("filled");
-        Eventually.equalSlowly(
-                false,
-                () -> api.rows("marketdata/trades?symbol=AERO02", "trades").isEmpty());
-        Eventually.equalSlowly(
-                true, () -> api.get("analysis/news?symbol=AERO01").encode().contains("Aldervane"));
+        await().pollInterval(Polling.SLOW)
+                .until(() -> !api.rows("marketdata/trades?symbol=AERO02", "trades").isEmpty());
+        await().pollInterval(Polling.SLOW)
+                .until(() -> api.get("analysis/news?symbol=AERO01").encode().contains("Aldervane"));
         // The analysis follows the exchange, and knows a stock only after its first tick.
         String past = "analysis/candles?symbol=AERO01&period=1d&limit=50&simulated=true";
-        Eventually.equalSlowly(50, () -> api.rows(past, "candles").size());
+        await().pollInterval(Polling.SLOW).until(() -> api.rows(past, "candles").size(), equalTo(50));
     }
 
     @Test
@@ -117,8 +118,7 @@ class CrowdMarketIT {
         awaitTheCopyOfTheMarket(vertx);
 
         // At first, no process has subscribed yet, and nobody can check the value.
-        Eventually.equal(
-                true,
+        await().until(
                 () -> change(CALLER_RATE, "none")
                         .getString("detail")
                         .startsWith("gateway.caller-rate: 'none' (configuration in Redis) is not allowed"));
@@ -127,7 +127,7 @@ class CrowdMarketIT {
         assertThat(operator.get("configuration")).isEqualTo(JsonObject.of("version", 0, "values", JsonArray.of()));
 
         assertThat(change(CALLER_RATE, "1")).isEqualTo(JsonObject.of("version", 1, "notes", JsonArray.of()));
-        Eventually.equal(429, () -> operator.get("configuration/history").getInteger("status", 200));
+        await().until(() -> operator.get("configuration/history").getInteger("status", 200), equalTo(429));
         configuration.close().await();
     }
 
@@ -136,7 +136,7 @@ class CrowdMarketIT {
         assertThat(priceAfter(actionTime, symbol)).isBetween(price / 2, price * 2);
         // Market data follows the exchange on its own, and can be behind the analysis.
         String later = "marketdata/trades?symbol=" + symbol + "&startTime=" + (actionTime + 1);
-        Eventually.equalSlowly(false, () -> api.rows(later, "trades").isEmpty());
+        await().pollInterval(Polling.SLOW).until(() -> !api.rows(later, "trades").isEmpty());
         for (String service : List.of("marketdata", "analysis")) {
             List<JsonObject> candles =
                     api.rows(service + "/candles?resolution=60&limit=30&symbol=" + symbol, "candles");
@@ -150,8 +150,7 @@ class CrowdMarketIT {
     /** Waits until the analysis has a trade from well after a time, and returns its price. */
     private static double priceAfter(long micros, String symbol) {
         String state = "analysis/states/" + symbol;
-        Eventually.equalSlowly(
-                true,
+        await().pollInterval(Polling.SLOW).until(
                 () -> api.rows(state, "ticks").stream().anyMatch(tick -> tick.getLong("time") > micros + 1_500_000));
         return Double.parseDouble(api.rows(state, "ticks").getFirst().getString("price"));
     }
@@ -166,12 +165,12 @@ class CrowdMarketIT {
     private static void awaitTheCopyOfTheMarket(Vertx vertx) {
         RedisLink link = RedisLink.open(
                 vertx, RedisAddress.parse(redis.url()), Duration.ofMinutes(1), opened -> Future.succeededFuture());
-        Eventually.equal(true, link::isConnected);
-        Eventually.equal(
-                STOCKS,
+        await().until(link::isConnected);
+        await().until(
                 () -> link.send(Request.cmd(Command.HLEN).arg("exchange:instruments"))
                         .await()
-                        .toInteger());
+                        .toInteger(),
+                equalTo(STOCKS));
         link.close().await();
     }
 

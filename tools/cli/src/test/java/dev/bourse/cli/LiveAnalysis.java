@@ -1,6 +1,8 @@
 package dev.bourse.cli;
 
-import dev.bourse.platform.cluster.Eventually;
+import static org.awaitility.Awaitility.await;
+
+import dev.bourse.platform.time.Polling;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +13,7 @@ record LiveAnalysis(MarketApi api, List<String> symbols) {
     /** Waits until it has every trade of the exchange, which does not trade any more. */
     void awaitAllTrades() {
         for (String symbol : symbols) {
-            Eventually.equalSlowly(true, () -> {
+            await().pollInterval(Polling.SLOW).until(() -> {
                 List<String> traded = volumes("marketdata", symbol);
                 return !traded.isEmpty() && traded.equals(volumes("analysis", symbol));
             });
@@ -21,7 +23,7 @@ record LiveAnalysis(MarketApi api, List<String> symbols) {
     /** Waits until each stock has a signal. */
     void awaitSignals() {
         for (String symbol : symbols) {
-            Eventually.equalSlowly(false, () -> signals(symbol).isEmpty());
+            await().pollInterval(Polling.SLOW).until(() -> !signals(symbol).isEmpty());
         }
     }
 

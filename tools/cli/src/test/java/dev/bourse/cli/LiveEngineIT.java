@@ -1,19 +1,20 @@
 package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.classification.registry.EngineCommand;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.message.Signal;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.Program;
+import dev.bourse.platform.time.Polling;
 import dev.bourse.servers.EmbeddedRedis;
 import dev.bourse.state.StateGroup;
 import java.io.IOException;
@@ -102,7 +103,7 @@ class LiveEngineIT {
     }
 
     private static void sendUntil(SimulatedData data, BooleanSupplier condition) {
-        Eventually.equalSlowly(true, () -> {
+        await().pollInterval(Polling.SLOW).until(() -> {
             data.send(1);
             return condition.getAsBoolean();
         });

@@ -1,10 +1,11 @@
 package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.exchange.client.NodePorts;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.time.Polling;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -59,7 +60,7 @@ class LiveMarketIT {
                 "--participants.symbols=" + String.join(",", STOCKS),
                 "--participants.rate=200",
                 "--calendar=" + calendarAtNoon());
-        Eventually.equalSlowly(true, () -> STOCKS.stream().allMatch(LiveMarketIT::hasOffers));
+        await().pollInterval(Polling.SLOW).until(() -> STOCKS.stream().allMatch(LiveMarketIT::hasOffers));
     }
 
     @AfterAll
@@ -83,13 +84,13 @@ class LiveMarketIT {
         List<String> printed = Objects.requireNonNull(market).printed();
 
         assertThat(printed).anyMatch(line -> line.matches("\\[\\d/6] .+"));
-        Eventually.equal(true, () -> printed.stream().anyMatch(line -> line.startsWith("A simulated crowd trades")));
+        await().until(() -> printed.stream().anyMatch(line -> line.startsWith("A simulated crowd trades")));
     }
 
     @Test
     void theStartPrintsAtMostTenLines() {
         List<String> printed = Objects.requireNonNull(market).printed();
-        Eventually.equal(true, () -> printed.stream().anyMatch(line -> line.startsWith("Settings, ports and logs")));
+        await().until(() -> printed.stream().anyMatch(line -> line.startsWith("Settings, ports and logs")));
 
         Stream<String> beforeTheLastLine = printed.stream()
                 .dropWhile(line -> !line.startsWith("Bourse is up"))

@@ -2,6 +2,8 @@ package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -15,9 +17,9 @@ import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.output.OutputReader;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Strangers;
+import dev.bourse.platform.time.Polling;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
@@ -142,10 +144,10 @@ record OpenPorts(Process process, Path folder, int exchangePort, int fixPort, in
         try {
             // The first query starts a process, which can take longer than web waits if the machine is busy.
             String query = "{'sql':'SELECT 1'}";
-            Eventually.equalSlowly(
-                    200, () -> user.send("POST", "history/query", query).statusCode());
-            Eventually.equalSlowly(
-                    200, () -> user.send("GET", "reports/trades", "").statusCode());
+            await().pollInterval(Polling.SLOW)
+                    .until(() -> user.send("POST", "history/query", query).statusCode(), equalTo(200));
+            await().pollInterval(Polling.SLOW)
+                    .until(() -> user.send("GET", "reports/trades", "").statusCode(), equalTo(200));
 
             doors.forEach(
                     door -> door.open(ConnectionGuard.Limits.SHARE + 100, Strangers.unfinished("POST /v1/session")));

@@ -1,8 +1,9 @@
 package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.time.Polling;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,8 +11,8 @@ import java.util.List;
 
 /** All trades of a stock up to a moment. A later trade has shown that no other one belongs to that moment. */
 record PastTrades(String symbol, List<JsonObject> trades) {
-    static PastTrades await(MarketApi api, String symbol) {
-        Eventually.equalSlowly(false, () -> beforeTheNewest(api, symbol).isEmpty());
+    static PastTrades of(MarketApi api, String symbol) {
+        await().pollInterval(Polling.SLOW).until(() -> !beforeTheNewest(api, symbol).isEmpty());
         return new PastTrades(symbol, beforeTheNewest(api, symbol));
     }
 
@@ -21,7 +22,7 @@ record PastTrades(String symbol, List<JsonObject> trades) {
         StandaloneProcess restored = StandaloneProcess.inspect(folder, archive, last.getLong("time"));
         try {
             MarketApi api = new MarketApi(restored.page());
-            Eventually.equalSlowly(true, () -> all(api, symbol).contains(last));
+            await().pollInterval(Polling.SLOW).until(() -> all(api, symbol).contains(last));
             assertThat(all(api, symbol)).endsWith(trades.toArray(JsonObject[]::new));
         } finally {
             StandaloneProcess.kill(restored.process());

@@ -1,8 +1,9 @@
 package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
-import dev.bourse.platform.cluster.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,14 +27,14 @@ class RecordedMarketIT {
         try (LiveMarket market = LiveMarket.start(folder, settings)) {
             MarketApi api = market.api();
 
-            Eventually.equal(List.of("70001 0.25000000 1", "140000 1.00000000 1"), () -> levels(api, "asks"));
+            await().until(() -> levels(api, "asks"), equalTo(List.of("70001 0.25000000 1", "140000 1.00000000 1")));
             MarketApi user = api.demoUser();
             user.post(
                     "order", "{'symbol':'BTC-EUR','side':'buy','orderType':'limit','price':'70000','quantity':'0.1'}");
             user.post("order", "{'symbol':'BTC-EUR','side':'buy','orderType':'market','quantity':'0.05'}");
 
-            Eventually.equal(List.of("70000 0.60000001 2"), () -> levels(api, "bids"));
-            Eventually.equal(List.of("70001 0.20000000 1", "140000 1.00000000 1"), () -> levels(api, "asks"));
+            await().until(() -> levels(api, "bids"), equalTo(List.of("70000 0.60000001 2")));
+            await().until(() -> levels(api, "asks"), equalTo(List.of("70001 0.20000000 1", "140000 1.00000000 1")));
             assertThat(user.rows("account", "balances"))
                     .extracting(balance -> balance.getString("asset") + " " + balance.getString("available"))
                     .containsExactly("EUR 89499.95", "BTC 0.05000000");

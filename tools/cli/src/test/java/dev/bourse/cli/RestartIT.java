@@ -1,10 +1,12 @@
 package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.exchange.client.NodePorts;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.time.Polling;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,13 +43,13 @@ class RestartIT {
         LiveAnalysis trading = start(1_000);
         trading.awaitSignals();
         List<JsonObject> first = trading.signals();
-        PastTrades past = PastTrades.await(trading.api(), STOCKS.getFirst());
+        PastTrades past = PastTrades.of(trading.api(), STOCKS.getFirst());
         started.getLast().stop();
 
         LiveAnalysis quiet = start(0);
         quiet.awaitAllTrades();
         // The candles come from the state group, and say nothing about classification.
-        Eventually.equalSlowly(true, () -> quiet.signals().containsAll(first));
+        await().pollInterval(Polling.SLOW).until(() -> quiet.signals().containsAll(first));
         Map<String, Object> shown = quiet.statesAndCandles();
         List<JsonObject> signals = quiet.signals();
         // The next start does not wait until the servers of this one have ended.
@@ -56,11 +58,11 @@ class RestartIT {
         Path archive = folder.resolve("backup");
         LiveAnalysis restarted = start(0, "--exchange.archive=" + archive, "--exchange.archive-interval=2s");
         restarted.awaitAllTrades();
-        Eventually.equalSlowly(shown, restarted::statesAndCandles);
-        Eventually.equalSlowly(signals, restarted::signals);
+        await().pollInterval(Polling.SLOW).until(restarted::statesAndCandles, equalTo(shown));
+        await().pollInterval(Polling.SLOW).until(restarted::signals, equalTo(signals));
         assertThat(signals).doesNotHaveDuplicates();
         // The index is archived last.
-        Eventually.equal(true, () -> Files.exists(archive.resolve("index")));
+        await().until(() -> Files.exists(archive.resolve("index")));
         started.getLast().stop();
 
         past.assertInspected(folder, archive);

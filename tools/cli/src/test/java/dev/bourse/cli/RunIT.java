@@ -2,13 +2,15 @@ package dev.bourse.cli;
 
 import static dev.bourse.cli.Command.bourse;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.exchange.client.NodePorts;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.Program;
+import dev.bourse.platform.time.Polling;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,10 +103,9 @@ class RunIT {
     void aTradeIsInTheReportsAndInTheHistory() throws Exception {
         MarketApi user = api.demoUser();
         buy(user, "AERO02");
-        Eventually.equalSlowly(false, () -> user.rows("reports/trades", "rows").isEmpty());
+        await().pollInterval(Polling.SLOW).until(() -> !user.rows("reports/trades", "rows").isEmpty());
         String query = "SELECT symbol FROM trades GROUP BY symbol";
-        Eventually.equalSlowly(
-                true,
+        await().pollInterval(Polling.SLOW).until(
                 () -> user.send("POST", "history/query", "{'sql':'" + query + "'}")
                         .body()
                         .contains("AERO02"));
@@ -138,7 +139,7 @@ class RunIT {
     @Test
     void aBackupOfTheRunningMarketIsVerifiedRestoredAndInspected() throws IOException {
         buy(api.demoUser(), "AERO01");
-        PastTrades past = PastTrades.await(api, "AERO01");
+        PastTrades past = PastTrades.of(api, "AERO01");
         Path backups = folder.resolve("backups");
 
         assertThat(onStores("backup", backups, folder)).contains("is complete").doesNotContain("WARNING");
@@ -186,23 +187,23 @@ class RunIT {
     @Order(Integer.MAX_VALUE)
     void afterACrashEverythingIsAsItWasAndTheMarketGoesOn() throws IOException {
         storeAnEngine();
-        Eventually.equalSlowly(true, RunIT::hasAllSnapshots);
+        await().pollInterval(Polling.SLOW).until(RunIT::hasAllSnapshots);
         MarketApi user = api.demoUser();
         MarketApi operator = api.operator(folder.resolve(".bourse/gateway"));
         STOCKS.forEach(stock -> buy(user, stock));
         assertThat(user.post("order", BID).getString("status")).isEqualTo("new");
         user.post("keys", "{'label':'bot','scopes':['read']}");
-        Eventually.equalSlowly(false, () -> signalsOfTheEngine().isEmpty());
+        await().pollInterval(Polling.SLOW).until(() -> !signalsOfTheEngine().isEmpty());
         STOCKS.forEach(stock -> changePhase(operator, stock, "halted"));
         // The crowd leaves a halted book.
-        Eventually.equalSlowly(
-                List.of(JsonObject.of("price", "1.00", "quantity", "7", "orders", 1)),
-                () -> api.rows(BOOK + "AERO01", "bids"));
+        await().pollInterval(Polling.SLOW).until(
+                () -> api.rows(BOOK + "AERO01", "bids"),
+                equalTo(List.of(JsonObject.of("price", "1.00", "quantity", "7", "orders", 1))));
         configure("set", "participants.rate=0");
         LiveAnalysis analysis = new LiveAnalysis(api, STOCKS);
         analysis.awaitAllTrades();
-        Eventually.equalSlowly(
-                STOCKS.size(), () -> user.rows("reports/trades", "rows").size());
+        await().pollInterval(Polling.SLOW)
+                .until(() -> user.rows("reports/trades", "rows").size(), equalTo(STOCKS.size()));
         Map<String, Object> shown = everything(user);
         List<JsonObject> signals = analysis.signals();
 
@@ -211,8 +212,8 @@ class RunIT {
 
         MarketApi sameUser = new MarketApi(market.page(), user.token());
         LiveAnalysis restarted = new LiveAnalysis(api, STOCKS);
-        Eventually.equalSlowly(shown, () -> everything(sameUser));
-        Eventually.equalSlowly(true, () -> restarted.signals().containsAll(signals));
+        await().pollInterval(Polling.SLOW).until(() -> everything(sameUser), equalTo(shown));
+        await().pollInterval(Polling.SLOW).until(() -> restarted.signals().containsAll(signals));
         assertThat(restarted.signals()).doesNotHaveDuplicates();
         assertThat(sameUser.post("order", BID).getBoolean("repeated")).isTrue();
         assertThat(configure("get")).contains("participants.rate = 0");
@@ -225,11 +226,11 @@ class RunIT {
         configure("unset", "participants.rate");
         STOCKS.forEach(stock -> changePhase(operator, stock, "continuous"));
 
-        Eventually.equalSlowly(true, () -> signalsOfTheEngine().getFirst().getLong("time") > newest);
+        await().pollInterval(Polling.SLOW).until(() -> signalsOfTheEngine().getFirst().getLong("time") > newest);
         awaitOffers("AERO01");
         buy(user, "AERO01");
-        Eventually.equalSlowly(
-                STOCKS.size() + 1, () -> user.rows("reports/trades", "rows").size());
+        await().pollInterval(Polling.SLOW)
+                .until(() -> user.rows("reports/trades", "rows").size(), equalTo(STOCKS.size() + 1));
         assertThat(operator.get("reports/reconciliation").getJsonArray("rows")).isEmpty();
     }
 
@@ -282,15 +283,16 @@ class RunIT {
     /** Returns when market data shows the phase, and so all trades before it. A halt ends in two steps. */
     private static void changePhase(MarketApi operator, String stock, String phase) {
         String path = "instruments/" + stock + "/phase";
-        Eventually.equalSlowly(
-                phase,
+        await().pollInterval(Polling.SLOW).until(
                 () -> String.valueOf(
-                        operator.call("PUT", path, "{'phase':'" + phase + "'}").getString("phase")));
-        Eventually.equalSlowly(phase, () -> String.valueOf(api.get(BOOK + stock).getString("phase")));
+                        operator.call("PUT", path, "{'phase':'" + phase + "'}").getString("phase")),
+                equalTo(phase));
+        await().pollInterval(Polling.SLOW)
+                .until(() -> String.valueOf(api.get(BOOK + stock).getString("phase")), equalTo(phase));
     }
 
     private static void awaitOffers(String stock) {
-        Eventually.equalSlowly(false, () -> api.rows(BOOK + stock, "asks").isEmpty());
+        await().pollInterval(Polling.SLOW).until(() -> !api.rows(BOOK + stock, "asks").isEmpty());
     }
 
     /** One share, which cannot be filled in pieces. */
@@ -308,7 +310,7 @@ class RunIT {
     /** The port of the address that follows a text in the log. */
     private static int loggedPort(String text) {
         Pattern address = Pattern.compile(text + "127\\.0\\.0\\.1:(\\d+)\\D");
-        Eventually.equal(true, () -> address.matcher(log()).find());
+        await().until(() -> address.matcher(log()).find());
         return Integer.parseInt(
                 address.matcher(log()).results().toList().getLast().group(1));
     }

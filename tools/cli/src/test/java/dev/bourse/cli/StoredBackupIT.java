@@ -2,6 +2,7 @@ package dev.bourse.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.cli.backup.Backup;
 import dev.bourse.cli.backup.RestoreCommand;
@@ -15,11 +16,11 @@ import dev.bourse.history.query.CsvRows;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.storage.HistoryFolder;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.platform.time.Polling;
 import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
@@ -67,7 +68,7 @@ class StoredBackupIT {
                 "--exchange.snapshot-interval=10s",
                 "--history.flush=1s");
         try {
-            Eventually.equalSlowly(true, () -> hasParquet(site, "trades") && hasParquet(site, "ticks"));
+            await().pollInterval(Polling.SLOW).until(() -> hasParquet(site, "trades") && hasParquet(site, "ticks"));
         } finally {
             running.stop();
         }

@@ -2,12 +2,13 @@ package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.exchange.client.NodePorts;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.time.Polling;
 import dev.bourse.programs.Installer;
 import dev.bourse.programs.Programs;
 import java.io.IOException;
@@ -67,9 +68,8 @@ class TutorialsIT {
         Command.writeScript(folder);
         // A reader is slower than the simulated traders, who have to fill the books first.
         MarketApi api = new MarketApi(market.page());
-        Eventually.equalSlowly(
-                false,
-                () -> api.rows("marketdata/orderBook/L2?symbol=AERO01", "asks").isEmpty());
+        await().pollInterval(Polling.SLOW)
+                .until(() -> !api.rows("marketdata/orderBook/L2?symbol=AERO01", "asks").isEmpty());
     }
 
     @AfterAll

@@ -1,16 +1,17 @@
 package dev.bourse.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.platform.process.Program;
+import dev.bourse.platform.time.Polling;
 import dev.bourse.programs.ExternalProgram;
 import dev.bourse.programs.Installer;
 import dev.bourse.programs.MissingProgramException;
@@ -264,18 +265,18 @@ class ReleaseIT {
         Process bourse = ChildProcess.start(command, folder.resolve("bourse-" + port + ".log"), output::add)
                 .process();
         try (HttpClient client = HttpClient.newHttpClient()) {
-            Eventually.equalSlowly("up", () -> {
+            await().pollInterval(Polling.SLOW).untilAsserted(() -> {
                 String printed = String.join("\n", output);
                 if (!bourse.isAlive()) {
                     throw new IllegalStateException("Bourse has ended: " + printed);
                 }
-                return printed.contains("up after") ? "up" : printed;
+                assertThat(printed).contains("up after");
             });
             String token = new JsonObject(call(client, "demo", "", "")).getString("accessToken");
             String order = "{\"symbol\":\"AERO01\",\"side\":\"buy\",\"orderType\":\"market\",\"quantity\":\"10\"}";
 
             // The first simulated seller may come after the first order.
-            Eventually.equalSlowly(true, () -> {
+            await().pollInterval(Polling.SLOW).until(() -> {
                 call(client, "order", token, order);
                 return call(client, "positions", token, null).contains("AERO01");
             });

@@ -2,6 +2,8 @@ package dev.bourse.classification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.classification.StateStage.State;
 import dev.bourse.market.instrument.Instrument;
@@ -10,7 +12,6 @@ import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
@@ -74,7 +75,7 @@ class ClassificationGroupIT {
         stage.send(new State(acme, 4, 104));
         SignalBatch first = stage.signals();
         SignalBatch second = stage.signals();
-        Eventually.equal(0, stage::inFlight);
+        await().until(stage::inFlight, equalTo(0));
 
         // Ignores acknowledgements that are repeated, and those of batch 0, which answer announcements.
         assertThat(sent.stream().distinct().filter(message -> !"acknowledge 0".equals(message)))
@@ -154,7 +155,7 @@ class ClassificationGroupIT {
         assertThat(found(stage.signals())).containsExactly("ACME 1");
 
         node.instruments().remove("ACME").await();
-        Eventually.equal(true, () -> {
+        await().until(() -> {
             if (stage.ready()) {
                 stage.send(new State(acme, 2, 121)); // the same class gives no signal
             }
@@ -163,7 +164,7 @@ class ClassificationGroupIT {
         stage.send(new State(acme, 3, 90), new State(neighbour, 1, 90));
 
         assertThat(found(stage.signals())).containsExactly("OTHER 1");
-        Eventually.equal(0, stage::inFlight);
+        await().until(stage::inFlight, equalTo(0));
         assertThat(found(stage.query(recent()))).containsExactly("ACME 1", "OTHER 1");
     }
 

@@ -1,6 +1,8 @@
 package dev.bourse.classification;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.classification.StateStage.State;
 import dev.bourse.classification.builtin.RangeEngine;
@@ -20,7 +22,6 @@ import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
 import dev.bourse.platform.bus.Observers;
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
@@ -87,15 +88,15 @@ class CloseBarrierIT {
             StateStage stage = new StateStage(node, node.partitions().of(acme.id()), 8);
             registry.put("follower", "1", 1, List.of("OTHER"));
             AtomicInteger sequence = new AtomicInteger();
-            Eventually.equal(true, () -> {
+            await().until(() -> {
                 stage.send(new State(acme, sequence.incrementAndGet(), 105));
-                Eventually.equal(0, stage::inFlight);
+                await().until(stage::inFlight, equalTo(0));
                 return stage.waiting() > 0;
             });
             assertThat(stage.signals().signals()).map(Signal::signalClass).containsExactly("BEFORE");
 
             stage.sendCloses(new State(acme, sequence.incrementAndGet(), 105));
-            Eventually.equal(true, () -> refused.get() >= 2);
+            await().until(() -> refused.get() >= 2);
             assertThat(stage.inFlight()).isOne();
             watermark = END;
 
@@ -111,7 +112,7 @@ class CloseBarrierIT {
         CloseBarrier barrier = new CloseBarrier(node, LAYOUT, Duration.ofMillis(50));
 
         assertThat(lastAt(barrier, END)).isEqualTo(50);
-        Eventually.equal(true, () -> refused.get() > 0);
+        await().until(() -> refused.get() > 0);
         int whileWaiting = refused.get();
         assertThat(lastAt(barrier, END + 1_000)).isEqualTo(50);
         watermark = END + 1_000;
@@ -119,7 +120,7 @@ class CloseBarrierIT {
         assertThat(refused).hasValue(whileWaiting);
 
         lastAt(barrier, END + 3_000);
-        Eventually.equal(true, () -> refused.get() > whileWaiting);
+        await().until(() -> refused.get() > whileWaiting);
     }
 
     private long lastAt(CloseBarrier barrier, long end) {

@@ -1,6 +1,7 @@
 package dev.bourse.classification;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.classification.StateStage.State;
 import dev.bourse.classification.builtin.RangeEngine;
@@ -10,7 +11,6 @@ import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
@@ -84,8 +84,7 @@ class EngineFailoverIT {
             sendUntilOneHasSignalsOf("2");
             (hasPayload(first) ? first : second).kill();
             sendUntilAllHaveSignalsOf("2");
-            Eventually.equal(
-                    true,
+            await().until(
                     () -> flows.values().stream()
                             .allMatch(
                                     flow -> flow.stage().ready() && flow.stage().inFlight() == 0));
@@ -135,14 +134,14 @@ class EngineFailoverIT {
     }
 
     private void sendUntilAllHaveSignalsOf(String version) {
-        Eventually.equal(true, () -> {
+        await().until(() -> {
             send();
             return flows.values().stream().allMatch(flow -> flow.hasSignalsOf(version));
         });
     }
 
     private void sendUntilOneHasSignalsOf(String version) {
-        Eventually.equal(true, () -> {
+        await().until(() -> {
             send();
             return flows.values().stream().anyMatch(flow -> flow.hasSignalsOf(version));
         });

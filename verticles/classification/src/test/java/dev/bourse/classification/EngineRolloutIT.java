@@ -1,6 +1,8 @@
 package dev.bourse.classification;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.classification.StateStage.State;
 import dev.bourse.classification.builtin.RangeEngine;
@@ -8,7 +10,6 @@ import dev.bourse.classification.payload.EngineLoader;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.message.Signal;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
@@ -88,10 +89,10 @@ class EngineRolloutIT {
         assertThat(List.of(verdict(ofFirstVersion), verdict(signalled))).containsExactly("engine-changed", "equal");
 
         registry.remove(LimitEngine.ID);
-        Eventually.equal(true, () -> {
+        await().until(() -> {
             send(109);
             send(105);
-            Eventually.equal(0, stage::inFlight);
+            await().until(stage::inFlight, equalTo(0));
             return takeSignals().isEmpty();
         });
     }
@@ -102,7 +103,7 @@ class EngineRolloutIT {
         assertThat(sendUntil("limit", "100", 105)).isEqualTo("ABOVE");
 
         registry.put(LimitEngine.ID, "no price");
-        Eventually.equal(true, () -> registry.report(LimitEngine.ID).contains("refused: "));
+        await().until(() -> registry.report(LimitEngine.ID).contains("refused: "));
 
         assertThat(sendUntil("limit", "100", 95)).isEqualTo("BELOW");
     }
@@ -132,9 +133,9 @@ class EngineRolloutIT {
     /** Sends states with this price until a signal of this version comes, and returns its class. */
     private String sendUntil(String engine, String version, long price) {
         List<Signal> found = new ArrayList<>();
-        Eventually.equal(true, () -> {
+        await().until(() -> {
             send(price);
-            Eventually.equal(0, stage::inFlight);
+            await().until(stage::inFlight, equalTo(0));
             takeSignals().stream()
                     .filter(signal -> signal.source().equals(new Signal.Source(engine, version)))
                     .forEach(found::add);

@@ -1,6 +1,8 @@
 package dev.bourse.classification;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.classification.StateStage.State;
 import dev.bourse.classification.builtin.RangeEngine;
@@ -9,7 +11,6 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
@@ -81,7 +82,7 @@ class HeavyEngineIT {
         gate.open(MANY);
         assertThat(List.of(words(stage.signals()), words(stage.signals())))
                 .containsExactly("4 gate HIGH 1", "5 gate LOW 2");
-        Eventually.equal(0, stage::inFlight);
+        await().until(stage::inFlight, equalTo(0));
         assertThat(stage.ready()).isTrue();
         assertThat(stage.waiting()).isZero();
     }

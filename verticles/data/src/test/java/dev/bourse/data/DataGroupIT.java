@@ -1,9 +1,10 @@
 package dev.bourse.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.TickCollector.Tick;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import io.vertx.core.eventbus.Message;
@@ -51,13 +52,13 @@ final class DataGroupIT {
 
         TickCollector collector = run(Map.of("data.feed", file.toString(), "data.file.speed", "max"));
 
-        Eventually.equal(3, collector::count);
+        await().until(collector::count, equalTo(3));
         assertThat(collector.of("ABC"))
                 .containsExactly(
                         new Tick("ABC", 1, 1_200_001_000_000L, 150, 10),
                         new Tick("ABC", 2, 1_200_001_003_000L, 125, 30));
         assertThat(collector.of("XYZ")).containsExactly(new Tick("XYZ", 1, 1_200_001_001_000L, 2, 20));
-        Eventually.equal(1_200_001_020_000L, () -> collector.watermark(63));
+        await().until(() -> collector.watermark(63), equalTo(1_200_001_020_000L));
         var report = test.node()
                 .vertx()
                 .eventBus()
@@ -89,8 +90,8 @@ final class DataGroupIT {
                 "data.rejects.queue",
                 "1"));
 
-        Eventually.equal(2, collector::count);
-        Eventually.equal(expected.size(), () -> written(rejects).size());
+        await().until(collector::count, equalTo(2));
+        await().until(() -> written(rejects).size(), equalTo(expected.size()));
         assertThat(written(rejects).stream().map(line -> line.substring(line.indexOf(',') + 1)))
                 .containsExactlyElementsOf(expected);
         assertThat(written(rejects)).allSatisfy(line -> assertThat(line).matches("20\\d\\d-\\d\\d-\\d\\dT.*Z,file,.*"));
@@ -109,7 +110,7 @@ final class DataGroupIT {
         TickCollector collector = run(
                 Map.of("data.instruments", "50", "data.generator.period", "100ms", "data.generator.history", "19s"));
 
-        Eventually.equal(true, () -> collector.count() > 10_000);
+        await().until(() -> collector.count() > 10_000);
         String symbol = collector.ticks().getFirst().symbol();
         List<Tick> ticks = collector.of(symbol);
         long first = ticks.getFirst().sequence();

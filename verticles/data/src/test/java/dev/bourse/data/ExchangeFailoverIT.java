@@ -1,6 +1,8 @@
 package dev.bourse.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.exchange.client.AnswerListener;
 import dev.bourse.exchange.client.ExchangeAnswer;
@@ -14,7 +16,6 @@ import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.exchange.sequencer.SequencerNode;
 import dev.bourse.exchange.simulation.SimulatedSession;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.TestNode.TestCluster;
 import dev.bourse.platform.config.Settings;
@@ -109,18 +110,17 @@ final class ExchangeFailoverIT {
                 TestNode reader = cluster.start("web");
                 TestNode first = cluster.start("data");
                 TestNode second = cluster.start("data")) {
-            Eventually.equal(
-                    true, () -> reader.node().hazelcast().getPartitionService().isClusterSafe());
+            await().until(() -> reader.node().hazelcast().getPartitionService().isClusterSafe());
             LoggedTicks log = new LoggedTicks(reader.node());
             run(first, settings);
             run(second, settings);
             trade(client, ORDERS / 2);
-            Eventually.equal(matches.size(), log::count);
+            await().until(log::count, equalTo(matches.size()));
             trade(client, ORDERS / 4);
             first.kill();
             trade(client, ORDERS / 4);
 
-            Eventually.equal(matches.size(), log::count);
+            await().until(log::count, equalTo(matches.size()));
             for (int instrument = 1; instrument <= INSTRUMENTS; instrument++) {
                 String symbol = "S" + instrument + "/USD";
                 assertThat(log.of(symbol).stream().map(tick -> symbol + " " + tick.price() + " x " + tick.size()))

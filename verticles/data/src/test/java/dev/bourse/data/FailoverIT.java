@@ -1,12 +1,14 @@
 package dev.bourse.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.TickCollector.Tick;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.TestNode.TestCluster;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.time.Polling;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +43,7 @@ final class FailoverIT {
     }
 
     private static void assertComplete(LoggedTicks log) {
-        Eventually.equalSlowly(ROWS, log::count);
+        await().pollInterval(Polling.SLOW).until(log::count, equalTo(ROWS));
         Map<String, List<Tick>> ticks = log.ticks().stream().collect(Collectors.groupingBy(Tick::symbol));
         for (int symbol = 0; symbol < SYMBOLS; symbol++) {
             assertThat(ticks.get("S" + symbol)).isEqualTo(expected(symbol));
@@ -50,8 +52,7 @@ final class FailoverIT {
     }
 
     private static void awaitSafe(TestNode node) {
-        Eventually.equal(
-                true, () -> node.node().hazelcast().getPartitionService().isClusterSafe());
+        await().until(() -> node.node().hazelcast().getPartitionService().isClusterSafe());
     }
 
     @Test
@@ -65,7 +66,7 @@ final class FailoverIT {
             LoggedTicks log = new LoggedTicks(reader.node());
             run(first, settings);
             run(second, settings);
-            Eventually.equalSlowly(true, () -> log.count() > ROWS / 3);
+            await().pollInterval(Polling.SLOW).until(() -> log.count() > ROWS / 3);
             awaitSafe(reader);
             first.kill();
 
@@ -83,9 +84,9 @@ final class FailoverIT {
             try (TestNode first = cluster.start("data")) {
                 awaitSafe(reader);
                 run(first, settings);
-                Eventually.equalSlowly(true, () -> log.count() > ROWS / 6);
+                await().pollInterval(Polling.SLOW).until(() -> log.count() > ROWS / 6);
                 run(second, settings);
-                Eventually.equalSlowly(true, () -> log.count() > ROWS / 3);
+                await().pollInterval(Polling.SLOW).until(() -> log.count() > ROWS / 3);
             }
             assertComplete(log);
         }
@@ -103,11 +104,11 @@ final class FailoverIT {
             LoggedTicks log = new LoggedTicks(reader.node());
             run(first, settings);
             run(second, settings);
-            Eventually.equalSlowly(true, () -> log.count() > 6_000);
+            await().pollInterval(Polling.SLOW).until(() -> log.count() > 6_000);
             awaitSafe(reader);
             first.kill();
             int atKill = log.count();
-            Eventually.equalSlowly(true, () -> log.count() > atKill + 4_000);
+            await().pollInterval(Polling.SLOW).until(() -> log.count() > atKill + 4_000);
             List<Tick> all = log.ticks();
             log.assertOrdered();
             for (var instrument : reader.node().instruments().universe().instruments()) {

@@ -1,13 +1,14 @@
 package dev.bourse.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.TickCollector.Tick;
 import dev.bourse.data.feed.TcpFeed;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.TickBatch;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.config.Settings;
@@ -67,7 +68,7 @@ final class FullLogIT {
                 .vertx()
                 .deployVerticle(new DataVerticle(test.node(), options))
                 .await();
-        Eventually.equal(1, () -> test.node().ownership().held(DataGroup.NAME).size());
+        await().until(() -> test.node().ownership().held(DataGroup.NAME).size(), equalTo(1));
         return ((TcpFeed) options.feeds().getFirst()).port();
     }
 
@@ -80,7 +81,7 @@ final class FullLogIT {
         while (counted("data.log.full") == 0) {
             long chunk = sequence + CHUNK;
             write(socket, lines(sequence, chunk));
-            Eventually.equal(true, () -> counted("data.log.full") > 0 || answers.contains("ACK " + chunk));
+            await().until(() -> counted("data.log.full") > 0 || answers.contains("ACK " + chunk));
             sequence = chunk;
         }
         assertThat(log.head(0).await().bytes()).isBetween(MAX_BYTES / 2, MAX_BYTES);
@@ -141,7 +142,7 @@ final class FullLogIT {
     /** Trims the log until all ticks are acknowledged. */
     private void finish(Socket socket) throws IOException {
         try (socket) {
-            Eventually.equal(true, () -> trim() >= 0 && answers.contains("BYE"));
+            await().until(() -> trim() >= 0 && answers.contains("BYE"));
         }
         assertThat(answers).contains("ACK " + TICKS);
         trim();
@@ -153,7 +154,7 @@ final class FullLogIT {
     @Test
     void withBlockTheVendorWaitsWhileTheLogIsFull() throws Exception {
         Socket socket = send(run("block"));
-        Eventually.equal(true, () -> counted("data.blocked") > 0);
+        await().until(() -> counted("data.blocked") > 0);
         finish(socket);
 
         assertThat(ticks.stream().map(Tick::price))
@@ -164,7 +165,7 @@ final class FullLogIT {
     @Test
     void withShedTicksAreDroppedWhileTheLogIsFull() throws Exception {
         Socket socket = send(run("shed"));
-        Eventually.equal(true, () -> counted("data.shed") > 0);
+        await().until(() -> counted("data.shed") > 0);
         finish(socket);
 
         assertThat(ticks).hasSize((int) (TICKS - counted("data.shed")));
@@ -173,7 +174,7 @@ final class FullLogIT {
     @Test
     void withConflateTicksAreMergedWhileTheLogIsFull() throws Exception {
         Socket socket = send(run("conflate"));
-        Eventually.equal(true, () -> counted("data.conflated") > 0);
+        await().until(() -> counted("data.conflated") > 0);
         finish(socket);
 
         assertThat(ticks).hasSize((int) (TICKS - counted("data.conflated")));

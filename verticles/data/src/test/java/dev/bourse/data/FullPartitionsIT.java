@@ -1,6 +1,8 @@
 package dev.bourse.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.TickCollector.Tick;
 import dev.bourse.data.feed.TcpFeed;
@@ -8,7 +10,6 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.instrument.InstrumentListener;
 import dev.bourse.market.instrument.Universe;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;
@@ -101,11 +102,11 @@ final class FullPartitionsIT {
         long kept = TICKS - counted("data.shed");
         assertThat(kept).isBetween(1L, (long) BATCH * (WINDOW + 1));
         collector.acknowledge();
-        Eventually.equal((int) kept, collector::count);
+        await().until(collector::count, equalTo((int) kept));
         assertThat(collector.ticks().stream().map(Tick::sequence))
                 .containsExactlyElementsOf(
                         LongStream.rangeClosed(1, kept).boxed().toList());
-        Eventually.equal(kept, () -> counted("data.ticks"));
+        await().until(() -> counted("data.ticks"), equalTo(kept));
     }
 
     @Test
@@ -118,17 +119,17 @@ final class FullPartitionsIT {
         });
         Thread.startVirtualThread(vendor);
 
-        Eventually.equal(true, () -> counted("data.blocked") > 0);
+        await().until(() -> counted("data.blocked") > 0);
         assertThat(collector.count()).isLessThanOrEqualTo(BATCH * WINDOW);
         assertThat(vendor.isDone()).isFalse();
         collector.acknowledge();
 
         vendor.get();
-        Eventually.equal(TICKS, collector::count);
+        await().until(collector::count, equalTo(TICKS));
         assertThat(collector.ticks().stream().map(Tick::sequence))
                 .containsExactlyElementsOf(
                         LongStream.rangeClosed(1, TICKS).boxed().toList());
-        Eventually.equal((long) TICKS, () -> counted("data.ticks"));
+        await().until(() -> counted("data.ticks"), equalTo((long) TICKS));
         assertThat(List.of(counted("data.shed"), counted("data.conflated"))).containsExactly(0L, 0L);
     }
 
@@ -142,7 +143,7 @@ final class FullPartitionsIT {
         long kept = TICKS - counted("data.conflated");
         assertThat(kept).isBetween(2L, (long) BATCH * (WINDOW + 1) + 1);
         collector.acknowledge();
-        Eventually.equal((int) kept, collector::count);
+        await().until(collector::count, equalTo((int) kept));
         List<Tick> ticks = collector.ticks();
         assertThat(ticks.getLast().price()).isEqualTo(TICKS * 100_000_000L);
         assertThat(ticks.stream().mapToLong(Tick::size).sum()).isEqualTo(TICKS * 100_000_000L);
@@ -167,7 +168,7 @@ final class FullPartitionsIT {
                 node.telemetry(),
                 node.clock());
         int port = run(failing, Map.of());
-        Eventually.equal(true, () -> ready().up());
+        await().until(() -> ready().up());
 
         talk(port, "HELLO acme\nT 1 1000 FRESH 1.5 1\nBYE\n", "REJECT 1 unknown_symbol");
 
@@ -175,7 +176,7 @@ final class FullPartitionsIT {
         assertThat(ready().reason()).contains("FRESH").contains("no member answers");
         assertThat(counted("data.symbols.failed")).isPositive();
         broken.set(false);
-        Eventually.equal(true, () -> ready().up());
+        await().until(() -> ready().up());
         talk(port, "HELLO acme\nT 2 1000 FRESH 1.5 1\nBYE\n", "ACK 2");
     }
 

@@ -1,13 +1,14 @@
 package dev.bourse.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.TickCollector.Tick;
 import dev.bourse.data.feed.ConfiguredFeeds;
 import dev.bourse.data.feed.TcpFeed;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
@@ -51,11 +52,11 @@ final class LiveChangeIT {
         TickCollector collector = new TickCollector(test.node());
         local.add("--data.universe=" + universe("ABC"));
         run();
-        Eventually.equal(true, () -> collector.of("ABC").size() > 10);
+        await().until(() -> collector.of("ABC").size() > 10);
 
         change("data.generator.period", "50ms");
         int before = collector.of("ABC").size();
-        Eventually.equal(true, () -> collector.of("ABC").size() > before + 40);
+        await().until(() -> collector.of("ABC").size() > before + 40);
 
         assertComplete(collector.of("ABC"));
         assertThat(collector.of("ABC").stream().map(Tick::time))
@@ -70,7 +71,7 @@ final class LiveChangeIT {
         local.add("--data.tcp.address=127.0.0.1:0");
         local.add("--data.universe=" + universe("ABC,XYZ"));
         int port = runWithTcp().port();
-        Eventually.equal(false, () -> collector.of("ABC").isEmpty());
+        await().until(() -> !collector.of("ABC").isEmpty());
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
                 BufferedReader answers =
                         new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))) {
@@ -85,7 +86,7 @@ final class LiveChangeIT {
 
             assertThat(answers.lines()).contains("ACK 3");
         }
-        Eventually.equal(true, () -> collector.of("XYZ").stream().anyMatch(tick -> tick.time() == 1_002_000));
+        await().until(() -> collector.of("XYZ").stream().anyMatch(tick -> tick.time() == 1_002_000));
         assertComplete(collector.of("XYZ"));
         assertComplete(collector.of("ABC"));
     }
@@ -95,11 +96,11 @@ final class LiveChangeIT {
         configuration.put("data.instruments", "3");
         run();
         test.node().instruments().add(new InstrumentDraft("OWN", 2, 2, 1, 1, 0));
-        Eventually.equal(4, () -> symbols().size());
+        await().until(() -> symbols().size(), equalTo(4));
 
         change("data.instruments", "2");
 
-        Eventually.equal(3, () -> symbols().size());
+        await().until(() -> symbols().size(), equalTo(3));
         assertThat(symbols()).contains("OWN");
     }
 

@@ -1,13 +1,14 @@
 package dev.bourse.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.resume.PublishWindow;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.replay.ReplayLog;
@@ -80,7 +81,7 @@ final class LoggedSenderIT {
                 new RecordingOwner("" + epoch)));
         sender.registered().await();
         // A previous sender that is not fenced yet may answer instead.
-        Eventually.equal(epoch, () -> attach(head.last()));
+        await().until(() -> attach(head.last()), equalTo(epoch));
         return sender;
     }
 
@@ -123,11 +124,11 @@ final class LoggedSenderIT {
         for (int i = 1; i <= WINDOW + 2; i++) {
             int sent = i;
             send(sender);
-            Eventually.equal((long) sent, () -> log.head(partition).await().last());
-            Eventually.equal(true, () -> onContext(sender::ready));
+            await().until(() -> log.head(partition).await().last(), equalTo((long) sent));
+            await().until(() -> onContext(sender::ready));
         }
 
-        Eventually.equal(true, () -> published.contains((long) WINDOW + 2));
+        await().until(() -> published.contains((long) WINDOW + 2));
         // On a busy machine, earlier batches are published again too.
         assertThat(published.stream().distinct().limit(WINDOW).toList())
                 .isEqualTo(LongStream.rangeClosed(1, WINDOW).boxed().toList());
@@ -144,29 +145,31 @@ final class LoggedSenderIT {
         assertThat(published).isEmpty();
         assertThat(onContext(sender::ready)).isFalse();
         log.release();
-        Eventually.equal(List.of("1 logged 7", "1 drained"), () -> List.copyOf(events));
-        Eventually.equal(List.of(1L), this::distinctPublished);
+        await().until(() -> List.copyOf(events), equalTo(List.of("1 logged 7", "1 drained")));
+        await().until(this::distinctPublished, equalTo(List.of(1L)));
     }
 
     @Test
     void anAppendOfAPausedOwnerIsRefusedAfterAFailover() {
         LoggedSender paused = sender(1);
         send(paused);
-        Eventually.equal(2, events::size);
+        await().until(events::size, equalTo(2));
         log.hold();
         send(paused);
         log.awaitHeld();
         LoggedSender successor = sender(2);
         log.passOthers();
         send(successor);
-        Eventually.equal(List.of("1 logged 7", "1 drained", "2 logged 7", "2 drained"), () -> List.copyOf(events));
+        await().until(
+                () -> List.copyOf(events),
+                equalTo(List.of("1 logged 7", "1 drained", "2 logged 7", "2 drained")));
 
         log.release();
 
-        Eventually.equal("1 fenced", events::getLast);
+        await().until(events::getLast, equalTo("1 fenced"));
         assertThat(onContext(paused::ready)).isFalse();
         assertThat(epochsInLog()).containsExactly(1L, 2L);
-        Eventually.equal(List.of(1L, 2L), this::distinctPublished);
+        await().until(this::distinctPublished, equalTo(List.of(1L, 2L)));
     }
 
     @Test
@@ -179,7 +182,7 @@ final class LoggedSenderIT {
 
         log.release();
 
-        Eventually.equal(true, () -> onContext(sender::idle));
+        await().until(() -> onContext(sender::idle));
         assertThat(epochsInLog()).containsExactly(1L);
         assertThat(published).isEmpty();
         assertThat(events).isEmpty();
@@ -191,9 +194,9 @@ final class LoggedSenderIT {
         log.loseAnswer();
         send(sender);
 
-        Eventually.equal(List.of("1 logged 7", "1 drained"), () -> List.copyOf(events));
+        await().until(() -> List.copyOf(events), equalTo(List.of("1 logged 7", "1 drained")));
         assertThat(epochsInLog()).containsExactly(1L);
-        Eventually.equal(List.of(1L), this::distinctPublished);
+        await().until(this::distinctPublished, equalTo(List.of(1L)));
     }
 
     @Test
@@ -207,7 +210,7 @@ final class LoggedSenderIT {
         });
 
         assertThat(whileSending).containsExactly("1 logged 7");
-        Eventually.equal(List.of("1 logged 7", "1 drained"), () -> List.copyOf(events));
+        await().until(() -> List.copyOf(events), equalTo(List.of("1 logged 7", "1 drained")));
     }
 
     @Test
@@ -229,7 +232,7 @@ final class LoggedSenderIT {
         lost.node().hazelcast().getLifecycleService().terminate();
         own.runOnContext(run -> sender.send(0, 0, Map.of(), LoggedSenderIT::empty));
 
-        Eventually.equal(List.of("1 fenced"), () -> List.copyOf(events));
+        await().until(() -> List.copyOf(events), equalTo(List.of("1 fenced")));
         lost.node().vertx().close().await();
         assertThat(lost.node().telemetry().counter("data.log.retries", "").count())
                 .isZero();
@@ -302,7 +305,7 @@ final class LoggedSenderIT {
         }
 
         void awaitHeld() {
-            Eventually.equal(1, this::held);
+            await().until(this::held, equalTo(1));
         }
 
         synchronized void release() {

@@ -1,13 +1,13 @@
 package dev.bourse.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.platform.bus.BatchReceiver;
 import dev.bourse.platform.bus.BatchSource;
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
@@ -59,11 +59,10 @@ final class LostLogIT {
 
             long first = LostLog.beginAfter(CHECKPOINT, node.logs().ticks().maxBytes()) + 1;
             assertThat(first).isGreaterThan(SEEN);
-            Eventually.equal(true, () -> !applied.isEmpty());
+            await().until(() -> !applied.isEmpty());
             LogHead head = node.logs().ticks().head(0).await();
             assertThat(List.of(head.first(), applied.getFirst())).containsExactly(first, first);
-            Eventually.equal(
-                    true,
+            await().until(
                     () -> test.telemetry()
                             .scrape()
                             .contains("bourse_batches_lost_total{stage=\"ticks\"} " + (double) (first - 1 - SEEN)));

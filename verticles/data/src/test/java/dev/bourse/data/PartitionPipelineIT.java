@@ -1,6 +1,8 @@
 package dev.bourse.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.batch.BatcherCounters;
 import dev.bourse.data.resume.FeedPosition;
@@ -9,7 +11,6 @@ import dev.bourse.data.resume.PartitionRecovery;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
@@ -59,7 +60,7 @@ final class PartitionPipelineIT {
                             new LogMetrics(node.telemetry()),
                             new NoOwner())));
             on(context, () -> heartbeat(pipeline));
-            Eventually.equal(LEFT, () -> positions(node, 2));
+            await().until(() -> positions(node, 2), equalTo(LEFT));
             on(context, () -> pipeline.release(0));
             on(context, () -> heartbeat(pipeline));
 

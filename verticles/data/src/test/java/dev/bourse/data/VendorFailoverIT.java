@@ -1,14 +1,16 @@
 package dev.bourse.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.TickCollector.Tick;
 import dev.bourse.data.feed.HttpFeed;
 import dev.bourse.data.feed.TcpFeed;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.TestNode.TestCluster;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.time.Polling;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -50,8 +52,7 @@ final class VendorFailoverIT {
     }
 
     private static void awaitSafe(TestNode node) {
-        Eventually.equal(
-                true, () -> node.node().hazelcast().getPartitionService().isClusterSafe());
+        await().until(() -> node.node().hazelcast().getPartitionService().isClusterSafe());
     }
 
     /** A vendor that numbers its ticks and repeats those that were not acknowledged. */
@@ -119,7 +120,7 @@ final class VendorFailoverIT {
     }
 
     private static void assertComplete(LoggedTicks log) {
-        Eventually.equalSlowly(TICKS, log::count);
+        await().pollInterval(Polling.SLOW).until(log::count, equalTo(TICKS));
         List<Tick> all = log.ticks();
         for (int symbol = 0; symbol < SYMBOLS; symbol++) {
             String name = "S" + symbol;

@@ -1,6 +1,8 @@
 package dev.bourse.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.chaos.venue.Dialect;
 import dev.bourse.chaos.venue.ReplayVenue;
@@ -10,7 +12,6 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
@@ -51,9 +52,9 @@ final class VenueIT {
             venues.forEach(VenueIT::playWithFaults);
             tapes.forEach(tape -> assertExact(node, tape, 3_000));
 
-            Eventually.equal(true, () -> node.hazelcast().getPartitionService().isClusterSafe());
+            await().until(() -> node.hazelcast().getPartitionService().isClusterSafe());
             follow(survivor, venues);
-            venues.forEach(venue -> Eventually.equal(2, venue::subscribers));
+            venues.forEach(venue -> await().until(venue::subscribers, equalTo(2)));
             venues.forEach(venue -> venue.play(200));
             victim.kill();
             venues.forEach(venue -> venue.play(200));
@@ -118,13 +119,12 @@ final class VenueIT {
     private static void assertExact(Node node, Tape tape, int messages) {
         Supplier<Optional<Instrument>> listed =
                 () -> node.instruments().universe().bySymbol(tape.dialect().symbol);
-        Eventually.equal(true, () -> listed.get().isPresent());
+        await().until(() -> listed.get().isPresent());
         Instrument instrument = listed.get().orElseThrow();
         List<String> trades = tape.fills(messages).stream()
                 .map(fill -> fill.time() + " " + fill.buy() + " " + text(fill.price(), fill.size()))
                 .toList();
-        Eventually.equal(
-                trades.size(), () -> logged(node, instrument, TickFlags.TRADE).size());
+        await().until(() -> logged(node, instrument, TickFlags.TRADE).size(), equalTo(trades.size()));
         assertThat(logged(node, instrument, TickFlags.TRADE)).isEqualTo(trades);
 
         Tape.Change book = tape.bookAfter(messages);
@@ -132,7 +132,7 @@ final class VenueIT {
                 .flatMap(side -> side.entrySet().stream().limit(100))
                 .map(level -> text(level.getKey(), level.getValue()))
                 .toList();
-        Eventually.equal(levels, () -> servedLevels(node, instrument));
+        await().until(() -> servedLevels(node, instrument), equalTo(levels));
     }
 
     /** The log must end with the ask of each change of the best levels in these messages. */
@@ -151,12 +151,12 @@ final class VenueIT {
             }
         }
         assertThat(asks).isNotEmpty();
-        Eventually.equal(
-                asks.reversed(),
+        await().until(
                 () -> logged(node, instrument, TickFlags.ASK).reversed().stream()
                         .limit(asks.size())
                         .map(tick -> tick.split(" ", 3)[2])
-                        .toList());
+                        .toList(),
+                equalTo(asks.reversed()));
     }
 
     private static List<String> logged(Node node, Instrument instrument, int kind) {

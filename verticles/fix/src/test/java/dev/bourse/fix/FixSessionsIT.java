@@ -1,6 +1,7 @@
 package dev.bourse.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.fix.TestVenue.Member;
 import dev.bourse.fix.message.FixBody;
@@ -300,7 +301,7 @@ class FixSessionsIT {
         wire.logOn(venue.port(), "");
         venue.limitKeysTo(1);
         try {
-            String rejection = TestVenue.until(
+            String rejection = await().until(
                     () -> wire.send(buy("o" + wire.next)).read(),
                     report -> FixFrames.field(report, 150).equals("8"));
 
@@ -365,7 +366,7 @@ class FixSessionsIT {
     void aSnapshotHasItsTimeIfTheDictionaryOfTheClientNeedsIt(boolean extended) throws IOException {
         try (FixWire client = new FixWire(buyer, new SessionID("FIXT.1.1", "BOOKS", "BOURSE"))) {
             client.logOn(venue.port(), extended ? "|1407=280" : "");
-            String snapshot = TestVenue.until(
+            String snapshot = await().until(
                     () -> client.send("35=V|262=b|263=0|264=1|267=1|269=0|146=1|55=" + symbol)
                             .read(),
                     answer -> answer.contains("35=W"));

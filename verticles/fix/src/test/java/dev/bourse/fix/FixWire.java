@@ -1,5 +1,7 @@
 package dev.bourse.fix;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.bourse.fix.TestVenue.Member;
 import dev.bourse.fix.message.FixFramer;
 import dev.bourse.fix.message.FixFrames;
@@ -38,7 +40,7 @@ public final class FixWire implements AutoCloseable {
     /** Connects until a Logon gets an answer, and returns that. Further fields begin with a bar. */
     public String logOn(int port, String more) {
         int number = more.contains("141=Y") ? 1 : next;
-        return TestVenue.until(
+        return await().until(
                 () -> {
                     socket = sockets.createSocket("127.0.0.1", port);
                     socket.setSoTimeout((int) PATIENCE.toMillis());

@@ -1,6 +1,7 @@
 package dev.bourse.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.fix.message.FixFrames;
 import java.io.IOException;
@@ -23,7 +24,7 @@ class SessionUpgradeIT {
 
             venue.switchVersion();
             // The connection ends with a Logout, unless the import takes the session first.
-            TestVenue.until(buyer::read, String::isEmpty);
+            await().until(buyer::read, String::isEmpty);
             // A new session waits for the end of the import.
             seller.logOn(venue.port(), "");
             venue.killDatabase();

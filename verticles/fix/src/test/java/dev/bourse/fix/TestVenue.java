@@ -1,6 +1,7 @@
 package dev.bourse.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.message.CommandWriter;
@@ -14,7 +15,6 @@ import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.gateway.GatewayParts;
 import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.market.snapshot.DataVersion;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
@@ -37,10 +37,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -266,27 +263,11 @@ public final class TestVenue implements AutoCloseable {
         if (!token.isEmpty()) {
             request.header("Authorization", "Bearer " + token);
         }
-        HttpResponse<String> response = until(
+        HttpResponse<String> response = await().until(
                 () -> http.send(request.build(), HttpResponse.BodyHandlers.ofString()),
                 answer -> answer.statusCode() != 503);
         assertThat(response.statusCode()).as(response.body()).isLessThan(300);
         return response.body().isEmpty() ? new JsonObject() : new JsonObject(response.body());
-    }
-
-    /** Repeats an attempt until its result is final. */
-    static <T> T until(Callable<T> attempt, Predicate<T> isFinal) {
-        List<T> results = new CopyOnWriteArrayList<>();
-        Eventually.equal(true, () -> {
-            try {
-                if (results.isEmpty() || !isFinal.test(results.getLast())) {
-                    results.add(attempt.call());
-                }
-                return isFinal.test(results.getLast());
-            } catch (Exception failure) {
-                throw new IllegalStateException(failure);
-            }
-        });
-        return results.getLast();
     }
 
     private String logIn(String user, String password) {

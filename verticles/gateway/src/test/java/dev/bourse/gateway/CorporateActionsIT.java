@@ -3,9 +3,10 @@ package dev.bourse.gateway;
 import static dev.bourse.gateway.TestGateway.expect;
 import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.gateway.TestGateway.ApiKey;
-import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
@@ -134,14 +135,15 @@ class CorporateActionsIT {
                 + expect(201, gateway.call("POST", "/v1/routing/orders", ann, iceberg))
                         .json()
                         .getString("id");
-        Eventually.equal(1, () -> get("/v1/orders").getJsonArray("orders").size());
+        await().until(() -> get("/v1/orders").getJsonArray("orders").size(), equalTo(1));
         place(bob, order("sell", "9.90", "3"));
 
         now(SPLIT);
 
-        Eventually.equal("cancelled corporate-action 3.0", () -> {
+        await().untilAsserted(() -> {
             gateway.nowNanos.addAndGet(1_000_000_000);
-            return fields(get(parent), "status", "reason", "filledQuantity");
+            assertThat(fields(get(parent), "status", "reason", "filledQuantity"))
+                    .isEqualTo("cancelled corporate-action 3.0");
         });
         assertThat(get("/v1/orders").getJsonArray("orders")).isEmpty();
     }

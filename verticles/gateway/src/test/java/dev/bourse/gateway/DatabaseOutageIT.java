@@ -4,10 +4,11 @@ import static dev.bourse.gateway.TestGateway.PASSWORD;
 import static dev.bourse.gateway.TestGateway.expect;
 import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.gateway.TestGateway.ApiKey;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.json.JsonObject;
@@ -65,8 +66,7 @@ class DatabaseOutageIT {
 
             server.start();
 
-            Eventually.equal(
-                    200, () -> gateway.call("GET", "/v1/audit", auditor, null).status());
+            await().until(() -> gateway.call("GET", "/v1/audit", auditor, null).status(), equalTo(200));
             JsonObject check = expect(200, gateway.call("GET", "/v1/audit/check", auditor, null))
                     .json();
             assertThat(check.getBoolean("intact")).as(check.encode()).isTrue();
@@ -120,7 +120,7 @@ class DatabaseOutageIT {
     }
 
     private static void assertCodesStayUsed(TestGateway gateway, Authenticator app, String url) {
-        Eventually.equal(List.of("1"), () -> TestDatabase.texts(url, SPENT));
+        await().until(() -> TestDatabase.texts(url, SPENT), equalTo(List.of("1")));
         assertThat(SecondFactorIT.signIn(gateway, "night", app.code(app.secret, 0))
                         .code())
                 .isEqualTo("wrong-code");

@@ -3,6 +3,8 @@ package dev.bourse.gateway;
 import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
@@ -12,7 +14,6 @@ import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.platform.access.Secret;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractCalls;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
@@ -103,11 +104,11 @@ class EmbeddedGatewayIT {
                         .code())
                 .isEqualTo("duplicate-client-order-id");
         marketMicros.addAndGet(TimeUnit.HOURS.toMicros(2));
-        Eventually.equal(
-                "expired",
+        await().until(
                 () -> client.signed(ALICE, "GET", "/v1/routing/orders/1", null)
                         .json()
-                        .getString("status"));
+                        .getString("status"),
+                equalTo("expired"));
     }
 
     @Test

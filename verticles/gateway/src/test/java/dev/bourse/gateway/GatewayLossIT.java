@@ -3,9 +3,10 @@ package dev.bourse.gateway;
 import static dev.bourse.gateway.TestGateway.expect;
 import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.gateway.TestGateway.Answer;
-import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
@@ -36,8 +37,7 @@ class GatewayLossIT {
                 GatewayProcess other = GatewayProcess.start(second, settings(nodes.port));
                 TestGateway atSecond = TestGateway.clientOf(second, other.port())) {
             String operator = atFirst.operator();
-            Eventually.equal(
-                    200, () -> atFirst.call("GET", "/v1/assets", operator, null).status());
+            await().until(() -> atFirst.call("GET", "/v1/assets", operator, null).status(), equalTo(200));
             atFirst.openMarket(operator);
             String ann = atFirst.user(operator, "ann", "trader");
             atFirst.openAccount(operator, ann);
@@ -55,9 +55,9 @@ class GatewayLossIT {
                 JsonObject order = order("buy", "1.00", "1").put("clientOrderId", "order-" + id);
                 // The client does not know whether the lost gateway has placed the order.
                 boolean isLost = id >= ORDERS / 2;
-                Eventually.equal(true, () -> isPlaced(isLost ? atSecond : atFirst, ann, order));
+                await().until(() -> isPlaced(isLost ? atSecond : atFirst, ann, order));
                 if (id == ORDERS / 2 - 1) {
-                    Eventually.equal(true, () -> isPlaced(atSecond, ann, order));
+                    await().until(() -> isPlaced(atSecond, ann, order));
                 }
                 placed.add("order-" + id);
             }
@@ -69,7 +69,7 @@ class GatewayLossIT {
             expect(200, atSecond.call("POST", "/v1/orders/batch", ann, JsonObject.of("commands", batch)));
 
             // The exchange itself cancels the order of the connection that died with its gateway.
-            Eventually.equal(placed, () -> open(atSecond, ann));
+            await().until(() -> open(atSecond, ann), equalTo(placed));
             assertAlgorithmContinuesExactly(atSecond, ann, bob);
         }
     }
@@ -77,8 +77,7 @@ class GatewayLossIT {
     private static String seller(TestGateway gateway, String operator) {
         String bob = gateway.user(operator, "bob", "trader");
         gateway.openAccount(operator, bob);
-        Eventually.equal(
-                true, () -> isPlaced(gateway, bob, order("sell", "1.05", "100").put("clientOrderId", "offer")));
+        await().until(() -> isPlaced(gateway, bob, order("sell", "1.05", "100").put("clientOrderId", "offer")));
 
         return bob;
     }
@@ -93,20 +92,18 @@ class GatewayLossIT {
     private static void assertAlgorithmContinuesExactly(TestGateway gateway, String ann, String bob) {
         Supplier<JsonObject> parent =
                 () -> gateway.call("GET", "/v1/routing/orders/1", ann, null).json();
-        Eventually.equal(
-                true,
+        await().until(
                 () -> new BigDecimal(parent.get().getString("filledQuantity", "0")).compareTo(new BigDecimal("0.2"))
                         > 0);
-        Eventually.equal(
-                false,
-                () -> gateway.call("DELETE", "/v1/routing/orders/1", ann, null)
+        await().until(
+                () -> !gateway.call("DELETE", "/v1/routing/orders/1", ann, null)
                         .json()
                         .getBoolean("working", true));
-        Eventually.equal(
-                parent.get().getString("filledQuantity"),
+        await().until(
                 () -> gateway.call("GET", "/v1/orders/client:offer", bob, null)
                         .json()
-                        .getString("filledQuantity", ""));
+                        .getString("filledQuantity", ""),
+                equalTo(parent.get().getString("filledQuantity")));
     }
 
     private String[] settings(int exchangePort) {

@@ -3,9 +3,10 @@ package dev.bourse.gateway;
 import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.gateway.TestGateway.Answer;
-import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -38,8 +39,7 @@ class ListingsIT {
                 first, TestGateway.start(folder.resolve("second"), settings(SeveralGatewaysIT.sharedWith(first))));
         operator = first.operator();
         for (TestGateway gateway : gateways) {
-            Eventually.equal(
-                    200, () -> gateway.call("GET", "/v1/assets", operator, null).status());
+            await().until(() -> gateway.call("GET", "/v1/assets", operator, null).status(), equalTo(200));
         }
         first.openMarket(operator);
     }
@@ -115,11 +115,11 @@ class ListingsIT {
         List<String> users = IntStream.rangeClosed(0, AT_ONCE)
                 .mapToObj(n -> gateways.getFirst().user(operator, "user" + n, "trader"))
                 .toList();
-        Eventually.equal(
-                200,
+        await().until(
                 () -> gateways.getLast()
                         .call("GET", "/v1/keys", users.getLast(), null)
-                        .status());
+                        .status(),
+                equalTo(200));
 
         assertThat(atOnce(n -> post(n, "/v1/account", users.get(n), TestGateway.documents())))
                 .extracting(answer -> expect(201, answer).json().getInteger("account"))

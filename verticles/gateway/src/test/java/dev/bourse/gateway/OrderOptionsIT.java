@@ -3,8 +3,9 @@ package dev.bourse.gateway;
 import static dev.bourse.gateway.TestGateway.expect;
 import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
-import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.TimeUnit;
@@ -233,7 +234,7 @@ class OrderOptionsIT {
 
         client.close();
 
-        Eventually.equal("disconnected", () -> fields(read(id), "cancelReason"));
+        await().until(() -> fields(read(id), "cancelReason"), equalTo("disconnected"));
         assertThat(read(other).getString("status")).isEqualTo("new");
     }
 
@@ -245,7 +246,7 @@ class OrderOptionsIT {
             gateway.nowNanos.addAndGet(6_000_000_000L);
 
             assertThat(client.closed.get(60, TimeUnit.SECONDS)).startsWith("4009 ");
-            Eventually.equal("disconnected", () -> fields(read(id), "cancelReason"));
+            await().until(() -> fields(read(id), "cancelReason"), equalTo("disconnected"));
         }
     }
 

@@ -3,8 +3,9 @@ package dev.bourse.gateway;
 import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.SettingsReview;
 import dev.bourse.platform.config.store.ConfigurationService;
 import dev.bourse.platform.http.Origin;
@@ -89,11 +90,11 @@ class OtherGroupsAuditIT {
 
     @Test
     void changesByCommandsWaitForAGatewayAndCannotPassForOtherCalls() {
-        Eventually.equal(
-                0L,
+        await().until(
                 () -> Objects.requireNonNull(link.send(Request.cmd(Command.XLEN, CommandLog.STREAM))
                                 .await())
-                        .toLong());
+                        .toLong(),
+                equalTo(0L));
 
         List<JsonObject> changes = entries("call=changeConfiguration");
         assertThat(changes)

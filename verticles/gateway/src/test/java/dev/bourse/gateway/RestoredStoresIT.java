@@ -5,8 +5,8 @@ import static dev.bourse.gateway.TestGateway.expect;
 import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.telemetry.Health;
@@ -232,9 +232,8 @@ class RestoredStoresIT {
                         .containsEntry("detachedUsers", List.of("broker"));
 
                 TestDatabase.run(database, "UPDATE gateway.market SET id = id + 1");
-                Eventually.equal(
-                        false,
-                        () -> gateway.telemetry.health().liveness().values().stream()
+                await().until(
+                        () -> !gateway.telemetry.health().liveness().values().stream()
                                 .allMatch(Health.Status::up));
             }
         }

@@ -3,9 +3,10 @@ package dev.bourse.gateway;
 import static dev.bourse.gateway.TestGateway.expect;
 import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.gateway.TestGateway.Answer;
-import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -83,9 +84,9 @@ class RiskIT {
 
         String id = expect(201, place(ann, order("buy", "1.00", "35"))).json().getString("id");
 
-        Eventually.equal(
-                "filled",
-                () -> gateway.call("GET", "/v1/orders/" + id, ann, null).json().getString("status"));
+        await().until(
+                () -> gateway.call("GET", "/v1/orders/" + id, ann, null).json().getString("status"),
+                equalTo("filled"));
     }
 
     @Test

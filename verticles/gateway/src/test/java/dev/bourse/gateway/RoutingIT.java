@@ -2,9 +2,10 @@ package dev.bourse.gateway;
 
 import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.gateway.TestGateway.ApiKey;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.platform.process.Program;
 import io.vertx.core.Vertx;
@@ -172,7 +173,9 @@ class RoutingIT {
                         "PUT", "/v1/accounts/" + account + "/killSwitch", operator, JsonObject.of("engaged", true)));
         gateway.nowNanos.addAndGet(1_000_000_000);
 
-        Eventually.equal(List.of("not-allowed", "account-killed", "account-killed", "account-killed"), this::reasons);
+        await().until(
+                this::reasons,
+                equalTo(List.of("not-allowed", "account-killed", "account-killed", "account-killed")));
     }
 
     @Test
@@ -185,7 +188,7 @@ class RoutingIT {
         try (SocketClient client = new SocketClient(gateway).logIn(trader)) {
             client.placeUntilDisconnect(300, TestGateway.order("buy", "29.00", "1"));
             client.socket.close();
-            Eventually.equal(0, () -> get("/v1/orders").getJsonArray("orders").size());
+            await().until(() -> get("/v1/orders").getJsonArray("orders").size(), equalTo(0));
         }
         assertThat(gateway.call("PUT", later, trader, JsonObject.of("paused", true))
                         .json()
@@ -197,7 +200,7 @@ class RoutingIT {
         place(buy());
         gateway.nowNanos.addAndGet(5_000_000_000L);
 
-        Eventually.equal(List.of("mass-cancelled", "mass-cancelled", ""), this::reasons);
+        await().until(this::reasons, equalTo(List.of("mass-cancelled", "mass-cancelled", "")));
     }
 
     @Test
@@ -242,11 +245,11 @@ class RoutingIT {
             JsonObject twap =
                     buy().put("algorithm", "twap").put("durationSeconds", 10).put("intervalSeconds", 2);
             String order = ORDERS + "/" + place(twap).getString("id");
-            Eventually.equal(List.of("min-order-value"), this::reasons);
+            await().until(this::reasons, equalTo(List.of("min-order-value")));
 
             gateway.nowNanos.addAndGet(2_500_000_000L);
 
-            Eventually.equal("2.0", () -> get(order).getString("filledQuantity"));
+            await().until(() -> get(order).getString("filledQuantity"), equalTo("2.0"));
             expect(200, gateway.call("DELETE", order, trader, null));
         } finally {
             expect(200, gateway.call("PUT", bounds, operator, new JsonObject().putNull("minOrderValue")));
@@ -273,7 +276,7 @@ class RoutingIT {
                 .isEqualTo("key-max-order-value");
         expect(201, gateway.signed(key, "POST", ORDERS, order));
         expect(201, gateway.signed(key, "POST", ORDERS, order));
-        Eventually.equal(List.of("", "key-max-day-value"), this::reasons);
+        await().until(this::reasons, equalTo(List.of("", "key-max-day-value")));
 
         String ofSession = place(order.put("algorithm", "twap").put("durationSeconds", 600))
                 .getString("id");

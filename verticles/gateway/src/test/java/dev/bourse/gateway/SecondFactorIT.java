@@ -3,12 +3,13 @@ package dev.bourse.gateway;
 import static dev.bourse.gateway.TestGateway.PASSWORD;
 import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.gateway.TestGateway.ApiKey;
 import dev.bourse.platform.access.Secret;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.http.ContractCalls.Made;
 import dev.bourse.platform.process.Program;
 import dev.bourse.programs.Installer;
@@ -191,8 +192,7 @@ class SecondFactorIT {
     @Test
     void ofManyRequestsAtBothGatewaysOneGetsTheCodeAndFiveGuessesAreAnswered() {
         Authenticator app = new Authenticator(gateway, trader("racer"), PASSWORD);
-        Eventually.equal(
-                200, () -> atSameTime().call("GET", FACTOR, app.token, null).status());
+        await().until(() -> atSameTime().call("GET", FACTOR, app.token, null).status(), equalTo(200));
 
         for (String code : List.of(app.next(), app.recoveryCode())) {
             assertThat(together(at -> call(at, "POST", "/v1/keys", app.token, code, new JsonObject())))
@@ -285,7 +285,7 @@ class SecondFactorIT {
 
         Files.writeString(gateway.folder.resolve("recover-operator"), "forgetful\n");
 
-        Eventually.equal(true, () -> Files.exists(password));
+        await().until(() -> Files.exists(password));
         String text = Files.readString(password).strip();
         String token = new Authenticator(gateway, gateway.logIn("forgetful", text), text).token;
         assertThat(gateway.call("GET", FACTOR, lost.token, null).code()).isEqualTo("invalid-token");

@@ -3,9 +3,10 @@ package dev.bourse.gateway;
 import static dev.bourse.gateway.TestGateway.expect;
 import static dev.bourse.gateway.TestGateway.order;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.gateway.TestGateway.Answer;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.telemetry.Health;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -19,8 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -96,13 +95,13 @@ class SequencerIT {
         long before = newestSnapshot();
         numbered().forEach(id -> send(gateway, ann, numberedOrder(id)));
         expect(200, gateway.call("GET", "/v1/account", bob, null));
-        Eventually.equal(true, () -> newestSnapshot() > before);
+        await().until(() -> newestSnapshot() > before);
         return new Past(bought, executions);
     }
 
     private static void assertRestored(TestGateway gateway, Past past) {
         String ann = gateway.logIn("ann", TestGateway.PASSWORD);
-        Eventually.equal(200, () -> gateway.call("GET", "/v1/assets", ann, null).status());
+        await().until(() -> gateway.call("GET", "/v1/assets", ann, null).status(), equalTo(200));
         assertThat(history(gateway, ann)).isEqualTo(past.executions());
         numbered().forEach(id -> untilAnswered(gateway, ann, numberedOrder(id)));
 
@@ -139,7 +138,7 @@ class SequencerIT {
 
             numbered().forEach(id -> {
                 if (acknowledged.size() == ORDERS / 2) {
-                    Eventually.equal(true, nodes::stopLeader);
+                    await().until(nodes::stopLeader);
                 }
                 untilAnswered(gateway, ann, numberedOrder(id));
                 acknowledged.add(id);
@@ -213,8 +212,7 @@ class SequencerIT {
     /** The operator's token, once the gateway has the state of the exchange. */
     private static String operator(TestGateway gateway) throws Exception {
         String operator = gateway.operator();
-        Eventually.equal(
-                200, () -> gateway.call("GET", "/v1/assets", operator, null).status());
+        await().until(() -> gateway.call("GET", "/v1/assets", operator, null).status(), equalTo(200));
         return operator;
     }
 
@@ -252,13 +250,9 @@ class SequencerIT {
 
     /** Sends an order until its outcome is known, and checks that it was placed. */
     private static void untilAnswered(TestGateway gateway, String token, JsonObject body) {
-        AtomicReference<Answer> last = new AtomicReference<>();
-        Eventually.equal(true, () -> {
-            Answer next = gateway.call("POST", "/v1/order", token, body);
-            last.set(next);
-            return next.status() != 503 && next.status() != 504;
-        });
-        Answer answer = Objects.requireNonNull(last.get());
+        Answer answer = await().until(
+                () -> gateway.call("POST", "/v1/order", token, body),
+                next -> next.status() != 503 && next.status() != 504);
         assertThat(answer.status()).as(answer.body().toString()).isIn(200, 201);
     }
 

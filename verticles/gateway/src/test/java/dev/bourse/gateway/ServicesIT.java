@@ -2,13 +2,14 @@ package dev.bourse.gateway;
 
 import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.gateway.backoffice.webhooks.ServiceOptions;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.WebhookSecret;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.DocumentExamples;
@@ -77,7 +78,7 @@ class ServicesIT {
             try (BufferedReader printed = bank.inputReader()) {
                 assertThat(printed.readLine()).isEqualTo("ready");
                 withdraw(gateway, ann, "rent");
-                Eventually.equal("paid", () -> newest(gateway, ann).getString("status"));
+                await().until(() -> newest(gateway, ann).getString("status"), equalTo("paid"));
                 assertThat(printed.readLine()).isEqualTo("withdrawal 25.000 USD Ada Example GB82WEST12345698765432");
             } finally {
                 bank.destroy();
@@ -91,7 +92,7 @@ class ServicesIT {
             String ann = market(gateway);
             String operator = gateway.operator();
             String id = withdraw(gateway, ann, "rent");
-            Eventually.equal(1, received::size);
+            await().until(received::size, equalTo(1));
             Map<String, String> stops = Map.of("/v1/market", "halted", "/v1/market/withdrawalFreeze", "frozen");
             stops.forEach((path, field) -> {
                 int before = received.size();
@@ -100,11 +101,11 @@ class ServicesIT {
                 // The deposit comes later in each round, so the withdrawal was passed over when it arrives.
                 JsonObject deposit = JsonObject.of("asset", "USD", "amount", "1", "reference", field);
                 expect(201, gateway.call("POST", "/v1/deposits/requests", ann, deposit));
-                Eventually.equal(before + 1, received::size);
+                await().until(received::size, equalTo(before + 1));
                 assertThat(received.getLast().data().getString("type")).isEqualTo("deposit");
 
                 expect(200, gateway.call("PUT", path, operator, JsonObject.of(field, false)));
-                Eventually.equal(before + 2, received::size);
+                await().until(received::size, equalTo(before + 2));
                 assertThat(received.getLast().id())
                         .isEqualTo(received.getFirst().id());
             });
@@ -139,13 +140,13 @@ class ServicesIT {
             status = 500;
             String ann;
             try (TestGateway first = start("first", settings)) {
-                Eventually.equal(
-                        200,
+                await().until(
                         () -> first.call("GET", "/v1/assets", (String) null, null)
-                                .status());
+                                .status(),
+                        equalTo(200));
                 ann = market(first);
                 withdraw(first, ann, "rent");
-                Eventually.equal(1L, () -> attempts(first, "failed"));
+                await().until(() -> attempts(first, "failed"), equalTo(1L));
                 settings.putAll(SeveralGatewaysIT.sharedWith(first));
             }
             status = 204;
@@ -153,15 +154,15 @@ class ServicesIT {
                     TestGateway third = start("third", settings)) {
                 List<TestGateway> both = List.of(second, third);
                 for (TestGateway gateway : both) {
-                    Eventually.equal(
-                            200,
+                    await().until(
                             () -> gateway.call("GET", "/v1/assets", (String) null, null)
-                                    .status());
+                                    .status(),
+                            equalTo(200));
                 }
                 both.forEach(gateway -> gateway.nowNanos.addAndGet(TimeUnit.SECONDS.toNanos(30)));
-                Eventually.equal(1L, () -> attempts(second, "delivered") + attempts(third, "delivered"));
+                await().until(() -> attempts(second, "delivered") + attempts(third, "delivered"), equalTo(1L));
                 withdraw(third, ann, "later");
-                Eventually.equal(2L, () -> attempts(second, "delivered") + attempts(third, "delivered"));
+                await().until(() -> attempts(second, "delivered") + attempts(third, "delivered"), equalTo(2L));
 
                 assertThat(received)
                         .extracting(webhook -> webhook.data().getString("reference"))
@@ -194,7 +195,7 @@ class ServicesIT {
                     .json()
                     .getInteger("account");
             expect(200, gateway.call("PUT", "/v1/account/documents/" + digest, ann, JsonObject.of("content", "AAAA")));
-            Eventually.equal(1, received::size);
+            await().until(received::size, equalTo(1));
             String first = received.getFirst().data().getString("id");
             assertThat(gateway.call("GET", "/v1/checks/" + first + "/documents/" + digest, IDENTITY, null)
                             .json()
@@ -214,7 +215,7 @@ class ServicesIT {
                     .isEqualTo("check-not-pending");
             String open =
                     gateway.call("GET", verification, operator, null).json().getString("check");
-            Eventually.equal(open, () -> received.getLast().data().getString("id"));
+            await().until(() -> received.getLast().data().getString("id"), equalTo(open));
             assertThat(received.getLast().data().getString("legalName")).isEqualTo("Zoë Other");
             expect(200, verify(gateway, open));
 

@@ -4,10 +4,11 @@ import static dev.bourse.gateway.TestGateway.PASSWORD;
 import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.gateway.TestGateway.Answer;
 import dev.bourse.gateway.TestGateway.ApiKey;
-import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,24 +59,23 @@ class SeveralGatewaysIT {
     void aUserAKeyAndAPasswordAreKnownToBothAndADisabledUserIsRejectedByBoth() {
         String ann = first.user(operator, "ann", "trader");
         ApiKey key = first.key(ann);
-        Eventually.equal(200, () -> second.signed(key, "GET", "/v1/keys", null).status());
+        await().until(() -> second.signed(key, "GET", "/v1/keys", null).status(), equalTo(200));
         JsonObject change = new JsonObject().put("password", PASSWORD).put("newPassword", "another lamp and river");
         expect(200, second.call("PUT", "/v1/user/password", ann, change.put("keepKeys", true)));
-        Eventually.equal(401, () -> first.call("GET", "/v1/keys", ann, null).status());
+        await().until(() -> first.call("GET", "/v1/keys", ann, null).status(), equalTo(401));
         String again = first.logIn("ann", "another lamp and river");
 
         expect(200, first.call("PUT", "/v1/users/ann", operator, new JsonObject().put("enabled", false)));
 
-        Eventually.equal(401, () -> second.call("GET", "/v1/keys", again, null).status());
-        Eventually.equal(401, () -> second.signed(key, "GET", "/v1/keys", null).status());
+        await().until(() -> second.call("GET", "/v1/keys", again, null).status(), equalTo(401));
+        await().until(() -> second.signed(key, "GET", "/v1/keys", null).status(), equalTo(401));
         assertThat(logIn(second, "ann", "another lamp and river").code()).isEqualTo("user-disabled");
     }
 
     @Test
     void mergesThroughBothGatewaysAtOnceLoseNoItemAndARepeatedOneBringsNothingBack() {
         String token = first.user(operator, "merger", "trader");
-        Eventually.equal(
-                200, () -> second.call("GET", "/v1/preferences", token, null).status());
+        await().until(() -> second.call("GET", "/v1/preferences", token, null).status(), equalTo(200));
         List<String> items = List.of("a", "b", "c", "d", "e", "f");
         try (ExecutorService browsers = Executors.newVirtualThreadPerTaskExecutor()) {
             items.forEach(item -> browsers.execute(
@@ -113,7 +113,7 @@ class SeveralGatewaysIT {
 
         assertThat(copied.code()).isEqualTo("invalid-refresh-token");
         String token = next.getString("accessToken");
-        Eventually.equal(401, () -> second.call("GET", "/v1/keys", token, null).status());
+        await().until(() -> second.call("GET", "/v1/keys", token, null).status(), equalTo(401));
     }
 
     @Test
@@ -122,7 +122,7 @@ class SeveralGatewaysIT {
         long before = sharedSignatures();
         Map<String, String> signed = first.signature(key, "GET", "/v1/keys", "");
         expect(200, first.call("GET", "/v1/keys", signed, ""));
-        Eventually.equal(true, () -> sharedSignatures() > before);
+        await().until(() -> sharedSignatures() > before);
         // Gateways read changes in their order, so one that knows this user knows the signature.
         userOfBoth("later", "trader");
 
@@ -161,7 +161,7 @@ class SeveralGatewaysIT {
     /** Waits by the token, because three logins that come too early lock the name while the clock stands still. */
     private static String userOfBoth(String name, String role) {
         String token = first.user(operator, name, role);
-        Eventually.equal(200, () -> second.call("GET", "/v1/keys", token, null).status());
+        await().until(() -> second.call("GET", "/v1/keys", token, null).status(), equalTo(200));
         expect(201, logIn(second, name, PASSWORD));
         return token;
     }

@@ -1,9 +1,10 @@
 package dev.bourse.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.management.SurveyResponder;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.redis.RedisAddress;
@@ -51,15 +52,15 @@ class SystemIT {
         SurveyResponder victim = node("one", true, 0);
         node("two", false, 0);
 
-        Eventually.equal("not-killable", () -> kill("two").code());
-        Eventually.equal(200, () -> kill("one").status());
-        Eventually.equal(List.of("one"), () -> killed.stream().distinct().toList());
+        await().until(() -> kill("two").code(), equalTo("not-killable"));
+        await().until(() -> kill("one").status(), equalTo(200));
+        await().until(() -> killed.stream().distinct().toList(), equalTo(List.of("one")));
         assertThat(kill("one").code()).isEqualTo("conflict");
 
         victim.close();
         node("one", true, 3);
 
-        Eventually.equal("lost", () -> outcome().getString("state"));
+        await().until(() -> outcome().getString("state"), equalTo("lost"));
         assertThat(outcome().getJsonArray("increases").getJsonObject(0).getMap())
                 .containsEntry("process", "one")
                 .containsEntry("count", 3);

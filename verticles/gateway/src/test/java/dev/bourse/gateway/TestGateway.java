@@ -1,5 +1,7 @@
 package dev.bourse.gateway;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.bourse.gateway.backoffice.market.MarketDefinition;
 import dev.bourse.gateway.backoffice.market.MarketUpdate;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
@@ -8,7 +10,6 @@ import dev.bourse.gateway.inprocess.InProcessExchange;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Secret;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractAnswers;
@@ -161,8 +162,7 @@ final class TestGateway implements AutoCloseable {
     /** Waits until the exchange has confirmed the kind of market, and the gateway is ready. */
     void awaitExchange() throws TimeoutException {
         group.declared().await(60, TimeUnit.SECONDS);
-        Eventually.equal(
-                true, () -> telemetry.health().readiness().values().stream().allMatch(Health.Status::up));
+        await().until(() -> telemetry.health().readiness().values().stream().allMatch(Health.Status::up));
     }
 
     /** Begins to apply the text of a market file, as a start does. */

@@ -2,10 +2,12 @@ package dev.bourse.gateway;
 
 import static dev.bourse.gateway.TestGateway.expect;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.platform.access.WebhookSecret;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.time.Polling;
 import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -108,11 +110,11 @@ class UserAlertsIT {
 
         RESULTS.put("ACME 105.00", MET);
 
-        Eventually.equalSlowly(
-                List.of("delivered", "delivered"),
+        await().pollInterval(Polling.SLOW).until(
                 () -> items(second, ann, "firings").stream()
                         .map(firing -> firing.getJsonObject("delivery").getString("status"))
-                        .toList());
+                        .toList(),
+                equalTo(List.of("delivered", "delivered")));
         assertThat(items(first, ann, "alerts")).isEmpty();
         assertThat(RECEIVED)
                 .extracting(received -> received.headers().get("webhook-id"))
@@ -142,10 +144,10 @@ class UserAlertsIT {
     void aGatewayKnowsTheAlertsFromBeforeItsStart() {
         String version = first.call("GET", "/v1/alerts", operator, null).json().getString("version");
 
-        Eventually.equalSlowly(
-                JsonObject.of("version", version),
+        await().pollInterval(Polling.SLOW).until(
                 () -> second.call("GET", "/v1/alerts?version=" + version, operator, null)
-                        .json());
+                        .json(),
+                equalTo(JsonObject.of("version", version)));
     }
 
     @Test
@@ -158,7 +160,7 @@ class UserAlertsIT {
 
         JsonObject converted =
                 JsonObject.of("id", "a", "symbol", "NEW", "type", "price", "direction", "falls", "price", "45.00");
-        Eventually.equalSlowly(List.of(converted), () -> items(second, bob, "alerts"));
+        await().pollInterval(Polling.SLOW).until(() -> items(second, bob, "alerts"), equalTo(List.of(converted)));
         assertThat(items(first, bob, "firings")).isEmpty();
     }
 
@@ -178,7 +180,8 @@ class UserAlertsIT {
                 "HALF 40.00",
                 JsonObject.of("status", "met", "time", time + 5_000, "price", "25.00", "searchTime", time + 5_000));
 
-        Eventually.equalSlowly(List.of("20.00"), () -> values(alone, user, "alerts", "price"));
+        await().pollInterval(Polling.SLOW)
+                .until(() -> values(alone, user, "alerts", "price"), equalTo(List.of("20.00")));
         assertThat(items(alone, user, "firings")).isEmpty();
     }
 
@@ -194,7 +197,8 @@ class UserAlertsIT {
         RESULTS.put("ACME trend", JsonObject.of("status", "unknown", "missing", "engine", "detail", "No such engine"));
         expect(200, alone.call("DELETE", "/v1/instruments/END", aloneOperator, null));
 
-        Eventually.equalSlowly(List.of("symbol", "engine"), () -> values(alone, user, "alerts", "missing"));
+        await().pollInterval(Polling.SLOW)
+                .until(() -> values(alone, user, "alerts", "missing"), equalTo(List.of("symbol", "engine")));
         assertThat(expect(400, alone.call("PUT", "/v1/alerts/c", user, onEngine))
                         .json()
                         .getMap())
@@ -202,7 +206,8 @@ class UserAlertsIT {
                 .containsEntry("detail", "No such engine");
         assertThat(alone.call("PUT", "/v1/alerts/c", user, onPrice).code()).isEqualTo("instrument-delisted");
         RESULTS.remove("ACME trend");
-        Eventually.equalSlowly(List.of("symbol", ""), () -> values(alone, user, "alerts", "missing"));
+        await().pollInterval(Polling.SLOW)
+                .until(() -> values(alone, user, "alerts", "missing"), equalTo(List.of("symbol", "")));
     }
 
     @Test
@@ -225,7 +230,8 @@ class UserAlertsIT {
                 "COMMIT");
         RESULTS.put("BACK 105.00", MET);
 
-        Eventually.equalSlowly(List.of("105.02"), () -> values(first, kim, "firings", "price"));
+        await().pollInterval(Polling.SLOW)
+                .until(() -> values(first, kim, "firings", "price"), equalTo(List.of("105.02")));
         assertThat(version(kim)).isGreaterThan(lost);
     }
 
@@ -241,16 +247,16 @@ class UserAlertsIT {
             database.kill();
             RESULTS.put("AWAY 105.00", MET);
             QUESTIONS.remove("AWAY 105.00");
-            Eventually.equalSlowly(true, () -> QUESTIONS.getOrDefault("AWAY 105.00", 0) > 2);
+            await().pollInterval(Polling.SLOW).until(() -> QUESTIONS.getOrDefault("AWAY 105.00", 0) > 2);
             expect(503, gateway.call("DELETE", "/v1/alerts/a", user, null));
             database.start();
 
-            Eventually.equalSlowly(
-                    1,
+            await().pollInterval(Polling.SLOW).until(
                     () -> gateway.call("GET", "/v1/alerts", user, null)
                             .json()
                             .getJsonArray("firings", new JsonArray())
-                            .size());
+                            .size(),
+                    equalTo(1));
             assertThat(items(gateway, user, "alerts")).isEmpty();
         }
     }
@@ -315,7 +321,7 @@ class UserAlertsIT {
 
     private static String user(String name) {
         String token = first.user(operator, name, "trader");
-        Eventually.equal(200, () -> second.call("GET", "/v1/keys", token, null).status());
+        await().until(() -> second.call("GET", "/v1/keys", token, null).status(), equalTo(200));
         return token;
     }
 

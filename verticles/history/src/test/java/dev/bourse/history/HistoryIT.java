@@ -1,6 +1,8 @@
 package dev.bourse.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.follow.RestorableExchange;
@@ -32,7 +34,6 @@ import dev.bourse.platform.bus.CandleRequest;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.bus.TradeCandle;
 import dev.bourse.platform.bus.TradeCandleRequest;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.config.Settings;
@@ -40,6 +41,7 @@ import dev.bourse.platform.http.OpenApiLibrary;
 import dev.bourse.platform.http.TestSessions;
 import dev.bourse.platform.log.LogEntry;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.platform.time.Polling;
 import dev.bourse.tables.DuckDb;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -280,7 +282,8 @@ class HistoryIT {
         available = outputs.size() / 2;
         tick(instrument);
         HistoryGroup first = start();
-        Eventually.equalSlowly(List.of("1", "2"), () -> query("SELECT sequence FROM ticks ORDER BY sequence"));
+        await().pollInterval(Polling.SLOW)
+                .until(() -> query("SELECT sequence FROM ticks ORDER BY sequence"), equalTo(List.of("1", "2")));
         first.stop().mapEmpty().await();
         available = outputs.size();
         tick(instrument);
@@ -288,9 +291,11 @@ class HistoryIT {
         HistoryGroup second = start();
         tick(instrument);
 
-        Eventually.equalSlowly(trades, () -> query("SELECT number, match FROM trades ORDER BY number"));
-        Eventually.equalSlowly(
-                List.of("1", "2", "3", "4", "5", "6"), () -> query("SELECT sequence FROM ticks ORDER BY sequence"));
+        await().pollInterval(Polling.SLOW)
+                .until(() -> query("SELECT number, match FROM trades ORDER BY number"), equalTo(trades));
+        await().pollInterval(Polling.SLOW).until(
+                () -> query("SELECT sequence FROM ticks ORDER BY sequence"),
+                equalTo(List.of("1", "2", "3", "4", "5", "6")));
         assertThat(trades).hasSizeGreaterThan(100);
         String symbol = query("SELECT min(symbol) FROM trades").getFirst();
         JsonObject firstHour = new TradeCandleRequest(symbol, Period.HOUR, 0, 1, 1).json();
@@ -330,8 +335,7 @@ class HistoryIT {
         awaitTrades(exchange.trades());
 
         awaitTrades(exchange.restore(fork).trade(400).trades());
-        Eventually.equal(
-                true, () -> running.firstNeededOutput() > exchange.trades().getLast() - 1);
+        await().until(() -> running.firstNeededOutput() > exchange.trades().getLast() - 1);
         running.stop().await();
         assertThat(query("SELECT count(*) - count(DISTINCT number) FROM books")).containsExactly("0");
         try (Connection duck = DuckDb.open(64, 1);
@@ -364,9 +368,9 @@ class HistoryIT {
     }
 
     private void awaitTrades(List<Long> outputs) {
-        Eventually.equal(
-                outputs.stream().map(String::valueOf).toList(),
-                () -> query("SELECT number FROM trades ORDER BY number"));
+        await().until(
+                () -> query("SELECT number FROM trades ORDER BY number"),
+                equalTo(outputs.stream().map(String::valueOf).toList()));
     }
 
     @Test
@@ -375,7 +379,7 @@ class HistoryIT {
         Instrument instrument = list();
         tick(instrument);
         HistoryGroup first = start();
-        Eventually.equalSlowly(List.of("2"), () -> query("SELECT count(*) FROM ticks"));
+        await().pollInterval(Polling.SLOW).until(() -> query("SELECT count(*) FROM ticks"), equalTo(List.of("2")));
         first.stop().mapEmpty().await();
         node().close();
         started = TestNode.stored(folder.resolve("another analysis"));
@@ -386,8 +390,9 @@ class HistoryIT {
 
         HistoryGroup second = start();
 
-        Eventually.equalSlowly(
-                List.of("1", "2", "3", "4", "5", "6"), () -> query("SELECT sequence FROM ticks ORDER BY sequence"));
+        await().pollInterval(Polling.SLOW).until(
+                () -> query("SELECT sequence FROM ticks ORDER BY sequence"),
+                equalTo(List.of("1", "2", "3", "4", "5", "6")));
         second.stop().mapEmpty().await();
     }
 
@@ -414,12 +419,12 @@ class HistoryIT {
 
     /** Sends batches, as a process without logs does, until the history has these numbers of ticks and days. */
     private void publishUntil(String ticksAndDays, TickBatch... sent) {
-        Eventually.equalSlowly(List.of(ticksAndDays), () -> {
+        await().pollInterval(Polling.SLOW).untilAsserted(() -> {
             for (TickBatch batch : sent) {
                 String address = Stage.TICKS.address(batch.header().partition());
                 node().node().vertx().eventBus().publish(address, batch);
             }
-            return query("SELECT count(*), count(DISTINCT day) FROM ticks");
+            assertThat(query("SELECT count(*), count(DISTINCT day) FROM ticks")).isEqualTo(List.of(ticksAndDays));
         });
     }
 
@@ -428,7 +433,8 @@ class HistoryIT {
     void queriesByRest() throws Exception {
         available = outputs.size();
         HistoryGroup group = start();
-        Eventually.equalSlowly(List.of("" + trades.size()), () -> query("SELECT count(*) FROM trades"));
+        await().pollInterval(Polling.SLOW)
+                .until(() -> query("SELECT count(*) FROM trades"), equalTo(List.of("" + trades.size())));
         String token = "Bearer " + sessions.token(Role.OPERATOR, "session");
         String good = new JsonObject()
                 .put("sql", "SELECT number, price FROM trades ORDER BY number")
@@ -475,12 +481,12 @@ class HistoryIT {
                         .build());
         try {
             IntStream.range(0, 8).forEach(query -> endless.add(attack.apply("eve")));
-            Eventually.equal(Collections.nCopies(4, 429), () -> statuses(endless));
+            await().until(() -> statuses(endless), equalTo(Collections.nCopies(4, 429)));
             assertThat(post(group, "{\"sql\": \"SELECT 1\"}", token("bob")).statusCode())
                     .isEqualTo(200);
 
             IntStream.range(0, 20).forEach(user -> endless.add(attack.apply("eve" + user)));
-            Eventually.equal(Collections.nCopies(12, 429), () -> statuses(endless));
+            await().until(() -> statuses(endless), equalTo(Collections.nCopies(12, 429)));
             HttpRequest elsewhere = request(group, "{\"sql\": \"SELECT 1\"}", token("bob"))
                     .header("X-Forwarded-For", "192.0.2.7")
                     .build();

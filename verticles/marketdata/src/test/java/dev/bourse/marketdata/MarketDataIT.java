@@ -1,11 +1,11 @@
 package dev.bourse.marketdata;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.marketdata.rest.MarketDataApi;
 import dev.bourse.platform.access.Role;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ContractCalls;
@@ -95,7 +95,7 @@ class MarketDataIT {
                 "marketdata.folder",
                 folder.toString());
         GROUP.deploy(SESSIONS.withClock(own.node()), Settings.of(settings)).await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        await(CORE.number());
+        awaitOutput(CORE.number());
     }
 
     @AfterAll
@@ -137,8 +137,8 @@ class MarketDataIT {
     }
 
     /** Waits until the group has published an output of ACME/USD. */
-    private static void await(long number) {
-        Eventually.equal(true, () -> {
+    private static void awaitOutput(long number) {
+        await().until(() -> {
             Answer answer = get("/v1/marketdata/orderBook/L1?symbol=ACME/USD");
             return answer.status == 200 && answer.json().getLong("sequence") >= number;
         });

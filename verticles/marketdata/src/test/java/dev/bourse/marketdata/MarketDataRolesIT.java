@@ -2,13 +2,14 @@ package dev.bourse.marketdata;
 
 import static dev.bourse.platform.http.Strangers.head;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.marketdata.rest.MarketDataApi;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.bus.TradeCandle;
 import dev.bourse.platform.bus.TradeCandleRequest;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Contract;
@@ -94,7 +95,7 @@ class MarketDataRolesIT {
                 "marketdata.folder",
                 folder.toString()));
         group.deploy(sessions.withClock(own.node()), settings).await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        Eventually.equal(200, () -> status("/v1/marketdata/orderBook/L1?symbol=ACME/USD", ""));
+        await().until(() -> status("/v1/marketdata/orderBook/L1?symbol=ACME/USD", ""), equalTo(200));
     }
 
     @AfterEach
@@ -129,7 +130,7 @@ class MarketDataRolesIT {
     void anotherExchange() {
         core.failWith(new ExchangeReplacedException("it was started afresh"));
 
-        Eventually.equal(503, () -> status("/v1/marketdata/orderBook/L1?symbol=ACME/USD", ""));
+        await().until(() -> status("/v1/marketdata/orderBook/L1?symbol=ACME/USD", ""), equalTo(503));
         assertThat(status("/v1/marketdata/instruments", "")).isEqualTo(503);
         assertThat(status("/v1/marketdata/candles?symbol=ACME/USD&resolution=60", ""))
                 .isEqualTo(503);
@@ -147,7 +148,7 @@ class MarketDataRolesIT {
         }
         String firstTwo =
                 "/v1/marketdata/candles?symbol=ACME/USD&resolution=1&endTime=" + (CoreOutputs.START + 2_000_000);
-        Eventually.equal(false, () -> json(firstTwo).getBoolean("complete"));
+        await().until(() -> !json(firstTwo).getBoolean("complete"));
         JsonObject inMemory = json(firstTwo).getJsonArray("candles").getJsonObject(0);
 
         Objects.requireNonNull(node)
@@ -161,7 +162,7 @@ class MarketDataRolesIT {
                                     .json()));
                 });
 
-        Eventually.equal(true, () -> json(firstTwo).getBoolean("complete"));
+        await().until(() -> json(firstTwo).getBoolean("complete"));
         assertThat(json(firstTwo).getJsonArray("candles"))
                 .containsExactly(inMemory.copy().put("start", CoreOutputs.START), inMemory);
     }
@@ -190,7 +191,7 @@ class MarketDataRolesIT {
             Strangers.untilSocketClosed(held.getFirst());
             // A large book counts as many requests, and the debt lasts.
             String large = "GET /v1/marketdata/orderBook/L2?symbol=ACME/USD&depth=50&limit=1000&startTime=0";
-            Eventually.equal(429, () -> strangers.status(head(large)));
+            await().until(() -> strangers.status(head(large)), equalTo(429));
 
             assertThat(strangers.status(head("GET /v1/marketdata/instruments", "Authorization: Bearer " + token)))
                     .isEqualTo(200);

@@ -1,6 +1,8 @@
 package dev.bourse.reporting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
@@ -9,7 +11,6 @@ import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.Side;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
@@ -81,7 +82,7 @@ class ExactlyOnceIT {
         ReportWriter writer = openWriter();
 
         for (RowBatch batch : batches(exchange, writer)) {
-            Eventually.equal(false, writer::isBusy);
+            await().until(writer::isBusy, equalTo(false));
             writer.write(batch);
         }
 
@@ -95,7 +96,7 @@ class ExactlyOnceIT {
         ReportWriter writer = openWriter();
         List<RowBatch> batches = batches(new RecordedExchange(7).trade(2_000), writer);
         writer.write(batches.getFirst());
-        Eventually.equal(true, writer::isIdle);
+        await().until(writer::isIdle);
         // The second batch does not fit this position, but the third one does.
         database.query("UPDATE reporting.position SET output = "
                         + batches.get(1).output())
@@ -106,7 +107,7 @@ class ExactlyOnceIT {
         writer.write(batches.get(1));
         writer.write(batches.get(2));
 
-        Eventually.equal(true, writer::isIdle);
+        await().until(writer::isIdle);
         assertThat(writer.failures()).isOne();
         assertThat(Totals.in(database).await()).isEqualTo(before);
     }
@@ -122,11 +123,11 @@ class ExactlyOnceIT {
                 .await();
 
         for (RowBatch batch : batches(exchange, writer)) {
-            Eventually.equal(false, writer::isBusy);
+            await().until(writer::isBusy, equalTo(false));
             writer.write(batch);
         }
 
-        Eventually.equal(true, writer::isIdle);
+        await().until(writer::isIdle);
         assertThat(Totals.in(database).await()).isEqualTo(Totals.of(exchange));
     }
 
@@ -264,8 +265,9 @@ class ExactlyOnceIT {
         try (ReportingReader late = WriterProcess.start(vertx, exchange, url)) {
             awaitOutput(exchange.size());
 
-            Eventually.equal(
-                    List.of("reporting.executions_20260106", "reporting.executions_20260205"), () -> texts(days));
+            await().until(
+                    () -> texts(days),
+                    equalTo(List.of("reporting.executions_20260106", "reporting.executions_20260205")));
             assertThat(Totals.in(database).await().get("open"))
                     .isEqualTo(exchange.core().view().openOrders());
             String ledger =
@@ -281,7 +283,7 @@ class ExactlyOnceIT {
     private ReportWriter openWriter() {
         ReportWriter writer = WriterProcess.writer(vertx, url);
         writer.start(() -> {});
-        Eventually.equal(true, writer::isOpen);
+        await().until(writer::isOpen);
         return writer;
     }
 
@@ -306,7 +308,7 @@ class ExactlyOnceIT {
     }
 
     private void awaitOutput(long number) {
-        Eventually.equal(true, () -> stored() >= number);
+        await().until(() -> stored() >= number);
     }
 
     private long stored() {

@@ -1,10 +1,11 @@
 package dev.bourse.reporting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.time.Clock;
@@ -38,7 +39,7 @@ class FinerTicksIT {
         try (ReportingReader reader = ReportingReader.of(exchange, writer, Clock.SYSTEM, 0)) {
             writer.start(reader::restart);
             reader.start();
-            Eventually.equal(exchange.size(), () -> reports.position().await().output());
+            await().until(() -> reports.position().await().output(), equalTo(exchange.size()));
         }
         writer.stop().await();
 

@@ -1,13 +1,14 @@
 package dev.bourse.reporting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.simulation.SimulatedSession;
 import dev.bourse.platform.access.Role;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.OpenApiLibrary;
@@ -121,11 +122,11 @@ class LiveReportsIT {
         GROUP.check(settings);
         assertThat(settings.faults()).isEmpty();
         GROUP.deploy(SESSIONS.withClock(NODE.node()), settings).mapEmpty().await();
-        Eventually.equal(
-                (long) OUTPUTS.size(),
+        await().until(
                 () -> get("/v1/reports/live/turnover", token(Role.AUDITOR))
                         .json()
-                        .getLong("sequence"));
+                        .getLong("sequence"),
+                equalTo((long) OUTPUTS.size()));
     }
 
     @AfterAll
@@ -209,9 +210,7 @@ class LiveReportsIT {
     @Test
     @DisplayName("the process is ready, although its stored reports are not available")
     void withoutTheDatabase() {
-        Eventually.equal(
-                true,
-                () -> NODE.telemetry().health().readiness().values().stream().allMatch(Health.Status::up));
+        await().until(() -> NODE.telemetry().health().readiness().values().stream().allMatch(Health.Status::up));
 
         assertThat(NODE.telemetry().health().readiness()).containsKeys("reporting", ReportingGroup.LIVE);
         assertThat(get("/v1/reports/trades", token(Role.AUDITOR)).json().getString("code"))
@@ -228,15 +227,14 @@ class LiveReportsIT {
         restored.deploy(SESSIONS.withClock(NODE.node()), settings).await();
         try {
             String auditor = token(Role.AUDITOR);
-            Eventually.equal(
-                    (long) OUTPUTS.size(),
+            await().until(
                     () -> get(restored, "/v1/reports/live/turnover", auditor)
                             .json()
-                            .getLong("sequence"));
+                            .getLong("sequence"),
+                    equalTo((long) OUTPUTS.size()));
             assertThat(get(restored, "/v1/reports/trades", auditor).json().getString("code"))
                     .isEqualTo("not-configured");
-            Eventually.equal(
-                    true,
+            await().until(
                     () -> NODE.telemetry().health().readiness().values().stream()
                             .allMatch(Health.Status::up));
         } finally {
@@ -269,7 +267,7 @@ class LiveReportsIT {
 
         SESSIONS.end("ends");
 
-        Eventually.equal(401, () -> get("/v1/reports/live/accounts", token).status);
+        await().until(() -> get("/v1/reports/live/accounts", token).status, equalTo(401));
         assertThat(get("/v1/reports/live/accounts", token(Role.OPERATOR)).status)
                 .isEqualTo(200);
     }

@@ -1,11 +1,12 @@
 package dev.bourse.reporting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.platform.access.Role;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Contract;
@@ -101,16 +102,16 @@ class ReportsIT {
         GROUP.check(settings);
         assertThat(settings.faults()).isEmpty();
         GROUP.deploy(SESSIONS.withClock(NODE.node()), settings).mapEmpty().await();
-        Eventually.equal(
-                MARKET.exchange.size(),
-                () -> get("trades", token(Role.AUDITOR)).json().getLong("sequence", 0L));
+        await().until(
+                () -> get("trades", token(Role.AUDITOR)).json().getLong("sequence", 0L),
+                equalTo(MARKET.exchange.size()));
         awaitLive(GROUP);
     }
 
     private static void awaitLive(ReportingGroup group) {
-        Eventually.equal(
-                MARKET.exchange.size(),
-                () -> get(group, "live/turnover", token(Role.AUDITOR)).json().getLong("sequence"));
+        await().until(
+                () -> get(group, "live/turnover", token(Role.AUDITOR)).json().getLong("sequence"),
+                equalTo(MARKET.exchange.size()));
     }
 
     private static Settings settings() {
@@ -176,8 +177,7 @@ class ReportsIT {
             lock.execute("LOCK reporting.orders");
             hanging =
                     Stream.generate(() -> send(GROUP, "orders", eve)).limit(20).toList();
-            Eventually.equal(
-                    12L, () -> hanging.stream().filter(Future::isComplete).count());
+            await().until(() -> hanging.stream().filter(Future::isComplete).count(), equalTo(12L));
 
             assertThat(get("trades", token(Role.TRADER)).rows()).isNotEmpty();
             assertThat(get("live/turnover", token(Role.AUDITOR)).status()).isEqualTo(200);

@@ -1,11 +1,12 @@
 package dev.bourse.reporting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.exchange.follow.RestorableExchange;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.time.Clock;
@@ -141,9 +142,9 @@ class RestoredReportsIT {
         for (String done : List.of("carried_until", "thinned_until")) {
             try (Running running = new Running(exchange.trade(20).snapshot(), 0, limit)) {
                 running.awaitAll();
-                Eventually.equal(
-                        List.of("true"),
-                        () -> texts("SELECT time - " + done + " < 86400000000 FROM reporting.position"));
+                await().until(
+                        () -> texts("SELECT time - " + done + " < 86400000000 FROM reporting.position"),
+                        equalTo(List.of("true")));
             }
         }
         assertThat(texts(counts))
@@ -182,7 +183,7 @@ class RestoredReportsIT {
         }
         exchange.archive(false).trade(200).purge();
         try (Running waiting = new Running(exchange, 0)) {
-            Eventually.equal(true, () -> waiting.failure().contains("waits for output"));
+            await().until(() -> waiting.failure().contains("waits for output"));
             exchange.archive(true);
             waiting.awaitAll();
         }
@@ -192,7 +193,7 @@ class RestoredReportsIT {
         long last = exchange.archive(false).trade(200).purge().size();
         exchange.trade(10);
         try (Running waiting = new Running(exchange, first - 1)) {
-            Eventually.equal(true, () -> waiting.failure().endsWith("reporting.accept-gap=" + first));
+            await().until(() -> waiting.failure().endsWith("reporting.accept-gap=" + first));
         }
         try (Running accepted = new Running(exchange, first)) {
             accepted.awaitAll();
@@ -224,7 +225,7 @@ class RestoredReportsIT {
         List<String> before = rows();
 
         try (Running other = new Running(new RestorableExchange(2).trade(10), 0)) {
-            Eventually.equal(true, () -> other.failure().contains("Use another database"));
+            await().until(() -> other.failure().contains("Use another database"));
         }
         assertThat(rows()).isEqualTo(before);
     }
@@ -245,7 +246,7 @@ class RestoredReportsIT {
         assertThat(regular.overdueSeconds()).isEqualTo(60);
         regular.tick();
 
-        Eventually.equal(true, () -> regular.differences() > 0 && regular.overdueSeconds() == 0);
+        await().until(() -> regular.differences() > 0 && regular.overdueSeconds() == 0);
     }
 
     private Reconciliation reconciliation() {
@@ -301,11 +302,11 @@ class RestoredReportsIT {
         }
 
         void awaitAll() {
-            Eventually.equal(
-                    exchange.size() + " " + exchange.timelines().text(),
+            await().until(
                     () -> texts("SELECT output || ' ' || timelines FROM reporting.position")
                                     .getFirst()
-                            + failure());
+                            + failure(),
+                    equalTo(exchange.size() + " " + exchange.timelines().text()));
         }
 
         @Override

@@ -1,8 +1,10 @@
 package dev.bourse.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
-import dev.bourse.platform.cluster.Eventually;
+import dev.bourse.platform.time.Polling;
 import dev.bourse.sandbox.market.SandboxMarket;
 import dev.bourse.sandbox.scenario.SandboxTrader;
 import io.vertx.core.json.JsonArray;
@@ -96,7 +98,9 @@ class DoorsOnDemandIT {
         assertThat(read("/v1/analysis/news").encode()).contains("Late news");
         List<String> traded = closes("/v1/marketdata/candles?symbol=BTCUSDT&resolution=60&limit=" + minutes);
         assertThat(traded).hasSize(minutes);
-        Eventually.equal(traded, () -> closes("/v1/analysis/candles?symbol=BTCUSDT&period=1m&limit=" + traded.size()));
+        await().until(
+                () -> closes("/v1/analysis/candles?symbol=BTCUSDT&period=1m&limit=" + traded.size()),
+                equalTo(traded));
         assertThat(read("/v1/reports/trades").getString("detail")).startsWith("A sandbox keeps no records");
 
         sandbox.reset().await();
@@ -118,19 +122,19 @@ class DoorsOnDemandIT {
                                 .getString("price"))
                         .multiply(new BigDecimal("0.98")));
         // A slow start of the analysis is answered with a request to try again.
-        Eventually.equalSlowly(
-                "low",
-                () -> String.valueOf(call("PUT", "/v1/alerts/low", alice, alert).getString("id")));
+        await().pollInterval(Polling.SLOW).until(
+                () -> String.valueOf(call("PUT", "/v1/alerts/low", alice, alert).getString("id")),
+                equalTo("low"));
         sandbox.save("waiting").await();
 
         call("POST", "/v1/sandbox/jump", sandbox.token(), "{'symbol':'BTCUSDT','percent':-5}");
         sandbox.market().step(Duration.ofSeconds(5)).await();
 
-        Eventually.equalSlowly(
-                1,
+        await().pollInterval(Polling.SLOW).until(
                 () -> call("GET", "/v1/alerts", alice, "")
                         .getJsonArray("firings")
-                        .size());
+                        .size(),
+                equalTo(1));
         sandbox.restore("waiting").await();
         assertThat(call("GET", "/v1/alerts", alice, "").getJsonArray("alerts")).hasSize(1);
     }

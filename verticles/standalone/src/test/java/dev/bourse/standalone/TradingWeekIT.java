@@ -7,6 +7,8 @@ import static dev.bourse.standalone.TradingWeek.CLEO;
 import static dev.bourse.standalone.TradingWeek.STOCK;
 import static dev.bourse.standalone.TradingWeek.USD;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
@@ -20,7 +22,6 @@ import dev.bourse.gateway.model.Position;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Valuation;
 import dev.bourse.market.snapshot.Snapshot;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
@@ -78,11 +79,11 @@ class TradingWeekIT {
         Database database = Database.of(vertx, DatabaseOptions.from(settings, "reporting"));
         writer = new ReportWriter(vertx, database, ReportRetention.of(Duration.ofDays(30)));
         writer.start(() -> {});
-        Eventually.equal(true, writer::isOpen);
+        await().until(writer::isOpen);
         ReportingModel model = new ReportingModel(writer.stored());
         WEEK.outputs.forEach(output -> model.onOutput(new UnsafeBuffer(output), 0, output.length));
         writer.write(model.takeBatch());
-        Eventually.equal(WEEK.core.outputNumber(), writer::output);
+        await().until(writer::output, equalTo(WEEK.core.outputNumber()));
         reports = new Reports(database.pool(), CalendarOptions.from(settings).calendar());
     }
 

@@ -1,6 +1,8 @@
 package dev.bourse.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
@@ -17,7 +19,6 @@ import dev.bourse.platform.bus.BatchReceiver;
 import dev.bourse.platform.bus.BatchSender;
 import dev.bourse.platform.bus.FlowCounters;
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.ownership.Ownership;
@@ -108,7 +109,7 @@ class StateGroupIT {
                         first.value(2, StateField.LAST)))
                 .containsExactly(100L, 110L, 105L);
         assertThat(first.value(2, StateField.SESSION_HIGH)).isEqualTo(110);
-        Eventually.equal(0, () -> inFlight(data));
+        await().until(() -> inFlight(data), equalTo(0));
         assertQueriesAreAnswered(partition, first);
     }
 
@@ -150,7 +151,7 @@ class StateGroupIT {
                 node.clock());
         new StateGroup().deploy(other, Settings.of(Map.of())).mapEmpty().await();
 
-        Eventually.equal(List.of("^INDEX", "^INDEX"), () -> List.copyOf(instruments.added));
+        await().until(() -> List.copyOf(instruments.added), equalTo(List.of("^INDEX", "^INDEX")));
     }
 
     /** A cluster with one instrument that refuses the first new one. */
@@ -251,8 +252,7 @@ class StateGroupIT {
     void derivedTopicsAreAddedAndRemovedWhileTheGroupRuns() {
         assertThat(SETTINGS.live().apply(Map.of("state.derived", "^TWICE = 2 * ACME")))
                 .isEmpty();
-        Eventually.equal(
-                true, () -> node.instruments().universe().bySymbol("^TWICE").isPresent());
+        await().until(() -> node.instruments().universe().bySymbol("^TWICE").isPresent());
 
         assertThat(SETTINGS.live().apply(Map.of("state.derived", "^TWICE = 2 ACME")))
                 .singleElement()
@@ -260,8 +260,7 @@ class StateGroupIT {
                 .contains("state.derived", "'ACME' is not allowed here");
 
         assertThat(SETTINGS.live().apply(Map.of())).isEmpty();
-        Eventually.equal(
-                false, () -> node.instruments().universe().bySymbol("^TWICE").isPresent());
+        await().until(() -> !node.instruments().universe().bySymbol("^TWICE").isPresent());
     }
 
     private static void send(BatchSender<TickBatch> data, long firstSequence, long time, long... prices) {

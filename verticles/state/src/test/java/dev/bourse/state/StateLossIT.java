@@ -1,11 +1,12 @@
 package dev.bourse.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatchBuilder;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
@@ -41,13 +42,13 @@ class StateLossIT {
 
             new StateGroup().deploy(node, Settings.of(Map.of())).await();
 
-            Eventually.equal(
-                    Health.Status.down(
-                            "the states of partitions [3] are wrong, because ticks were lost with all of their copies"),
+            await().until(
                     () -> node.telemetry()
                             .health()
                             .readiness()
-                            .getOrDefault("state", Health.Status.up("there is no such check")));
+                            .getOrDefault("state", Health.Status.up("there is no such check")),
+                    equalTo(Health.Status.down(
+                            "the states of partitions [3] are wrong, because ticks were lost with all of their copies")));
             assertThat(alone.telemetry().scrape()).contains("bourse_batches_lost_total{stage=\"ticks\"");
         }
     }

@@ -1,8 +1,8 @@
 package dev.bourse.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.telemetry.Health;
 import io.vertx.core.Vertx;
@@ -35,8 +35,7 @@ class BridgeIT {
         web.deploy(cluster.node(), Settings.of(Map.of("web.port", "0", "web.query-timeout", "20s")))
                 .await(20, TimeUnit.SECONDS);
         // Otherwise states that the owners send at the start could arrive between those of a test.
-        Eventually.equal(
-                true, () -> cluster.health().readiness().values().stream().allMatch(Health.Status::up));
+        await().until(() -> cluster.health().readiness().values().stream().allMatch(Health.Status::up));
     }
 
     @AfterEach

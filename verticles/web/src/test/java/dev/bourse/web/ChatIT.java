@@ -1,9 +1,10 @@
 package dev.bourse.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.platform.access.Role;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Origin;
@@ -19,7 +20,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -40,18 +40,16 @@ class ChatIT {
                 TestNode victim = cluster.start("web")) {
             first.deploy(victim.node(), Settings.of(Map.of("web.port", "0"))).await();
             second.deploy(survivor.node(), Settings.of(Map.of("web.port", "0"))).await();
-            Eventually.equal(
-                    true,
-                    () -> survivor.node().hazelcast().getPartitionService().isClusterSafe());
+            await().until(() -> survivor.node().hazelcast().getPartitionService().isClusterSafe());
             String version = call(second, "bob", "GET", "", "").getString("version");
             String room =
                     "/" + call(first, "ann", "POST", "", "{\"name\":\"Rates\"}").getString("id");
             call(first, "ann", "PUT", room + "/members/bob", "");
-            Eventually.equal(
-                    2,
+            await().until(
                     () -> call(second, "bob", "GET", "?version=" + version, "")
                             .getJsonArray("rooms")
-                            .size());
+                            .size(),
+                    equalTo(2));
             for (int number = 3; number <= 12; number++) {
                 assertThat(send(first, room, number)).isEqualTo(number);
             }
@@ -71,9 +69,7 @@ class ChatIT {
             assertThatUnverifiedUsersHaveOnlyTheFloor(room);
             assertThatUnverifiedUsersCannotFloodTheFloor();
             gateway.end("bob");
-            Eventually.equal(
-                    "not-authenticated",
-                    () -> call(second, "bob", "GET", "", "").getString("code", ""));
+            await().until(() -> call(second, "bob", "GET", "", "").getString("code", ""), equalTo("not-authenticated"));
         } finally {
             first.stop().await();
             second.stop().await();
@@ -113,14 +109,10 @@ class ChatIT {
     private JsonObject call(WebGroup web, String user, String method, String path, String body) {
         String token = user.equals(UNVERIFIED) ? gateway.unverified(user) : gateway.token(user, Role.TRADER, user);
         HttpRequest request = request(web, token, method, path, body);
-        AtomicReference<String> answer = new AtomicReference<>("");
-        Eventually.equal(false, () -> {
-            HttpResponse<String> response = http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
-                    .join();
-            answer.set(response.body());
-            return response.statusCode() == 503 || response.statusCode() == 429;
-        });
-        return new JsonObject(answer.get());
+        HttpResponse<String> response = await().until(
+                () -> http.send(request, HttpResponse.BodyHandlers.ofString()),
+                answer -> answer.statusCode() != 503 && answer.statusCode() != 429);
+        return new JsonObject(response.body());
     }
 
     private static HttpRequest request(WebGroup web, String token, String method, String path, String body) {

@@ -1,10 +1,11 @@
 package dev.bourse.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
@@ -43,14 +44,14 @@ class NewsIT {
                             .map(item -> send("secret", item)))
                     .containsExactly(200, 200, 200, 409);
             assertThat(send("other", item(1, "B"))).isEqualTo(200);
-            Eventually.equal(List.of("acme 2", "wire 1", "acme 1"), () -> list(""));
+            await().until(() -> list(""), equalTo(List.of("acme 2", "wire 1", "acme 1")));
         });
         run(folder, () -> {
             assertThat(list("symbol=A")).containsExactly("acme 2", "acme 1");
             assertThat(list("symbol=B&endTime=" + (TIME + 2))).containsExactly("wire 1");
             assertThat(send("secret", item(3, "A"))).isEqualTo(200);
             // The third item of a vendor displaces its oldest one, and none of another vendor.
-            Eventually.equal(List.of("acme 3", "acme 2", "wire 1"), () -> list(""));
+            await().until(() -> list(""), equalTo(List.of("acme 3", "acme 2", "wire 1")));
         });
     }
 
@@ -61,12 +62,12 @@ class NewsIT {
             settings.put("web.database-url", server.url("web"));
             run(folder.resolve("lost"), () -> {
                 assertThat(send("secret", item(1, "A"))).isEqualTo(200);
-                Eventually.equal(1, () -> rowsIn(server));
+                await().until(() -> rowsIn(server), equalTo(1));
             });
             run(folder.resolve("new"), () -> {
-                Eventually.equal(List.of("acme 1"), () -> list(""));
+                await().until(() -> list(""), equalTo(List.of("acme 1")));
                 assertThat(send("secret", item(2, "A"))).isEqualTo(200);
-                Eventually.equal(List.of("acme 2", "acme 1"), () -> list(""));
+                await().until(() -> list(""), equalTo(List.of("acme 2", "acme 1")));
                 web.stop().await();
             });
             assertThat(rowsIn(server)).as("a stop writes the last changes").isEqualTo(2);

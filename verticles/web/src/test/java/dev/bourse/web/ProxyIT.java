@@ -2,8 +2,9 @@ package dev.bourse.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ClosingServer;
 import dev.bourse.platform.http.Origin;
@@ -283,11 +284,11 @@ class ProxyIT {
         group.textMessageHandler(begin -> send(group, sent));
         client.writeTextMessage("begin");
 
-        Eventually.equal(true, new Unchanged(sent)::isStable);
+        await().until(new Unchanged(sent)::isStable);
 
         assertThat(sent.get()).isLessThan(TEXTS);
         client.resume();
-        Eventually.equal(TEXTS, received::get);
+        await().until(received::get, equalTo(TEXTS));
     }
 
     @Test
@@ -297,7 +298,7 @@ class ProxyIT {
         try (Strangers strangers = new Strangers(WEB.port())) {
             strangers.open(WAITING, Strangers.unfinished("POST /v1/waiting"));
             strangers.open(WAITING, Strangers.head("GET /v1/waiting"));
-            Eventually.equal(WAITING, UNANSWERED::size);
+            await().until(UNANSWERED::size, equalTo(WAITING));
 
             assertThat(call(WEB, HttpMethod.DELETE, "/v1/orders/7", Map.of(), "")
                             .status())

@@ -1,9 +1,10 @@
 package dev.bourse.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractCalls;
@@ -272,7 +273,7 @@ class RestIT {
         WebGroup web = new WebGroup();
         web.deploy(changing.node(), Settings.of(Map.of("web.port", "0"))).await(20, TimeUnit.SECONDS);
 
-        Eventually.equal(9, () -> total(web.port()));
+        await().until(() -> total(web.port()), equalTo(9));
 
         web.stop().await(20, TimeUnit.SECONDS);
         changing.vertx.close().await();

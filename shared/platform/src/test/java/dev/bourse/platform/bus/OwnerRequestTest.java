@@ -1,6 +1,7 @@
 package dev.bourse.platform.bus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -50,9 +51,7 @@ class OwnerRequestTest {
     @Test
     void aRequestIsRepeatedUntilThereIsAnOwner() throws Exception {
         context.runOnContext(own -> request.ask());
-        while (absences.get() == 0) {
-            Thread.onSpinWait();
-        }
+        await().until(() -> absences.get() > 0);
         owner();
         received().reply("owner");
         assertThat(answer()).isEqualTo("owner");

@@ -1,6 +1,8 @@
 package dev.bourse.platform.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
 import dev.bourse.platform.cluster.member.ClusterNames;
@@ -40,12 +42,12 @@ class ClusterMinimumIT {
             journal.killed("second");
             second.kill();
 
-            Eventually.equal(Set.of(), () -> held(first));
+            await().until(() -> held(first), equalTo(Set.of()));
             first.awaitReadiness("cluster", Health.Status.down("suspended: only 1 members visible, 2 required"));
 
             try (TestNode third = cluster.start("web")) {
                 assertThat(third.node().hazelcast().getCluster().getMembers()).hasSize(2);
-                Eventually.equal(ALL, () -> held(first));
+                await().until(() -> held(first), equalTo(ALL));
                 Map<Integer, Long> now = first.node().ownership().held("state");
                 assertThat(before)
                         .allSatisfy((partition, epoch) ->
@@ -65,9 +67,8 @@ class ClusterMinimumIT {
 
             second.kill();
             // The protection detects the loss slightly later than the membership does.
-            Eventually.equal(
-                    false,
-                    () -> first.node()
+            await().until(
+                    () -> !first.node()
                             .hazelcast()
                             .getSplitBrainProtectionService()
                             .getSplitBrainProtection(ClusterNames.QUORUM)
@@ -101,7 +102,7 @@ class ClusterMinimumIT {
 
             try (TestNode second = cluster.start("web")) {
                 assertThat(second.node().hazelcast().getCluster().getMembers()).hasSize(2);
-                Eventually.equal(ALL, () -> held(first));
+                await().until(() -> held(first), equalTo(ALL));
             }
         }
     }
@@ -115,8 +116,7 @@ class ClusterMinimumIT {
                 config.replace("<network>", "<lite-member enabled=\"true\"/>\n  <network>"));
         try (TestNode first = cluster.start("data");
                 TestNode web = cluster.with("cluster.config", lite.toString()).start("web")) {
-            Eventually.equal(
-                    2, () -> first.node().hazelcast().getCluster().getMembers().size());
+            await().until(() -> first.node().hazelcast().getCluster().getMembers().size(), equalTo(2));
             first.awaitReadiness("cluster", Health.Status.down("suspended: only 1 members visible, 2 required"));
             assertThat(web.node().hazelcast().getCluster().getLocalMember().isLiteMember())
                     .isTrue();

@@ -1,6 +1,8 @@
 package dev.bourse.platform.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.platform.cluster.replay.ReplayLog;
 import dev.bourse.platform.log.LogEntry;
@@ -30,8 +32,8 @@ class ClusterRegistryIT {
             log.open(3, 5).await();
             log.append(3, 5, List.of(entry(1), entry(2)), Optional.empty()).await();
 
-            Eventually.equal(holders(first, second), () -> owners(view(first)));
-            Eventually.equal(holders(first, second), () -> owners(view(second)));
+            await().until(() -> owners(view(first)), equalTo(holders(first, second)));
+            await().until(() -> owners(view(second)), equalTo(holders(first, second)));
 
             JsonObject view = view(second);
 
@@ -55,13 +57,13 @@ class ClusterRegistryIT {
             register(first);
             register(second);
             TestNode.awaitShares("state", first, second);
-            Eventually.equal(holders(first, second), () -> owners(view(first)));
+            await().until(() -> owners(view(first)), equalTo(holders(first, second)));
             int lost = held(second);
             assertThat(lost).isBetween(1, PARTITIONS - 1);
 
             second.kill();
-            Eventually.equal(PARTITIONS, () -> held(first));
-            Eventually.equal(lost, () -> failover(first).getInteger("partitions", 0));
+            await().until(() -> held(first), equalTo(PARTITIONS));
+            await().until(() -> failover(first).getInteger("partitions", 0), equalTo(lost));
 
             JsonObject failover = failover(first);
             assertThat(failover.getString("by")).isEqualTo("one");

@@ -1,6 +1,8 @@
 package dev.bourse.platform.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
@@ -38,7 +40,7 @@ class ColdStartIT {
                 .instruments()
                 .add(new InstrumentDraft("ACME", 2, 0, 1, 1, 100))
                 .await();
-        Eventually.equal(1, () -> lastOwner.node().instruments().universe().size());
+        await().until(() -> lastOwner.node().instruments().universe().size(), equalTo(1));
         write(formerOwner.node().logs(), 1, 1);
         write(lastOwner.node().logs(), 2, 2);
         formerOwner.kill();

@@ -2,6 +2,8 @@ package dev.bourse.platform.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentChange;
@@ -81,9 +83,9 @@ class InstrumentRegistryIT {
 
             assertThat(registry.universe().instruments())
                     .containsExactly(draft("B", 1).withId(1));
-            Eventually.equal(
-                    List.of(draft("B", 1).withId(1)),
-                    () -> List.copyOf(second.node().instruments().universe().instruments()));
+            await().until(
+                    () -> List.copyOf(second.node().instruments().universe().instruments()),
+                    equalTo(List.of(draft("B", 1).withId(1))));
             assertThat(registry.add(draft("A", 1)).await().id()).isEqualTo(3);
         }
     }
@@ -106,7 +108,7 @@ class InstrumentRegistryIT {
                     .forEach(id ->
                             expected.add(new InstrumentChange.Added(many.get(id).withId(id))));
             expected.add(new InstrumentChange.Removed(gone));
-            Eventually.equal(expected.size(), received::size);
+            await().until(received::size, equalTo(expected.size()));
             assertThat(received).containsExactlyInAnyOrderElementsOf(expected);
             try (TestNode third = cluster.start("web")) {
                 assertThat(third.node().instruments().universe().instruments())

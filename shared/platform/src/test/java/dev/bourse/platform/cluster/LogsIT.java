@@ -2,6 +2,7 @@ package dev.bourse.platform.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.platform.cluster.TestNode.TestCluster;
 import dev.bourse.platform.cluster.replay.CheckpointStore;
@@ -35,8 +36,7 @@ class LogsIT {
         try (TestNode first = cluster.start("data");
                 TestNode second = cluster.start("data")) {
             // The cluster must have all backups before it loses a member.
-            Eventually.equal(
-                    true, () -> first.node().hazelcast().getPartitionService().isClusterSafe());
+            await().until(() -> first.node().hazelcast().getPartitionService().isClusterSafe());
             Logs logs = first.node().logs();
             IntStream.range(0, PARTITIONS).forEach(partition -> {
                 logs.ticks().open(partition, 7).await();

@@ -1,6 +1,8 @@
 package dev.bourse.platform.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import com.hazelcast.map.IMap;
 import dev.bourse.platform.cluster.member.ClusterNames;
@@ -29,7 +31,7 @@ class OwnershipIT {
         try (TestNode node = TestNode.alone()) {
             register(node, "a");
 
-            Eventually.equal(ALL, () -> held(node));
+            await().until(() -> held(node), equalTo(ALL));
 
             node.awaitReadiness("partitions-state", Health.Status.up("64 of 64 partitions held"));
             assertThat(journal.violations()).isEmpty();
@@ -40,13 +42,13 @@ class OwnershipIT {
     void aMemberThatJoinsGetsItsShareAndNoOtherPartitionMoves() {
         try (TestNode first = cluster.start("state")) {
             register(first, "first");
-            Eventually.equal(ALL, () -> held(first));
+            await().until(() -> held(first), equalTo(ALL));
             Map<Integer, Long> before = first.node().ownership().held("state");
             try (TestNode second = cluster.start("state")) {
                 register(second, "second");
 
                 Map<Integer, String> planned = planned(first, second);
-                Eventually.equal(planned, journal::owners);
+                await().until(journal::owners, equalTo(planned));
 
                 Map<Integer, Long> kept = first.node().ownership().held("state");
                 assertThat(before).containsAllEntriesOf(kept);
@@ -64,12 +66,12 @@ class OwnershipIT {
             register(first, "first");
             register(second, "second");
             register(third, "third");
-            Eventually.equal(planned(first, second, third), journal::owners);
+            await().until(journal::owners, equalTo(planned(first, second, third)));
 
             second.node().ownership().leave().await();
 
             assertThat(held(second)).isEmpty();
-            Eventually.equal(planned(first, third), journal::owners);
+            await().until(journal::owners, equalTo(planned(first, third)));
             assertThat(journal.violations()).isEmpty();
         }
     }
@@ -80,13 +82,13 @@ class OwnershipIT {
             TestNode second = cluster.start("state");
             register(first, "first");
             register(second, "second");
-            Eventually.equal(planned(first, second), journal::owners);
+            await().until(journal::owners, equalTo(planned(first, second)));
             Map<Integer, Long> lost = second.node().ownership().held("state");
 
             journal.killed("second");
             second.kill();
 
-            Eventually.equal(ALL, () -> held(first));
+            await().until(() -> held(first), equalTo(ALL));
             Map<Integer, Long> now = first.node().ownership().held("state");
             assertThat(lost)
                     .allSatisfy(
@@ -100,14 +102,14 @@ class OwnershipIT {
     void participantsAreRestoredWithoutAnEvent() {
         try (TestNode node = cluster.start("state")) {
             register(node, "first");
-            Eventually.equal(ALL, () -> held(node));
+            await().until(() -> held(node), equalTo(ALL));
             IMap<String, String> participants = node.node().hazelcast().getMap("bourse.participants");
             Set<String> before = Set.copyOf(participants.keySet());
             assertThat(before).hasSize(1);
 
             participants.clear();
 
-            Eventually.equal(before, () -> Set.copyOf(participants.keySet()));
+            await().until(() -> Set.copyOf(participants.keySet()), equalTo(before));
         }
     }
 
@@ -115,12 +117,12 @@ class OwnershipIT {
     void anOwnerThatALogRefusesWhileItHasTheLeaseBeginsAHigherEpoch() {
         try (TestNode only = cluster.start("state")) {
             register(only, "only");
-            Eventually.equal(ALL, () -> held(only));
+            await().until(() -> held(only), equalTo(ALL));
             long refused = only.node().ownership().held("state").getOrDefault(3, 0L);
 
             only.node().ownership().fenced("state", 3, refused);
 
-            Eventually.equal(true, () -> only.node().ownership().held("state").getOrDefault(3, 0L) > refused);
+            await().until(() -> only.node().ownership().held("state").getOrDefault(3, 0L) > refused);
         }
     }
 
@@ -136,8 +138,8 @@ class OwnershipIT {
                     .register("data", new RecordingOwner("first", data))
                     .await();
 
-            Eventually.equal(planned(first, second), journal::owners);
-            Eventually.equal(ALL, () -> data.owners().keySet());
+            await().until(journal::owners, equalTo(planned(first, second)));
+            await().until(() -> data.owners().keySet(), equalTo(ALL));
         }
     }
 

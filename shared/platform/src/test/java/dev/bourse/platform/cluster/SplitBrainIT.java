@@ -2,6 +2,8 @@ package dev.bourse.platform.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import com.hazelcast.cluster.impl.MemberImpl;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
@@ -57,15 +59,15 @@ class SplitBrainIT {
     @Test
     void ofTwoEqualHalvesOnlyTheOneWithTheOldestMemberWritesAndItsDataRemains() {
         start(cluster.with("cluster.size", "2"), 2);
-        Eventually.equal(PARTITIONS, () -> held(nodes));
+        await().until(() -> held(nodes), equalTo(PARTITIONS));
         write(nodes.get(0), 4);
         List<TestNode> oldest = nodes.subList(0, 1);
         List<TestNode> others = nodes.subList(1, 2);
 
         joined();
         split();
-        Eventually.equal(0, () -> held(others));
-        Eventually.equal(PARTITIONS, () -> held(oldest));
+        await().until(() -> held(others), equalTo(0));
+        await().until(() -> held(oldest), equalTo(PARTITIONS));
         others.getFirst()
                 .awaitReadiness(
                         "cluster",
@@ -77,7 +79,7 @@ class SplitBrainIT {
 
         heal();
         for (TestNode node : nodes) {
-            Eventually.equal(written(term, last), () -> data(node));
+            await().until(() -> data(node), equalTo(written(term, last)));
         }
         assertThat(leases()).hasSize(PARTITIONS);
     }
@@ -86,12 +88,12 @@ class SplitBrainIT {
     @Test
     void aMemberThatLeavesProperlyIsNotExpected() {
         start(cluster.with("cluster.size", "2"), 2);
-        Eventually.equal(PARTITIONS, () -> held(nodes));
+        await().until(() -> held(nodes), equalTo(PARTITIONS));
         joined();
 
         nodes.removeFirst().close();
 
-        Eventually.equal(PARTITIONS, () -> held(nodes));
+        await().until(() -> held(nodes), equalTo(PARTITIONS));
         write(nodes.getFirst(), 3);
         // The member that leaves does not wait until the other one has removed it.
         nodes.getFirst().awaitReadiness("cluster", Health.Status.up("1 members visible, 1 required"));
@@ -100,14 +102,14 @@ class SplitBrainIT {
     @Test
     void ifBothHalvesWorkedTheDataOfExactlyOneRemains() {
         start(cluster, 2);
-        Eventually.equal(PARTITIONS, () -> held(nodes));
+        await().until(() -> held(nodes), equalTo(PARTITIONS));
         write(nodes.get(0), 4);
 
         joined();
         split();
-        Eventually.equal(
-                List.of(PARTITIONS, PARTITIONS),
-                () -> nodes.stream().map(node -> held(List.of(node))).toList());
+        await().until(
+                () -> nodes.stream().map(node -> held(List.of(node))).toList(),
+                equalTo(List.of(PARTITIONS, PARTITIONS)));
         long before = last;
         write(nodes.get(0), 3);
         List<List<Long>> one = written(term, last);
@@ -116,12 +118,11 @@ class SplitBrainIT {
 
         heal();
         List<List<Long>> other = written(term, last);
-        Eventually.equal(
-                true,
+        await().until(
                 () -> data(nodes.get(0)).equals(data(nodes.get(1)))
                         && List.of(one, other).contains(data(nodes.get(0))));
         // Each partition has one epoch, and all earlier owners have stopped.
-        Eventually.equal(true, () -> {
+        await().until(() -> {
             Map<String, Long> all = new TreeMap<>();
             nodes.forEach(node -> node.node()
                     .ownership()
@@ -132,11 +133,9 @@ class SplitBrainIT {
     }
 
     private void joined() {
-        Eventually.equal(true, () -> nodes.stream().allMatch(node -> members(node) == nodes.size()));
-        Eventually.equal(
-                true,
-                () -> nodes.getFirst().node().hazelcast().getPartitionService().isClusterSafe());
-        Eventually.equal(PARTITIONS, () -> held(nodes));
+        await().until(() -> nodes.stream().allMatch(node -> members(node) == nodes.size()));
+        await().until(() -> nodes.getFirst().node().hazelcast().getPartitionService().isClusterSafe());
+        await().until(() -> held(nodes), equalTo(PARTITIONS));
     }
 
     /** Hazelcast searches for other clusters only when the test requests it. */
@@ -177,12 +176,12 @@ class SplitBrainIT {
     private void split() {
         suspect(nodes.get(0), nodes.get(1));
         suspect(nodes.get(1), nodes.get(0));
-        Eventually.equal(true, () -> nodes.stream().allMatch(node -> members(node) == 1));
+        await().until(() -> nodes.stream().allMatch(node -> members(node) == 1));
     }
 
     /** Each member searches for the other, until one of them has started to join. */
     private void heal() {
-        Eventually.equal(true, () -> {
+        await().until(() -> {
             for (TestNode node : nodes) {
                 if (merges.get() == 0) {
                     internals(node).getJoiner().searchForOtherClusters();

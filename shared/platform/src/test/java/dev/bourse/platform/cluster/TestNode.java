@@ -1,5 +1,8 @@
 package dev.bourse.platform.cluster;
 
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
+
 import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.cluster.member.ProcessIdentity;
 import dev.bourse.platform.cluster.ownership.OwnershipPlan;
@@ -127,9 +130,9 @@ public final class TestNode implements AutoCloseable {
         List<String> ids = Stream.of(nodes).map(TestNode::id).toList();
         int partitions = nodes[0].node().partitions().count();
         for (TestNode each : nodes) {
-            Eventually.equal(
-                    OwnershipPlan.of(partitions, each.id(), ids, Set.of()).acquire(),
-                    () -> each.node().ownership().held(group).keySet());
+            await().until(
+                    () -> each.node().ownership().held(group).keySet(),
+                    equalTo(OwnershipPlan.of(partitions, each.id(), ids, Set.of()).acquire()));
         }
     }
 
@@ -139,8 +142,9 @@ public final class TestNode implements AutoCloseable {
 
     /** Waits for a status of a check. It follows the members and the partitions with a delay. */
     void awaitReadiness(String check, Health.Status expected) {
-        Eventually.equal(
-                expected, () -> telemetry.health().readiness().getOrDefault(check, Health.Status.down("absent")));
+        await().until(
+                () -> telemetry.health().readiness().getOrDefault(check, Health.Status.down("absent")),
+                equalTo(expected));
     }
 
     Membership membership() {

@@ -1,6 +1,8 @@
 package dev.bourse.platform.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import com.hazelcast.multimap.MultiMap;
 import dev.bourse.platform.cluster.TestNode.TestCluster;
@@ -26,34 +28,32 @@ class VertxClusterIT {
             MessageConsumer<String> first = consumer(living, "living");
             consumer(dying, "dying");
             TreeSet<String> answers = new TreeSet<>();
-            Eventually.equal("[dying, living]", () -> {
+            await().untilAsserted(() -> {
                 answers.add(ask(asking));
                 answers.retainAll(Set.of("dying", "living"));
-                return answers.toString();
+                assertThat(answers).containsExactlyInAnyOrder("dying", "living");
             });
 
             dying.kill();
-            Eventually.equal(2, () -> members(asking));
+            await().until(() -> members(asking), equalTo(2));
             // The list of members changes slightly before the event. Otherwise every second request would go to the
             // dead member.
-            Eventually.equal("living, living", () -> ask(asking) + ", " + ask(asking));
+            await().until(() -> ask(asking) + ", " + ask(asking), equalTo("living, living"));
             for (int i = 0; i < TIMES; i++) {
                 assertThat(ask(asking, 60_000)).isEqualTo("living");
             }
 
             consumer(asking, "late");
             first.unregister().await();
-            Eventually.equal("late", () -> ask(living));
-            Eventually.equal(
-                    1,
+            await().until(() -> ask(living), equalTo("late"));
+            await().until(
                     () -> asking.node()
                             .hazelcast()
                             .getMultiMap("__vertx.subs")
                             .get(ADDRESS)
-                            .size());
-            Eventually.equal(
-                    2,
-                    () -> asking.node().hazelcast().getMap("__vertx.nodeInfo").size());
+                            .size(),
+                    equalTo(1));
+            await().until(() -> asking.node().hazelcast().getMap("__vertx.nodeInfo").size(), equalTo(2));
         }
     }
 
@@ -70,8 +70,8 @@ class VertxClusterIT {
             asking.node().hazelcast().getMap("__vertx.nodeInfo").delete(node);
             addresses.delete(ADDRESS);
 
-            Eventually.equal("living", () -> ask(asking));
-            Eventually.equal(1, () -> addresses.get(ADDRESS).size());
+            await().until(() -> ask(asking), equalTo("living"));
+            await().until(() -> addresses.get(ADDRESS).size(), equalTo(1));
         }
     }
 

@@ -1,10 +1,11 @@
 package dev.bourse.platform.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.SessionReader;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.limit.FairPool;
@@ -79,7 +80,7 @@ class ReadAdmissionTest {
 
         closeSockets();
 
-        Eventually.equal(0, unfinished::admitted);
+        await().until(unfinished::admitted, equalTo(0));
         assertThat(get("eve", 1, SMALL)).isEqualTo(200);
     }
 

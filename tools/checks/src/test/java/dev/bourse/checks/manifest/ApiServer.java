@@ -1,12 +1,14 @@
 package dev.bourse.checks.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.Program;
+import dev.bourse.platform.time.Polling;
 import dev.bourse.programs.ExternalProgram;
 import dev.bourse.programs.Installer;
 import dev.bourse.programs.MissingProgramException;
@@ -63,7 +65,7 @@ final class ApiServer implements AutoCloseable {
                         + " --token-auth-file=tokens --authorization-mode=RBAC --service-cluster-ip-range=10.0.0.0/24"
                         + " --service-account-issuer=test --service-account-key-file=key"
                         + " --service-account-signing-key-file=key");
-        Eventually.equalSlowly("ok", () -> kubectl("get", "--raw=/readyz").text());
+        await().pollInterval(Polling.SLOW).until(() -> kubectl("get", "--raw=/readyz").text(), equalTo("ok"));
     }
 
     int port() {

@@ -1,9 +1,10 @@
 package dev.bourse.checks.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.Program;
+import dev.bourse.platform.time.Polling;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -107,12 +108,12 @@ final class OverlayCluster implements AutoCloseable {
             running.put(pod, start(pod, pod.containers().getFirst()));
             // The first web pod begins before any member with data, and answers only when there is one.
             if (!pod.name().startsWith("bourse-web")) {
-                await(pod, isServer(pod) ? "readinessProbe" : "startupProbe");
+                awaitProbe(pod, isServer(pod) ? "readinessProbe" : "startupProbe");
             } else {
-                Eventually.equalSlowly(true, () -> log(pod).contains("waiting for a member"));
+                await().pollInterval(Polling.SLOW).until(() -> log(pod).contains("waiting for a member"));
             }
         }
-        serversFirst.forEach(pod -> await(pod, "readinessProbe"));
+        serversFirst.forEach(pod -> awaitProbe(pod, "readinessProbe"));
     }
 
     /** Runs the containers of a job one after the other, and returns what they have printed. */
@@ -205,7 +206,7 @@ final class OverlayCluster implements AutoCloseable {
         api.send(Manifests.documents(all), "create", "--namespace=" + namespace);
     }
 
-    private void await(Pod pod, String probe) {
+    private void awaitProbe(Pod pod, String probe) {
         Map<String, Object> container = pod.containers().getFirst();
         Map<String, Object> http = YamlValues.map(container, probe, "httpGet");
         // A server's first port is open when it is ready.
@@ -214,7 +215,7 @@ final class OverlayCluster implements AutoCloseable {
                         YamlValues.maps(container, "ports").findFirst().orElseThrow(), "name")
                 : YamlValues.text(http, "port");
         String url = "http://" + pod.address() + ":" + pod.port(port) + YamlValues.text(http, "path");
-        Eventually.equalSlowly(pod.name() + " is up", () -> {
+        await().pollInterval(Polling.SLOW).untilAsserted(() -> {
             running.forEach((each, process) -> {
                 if (!process.isAlive()) {
                     throw new IllegalStateException(each.name() + " has ended: " + log(each));
@@ -223,7 +224,7 @@ final class OverlayCluster implements AutoCloseable {
             Program.Result answer = http.isEmpty()
                     ? Program.run("bash", "-c", ": < /dev/tcp/" + pod.address() + "/" + pod.port(port))
                     : Program.run("curl", "-sS", "--noproxy", "*", "--fail-with-body", "-m", "5", url);
-            return pod.name() + (answer.code() == 0 ? " is up" : " answers " + answer.text());
+            assertThat(answer.code()).as("%s answers %s", pod.name(), answer.text()).isZero();
         });
     }
 

@@ -1,11 +1,12 @@
 package dev.bourse.checks.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.checks.Repository;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.Program;
+import dev.bourse.platform.time.Polling;
 import dev.bourse.programs.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -151,9 +152,9 @@ class PodsIT {
     }
 
     private static void awaitTheTradeAt(String url) {
-        Eventually.equalSlowly("the trade", () -> {
+        await().pollInterval(Polling.SLOW).untilAsserted(() -> {
             String answer = Program.run("curl", "-sS", "--noproxy", "*", url).text();
-            return answer.contains("16.4") ? "the trade" : answer;
+            assertThat(answer).contains("16.4");
         });
     }
 

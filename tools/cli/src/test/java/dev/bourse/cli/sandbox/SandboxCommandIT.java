@@ -1,10 +1,10 @@
 package dev.bourse.cli.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.cli.Bourse;
 import dev.bourse.cli.ReadmeBot;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.platform.process.Program;
@@ -64,7 +64,7 @@ class SandboxCommandIT {
                         .execute(arguments),
                 Thread.ofPlatform()::start);
         try (Pipe.SinkChannel _ = input.sink()) {
-            Eventually.equal(true, () -> code.isDone() || printed.toString().matches("(?s).* is ready at .*\n"));
+            await().until(() -> code.isDone() || printed.toString().matches("(?s).* is ready at .*\n"));
             ProcessBuilder bot = new ProcessBuilder("node", ReadmeBot.writeTo(folder));
             bot.environment().put("BOURSE_URL", wordAfter("is ready at", printed));
             bot.environment().put("BOURSE_KEY", wordAfter("  key", printed));

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -148,20 +149,17 @@ class SupervisorIT {
     private static final class Lines extends ByteArrayOutputStream {
         private int seen;
 
-        synchronized void await(String part) throws InterruptedException {
+        void await(String part) {
             awaitMore(part, 1);
         }
 
-        synchronized void awaitAnother(String part) throws InterruptedException {
+        void awaitAnother(String part) {
             awaitMore(part, 2);
         }
 
-        private void awaitMore(String part, int times) throws InterruptedException {
-            long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
-            while (all().stream().filter(line -> line.contains(part)).count() < times) {
-                assertThat(System.nanoTime()).as("%s in %s", part, all()).isLessThan(deadline);
-                wait(100);
-            }
+        private void awaitMore(String part, int times) {
+            Awaitility.await(times + " lines with '" + part + "'")
+                    .until(this::all, lines -> lines.stream().filter(line -> line.contains(part)).count() >= times);
             seen = all().size();
         }
 

@@ -1,6 +1,8 @@
 package dev.bourse.data.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.exchange.RecordedSession;
 import dev.bourse.data.resume.FeedPosition;
@@ -10,7 +12,6 @@ import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.output.OutputsPurgedException;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.market.instrument.Instrument;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -147,10 +148,10 @@ final class ExchangeFeedTest {
     void theConnectionIsClosedByAThreadThatIsNotInterrupted() {
         start(ALL);
         acquire(Optional.empty(), all());
-        Eventually.equal(SESSION.ticks(), () -> List.copyOf(run.ticks()));
+        await().until(() -> List.copyOf(run.ticks()), equalTo(SESSION.ticks()));
         run.onContext(() -> run.feed().stop()).await();
 
-        Eventually.equal(List.of(false), () -> List.copyOf(closed));
+        await().until(() -> List.copyOf(closed), equalTo(List.of(false)));
     }
 
     @Test
@@ -159,8 +160,8 @@ final class ExchangeFeedTest {
         start(ALL);
         acquire(Optional.empty(), all());
 
-        Eventually.equal(SESSION.ticks(), () -> List.copyOf(run.ticks()));
-        Eventually.equal(Optional.empty(), () -> run.feed().failure());
+        await().until(() -> List.copyOf(run.ticks()), equalTo(SESSION.ticks()));
+        await().until(() -> run.feed().failure(), equalTo(Optional.empty()));
         assertThat(opened.get()).isEqualTo(4);
     }
 
@@ -169,24 +170,24 @@ final class ExchangeFeedTest {
         run.room().set(false);
         start(ALL);
         acquire(Optional.empty(), all());
-        Eventually.equal(true, () -> run.feed().report().ticks() > 0);
+        await().until(() -> run.feed().report().ticks() > 0);
         assertThat(run.ticks()).isEmpty();
         run.room().set(true);
         run.resume();
 
-        Eventually.equal(SESSION.ticks(), () -> List.copyOf(run.ticks()));
-        Eventually.equal(
-                (long) SESSION.outputs().size(),
+        await().until(() -> List.copyOf(run.ticks()), equalTo(SESSION.ticks()));
+        await().until(
                 () -> run.onContext(() -> Future.succeededFuture(run.feed().position(0)))
                         .await()
-                        .mark("output"));
+                        .mark("output"),
+                equalTo((long) SESSION.outputs().size()));
     }
 
     @Test
     void aPartitionThatIsBehindGetsOnlyItsMissingTrades() {
         start(ALL);
         acquire(Optional.empty(), all());
-        Eventually.equal(SESSION.ticks(), () -> List.copyOf(run.ticks()));
+        await().until(() -> List.copyOf(run.ticks()), equalTo(SESSION.ticks()));
         List<String> before = List.copyOf(run.ticks());
         int partition = partition("S2/USD");
         assertThat(release(partition).mark("output"))
@@ -194,7 +195,7 @@ final class ExchangeFeedTest {
         long behind = SESSION.outputs().size() / 2;
         acquire(Optional.of(new FeedPosition(Map.of("output", behind))), partition);
         List<String> again = new ArrayList<>(SESSION.ticksAfter(behind, "S2/USD"));
-        Eventually.equal(before.size() + again.size(), () -> run.ticks().size());
+        await().until(() -> run.ticks().size(), equalTo(before.size() + again.size()));
 
         assertThat(run.ticks().subList(before.size(), run.ticks().size()))
                 .isEqualTo(again)
@@ -206,14 +207,14 @@ final class ExchangeFeedTest {
     void aLaterProcessLoadsTheListingFromTheCluster() {
         start(ALL);
         acquire(Optional.empty(), all());
-        Eventually.equal(SESSION.ticks(), () -> List.copyOf(run.ticks()));
+        await().until(() -> List.copyOf(run.ticks()), equalTo(SESSION.ticks()));
         run.stop();
         run = runADayLater();
         long behind = SESSION.outputs().size() * 2L / 3;
         start(ALL);
         acquire(Optional.of(new FeedPosition(Map.of("output", behind))), all());
 
-        Eventually.equal(SESSION.ticksAfter(behind, ""), () -> List.copyOf(run.ticks()));
+        await().until(() -> List.copyOf(run.ticks()), equalTo(SESSION.ticksAfter(behind, "")));
     }
 
     @Test
@@ -224,8 +225,8 @@ final class ExchangeFeedTest {
         start(ALL);
         acquire(Optional.of(new FeedPosition(Map.of("output", behind))), all());
 
-        Eventually.equal(SESSION.ticksAfter(deleted.get(), ""), () -> List.copyOf(run.ticks()));
-        Eventually.equal(Optional.empty(), () -> run.feed().failure());
+        await().until(() -> List.copyOf(run.ticks()), equalTo(SESSION.ticksAfter(deleted.get(), "")));
+        await().until(() -> run.feed().failure(), equalTo(Optional.empty()));
     }
 
     @Test
@@ -236,10 +237,10 @@ final class ExchangeFeedTest {
         int expected = exchange.trade(200).trades().size();
         run.start(new ExchangeFeed(read -> exchange), ALL, true);
         acquire(Optional.empty(), all());
-        Eventually.equal(expected, () -> run.ticks().size());
+        await().until(() -> run.ticks().size(), equalTo(expected));
 
         int onSecond = exchange.restore(fork).trade(400).trades().size() - common;
-        Eventually.equal(expected + onSecond, () -> run.ticks().size());
+        await().until(() -> run.ticks().size(), equalTo(expected + onSecond));
 
         FeedPosition position = release(0);
         run.stop();
@@ -247,7 +248,7 @@ final class ExchangeFeedTest {
         exchange.restore(fork).trade(600).purge();
         run.start(new ExchangeFeed(read -> exchange), ALL, true);
         acquire(Optional.of(position), all());
-        Eventually.equal(exchange.trades().size() - common, () -> run.ticks().size());
+        await().until(() -> run.ticks().size(), equalTo(exchange.trades().size() - common));
     }
 
     /** For example if only a node that is new has answered. */
@@ -258,11 +259,11 @@ final class ExchangeFeedTest {
         start(ALL);
         acquire(Optional.empty(), all());
 
-        Eventually.equal(
-                (long) SESSION.outputs().size(),
+        await().until(
                 () -> run.onContext(() -> Future.succeededFuture(run.feed().position(0)))
                         .await()
-                        .mark("output"));
+                        .mark("output"),
+                equalTo((long) SESSION.outputs().size()));
         assertThat(run.ticks()).isEqualTo(SESSION.ticks());
     }
 
@@ -270,13 +271,12 @@ final class ExchangeFeedTest {
     void tradesBeforeTheConfiguredHistoryAreSkipped() {
         start(Map.of("data.exchange.history", "1h"));
         acquire(Optional.empty(), all());
-        Eventually.equal(
-                true, () -> run.feed().report().ticks() == SESSION.ticks().size());
-        Eventually.equal(
-                (long) SESSION.outputs().size(),
+        await().until(() -> run.feed().report().ticks() == SESSION.ticks().size());
+        await().until(
                 () -> run.onContext(() -> Future.succeededFuture(run.feed().position(0)))
                         .await()
-                        .mark("output"));
+                        .mark("output"),
+                equalTo((long) SESSION.outputs().size()));
 
         assertThat(run.ticks()).isEmpty();
     }

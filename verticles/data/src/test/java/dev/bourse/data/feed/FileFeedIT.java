@@ -1,11 +1,12 @@
 package dev.bourse.data.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.CountedFile;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.market.instrument.InstrumentDraft;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -32,10 +33,10 @@ class FileFeedIT {
             FeedRun run = new FeedRun(node);
             List<Integer> partitions = start(node, run);
             acquire(run, partitions.get(0));
-            Eventually.equal(ROWS / SYMBOLS, () -> run.ticks().size());
+            await().until(() -> run.ticks().size(), equalTo(ROWS / SYMBOLS));
             acquire(run, partitions.get(1));
             acquire(run, partitions.get(2));
-            Eventually.equal(ROWS, () -> run.ticks().size());
+            await().until(() -> run.ticks().size(), equalTo(ROWS));
             FeedPosition end = position(run, partitions.get(2));
 
             run.onContext(() -> run.feed().release(partitions.get(1))).await();
@@ -59,7 +60,7 @@ class FileFeedIT {
                             .compose(released -> run.feed().acquire(partitions.get(1), Optional.empty())))
                     .await();
 
-            Eventually.equal(ROWS / SYMBOLS, () -> run.ticks().size());
+            await().until(() -> run.ticks().size(), equalTo(ROWS / SYMBOLS));
             assertThat(run.ticks()).allMatch(tick -> tick.startsWith("S1 "));
             run.stop();
         }

@@ -2,10 +2,10 @@ package dev.bourse.data.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.market.instrument.InstrumentDraft;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -265,7 +265,7 @@ final class LiveFeedsIT {
                         "40ms"),
                 false);
 
-        Eventually.equal(true, () -> calls.get() > 6);
+        await().until(() -> calls.get() > 6);
         assertThat(ticks).containsExactly("ABC 1000000 150 10", "ABC 1001000 160 10");
         vendor.close().await();
     }

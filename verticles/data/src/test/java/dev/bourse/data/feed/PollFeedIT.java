@@ -1,9 +1,10 @@
 package dev.bourse.data.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.market.instrument.InstrumentDraft;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.TestNode;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -73,8 +74,8 @@ final class PollFeedIT {
                         "data.poll.timeout", "1s",
                         "data.poll.most-bytes", "1024"),
                 false);
-        Eventually.equal(true, () -> unchanged.get() > 0);
-        Eventually.equal(2, ended::get);
+        await().until(() -> unchanged.get() > 0);
+        await().until(ended::get, equalTo(2));
         assertThat(run.ticks()).containsExactly("ABC 1000000 150 10");
         vendor.close().await();
     }
@@ -112,9 +113,9 @@ final class PollFeedIT {
         HttpServerRequest unanswered = first.future().await();
         run.onContext(() -> run.feed().release(0).compose(position -> run.feed().acquire(0, Optional.of(position))))
                 .await();
-        Eventually.equal(true, () -> calls.get() >= 2);
+        await().until(() -> calls.get() >= 2);
         unanswered.response().setStatusCode(304).end();
-        Eventually.equal(true, () -> calls.get() >= 12);
+        await().until(() -> calls.get() >= 12);
 
         assertThat(maxOpen).hasValue(1);
         vendor.close().await();

@@ -1,6 +1,8 @@
 package dev.bourse.sandbox.binance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.DataGroup;
 import dev.bourse.exchange.matching.OrderBook;
@@ -9,7 +11,6 @@ import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
@@ -126,7 +127,7 @@ class BinanceMarketIT {
         try (TestNode data = TestNode.cluster().with("cluster.partitions", "1").start("data")) {
             Node node = data.node();
             new DataGroup().deploy(node, settings).await();
-            Eventually.equal(ofCore(Side.BUY), () -> followedBids(node));
+            await().until(() -> followedBids(node), equalTo(ofCore(Side.BUY)));
             long first = client.get("trades?symbol=BTCUSDT&limit=1")
                             .list()
                             .getFirst()
@@ -142,9 +143,9 @@ class BinanceMarketIT {
                                         .toList()))
                         .await();
                 // A gap only shows in the next message.
-                Eventually.equal(faults.size(), () -> {
+                await().untilAsserted(() -> {
                     buy();
-                    return sandbox.front().transcript("alice").await().fired().size();
+                    assertThat(sandbox.front().transcript("alice").await().fired()).hasSameSizeAs(faults);
                 });
                 sandbox.market().step(Duration.ofSeconds(20)).await();
                 buy();
@@ -153,8 +154,8 @@ class BinanceMarketIT {
                         client.get("historicalTrades?symbol=BTCUSDT&limit=1000&fromId=" + first).list().stream()
                                 .map(trade -> lots(trade.getString("qty")))
                                 .toList();
-                Eventually.equal(traded, () -> loggedTrades(node));
-                Eventually.equal(ofCore(Side.BUY), () -> followedBids(node));
+                await().until(() -> loggedTrades(node), equalTo(traded));
+                await().until(() -> followedBids(node), equalTo(ofCore(Side.BUY)));
             }
         }
     }

@@ -4,11 +4,12 @@ import static dev.bourse.sandbox.front.FaultedProgram.BROKEN;
 import static dev.bourse.sandbox.front.FaultedProgram.SYMBOL;
 import static dev.bourse.sandbox.front.FaultedProgram.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
@@ -374,7 +375,7 @@ class FaultMatrixIT {
     }
 
     private void awaitFired() {
-        Eventually.equal(1, () -> transcript().fired().size());
+        await().until(() -> transcript().fired().size(), equalTo(1));
     }
 
     private List<Handling> handlingsOfFill() {

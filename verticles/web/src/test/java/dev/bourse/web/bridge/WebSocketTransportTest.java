@@ -2,8 +2,8 @@ package dev.bourse.web.bridge;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.bourse.platform.cluster.Eventually;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpServer;
@@ -44,7 +44,7 @@ class WebSocketTransportTest {
         client.connect(server.actualPort(), "127.0.0.1", "/")
                 .onSuccess(socket -> socket.textMessageHandler(received::add).writeTextMessage("begin"));
 
-        Eventually.equal(true, () -> received.contains("end"));
+        await().until(() -> received.contains("end"));
         assertThat(received).isEqualTo(sent);
         // Without this use, the collector could take the client early, and Vert.x would close its socket.
         client.close();

@@ -1,16 +1,18 @@
 package dev.bourse.exchange.follow;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.LastOutput;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 
 /** A model with its snapshots in a folder and its outputs. Used by one thread, the test's. */
 public final class FollowedDigest implements OutputFollower, AutoCloseable {
+    private static final Duration SNAPSHOT_POLL = Duration.ofMillis(1);
     private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
     public final List<String> starts = new ArrayList<>();
@@ -62,20 +64,10 @@ public final class FollowedDigest implements OutputFollower, AutoCloseable {
     /** Takes a snapshot and waits until it is written. */
     public void snapshot() {
         // The previous snapshot is counted shortly before its thread ends.
-        await("no snapshot is due", () -> snapshots.isDue(last.number()));
+        await("a snapshot is due").pollInterval(SNAPSHOT_POLL).until(() -> snapshots.isDue(last.number()));
         long before = snapshots.taken();
         snapshots.take(model, last, () -> {});
-        await("no snapshot was taken", () -> snapshots.taken() > before);
-    }
-
-    private static void await(String failure, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TIMEOUT_NANOS;
-        while (!condition.getAsBoolean()) {
-            Thread.onSpinWait();
-            if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError(failure);
-            }
-        }
+        await("the snapshot is taken").pollInterval(SNAPSHOT_POLL).until(() -> snapshots.taken() > before);
     }
 
     @Override

@@ -1,8 +1,9 @@
 package dev.bourse.exchange.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.equalTo;
 
-import dev.bourse.platform.cluster.Eventually;
 import dev.bourse.platform.time.Clock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,9 +47,9 @@ class ModelHostTest {
     @Test
     void theModelHasAllOutputsAndAnswersOnItsOwnThread() {
         host.start();
-        Eventually.equal(100L, host::number);
+        await().until(host::number, equalTo(100L));
         assertThat(ask()).isTrue();
-        Eventually.equal(List.of(source.all().hash), () -> List.copyOf(answers));
+        await().until(() -> List.copyOf(answers), equalTo(List.of(source.all().hash)));
     }
 
     @Test
@@ -58,10 +59,10 @@ class ModelHostTest {
         host = new ModelHost<>(
                 exchange, new ModelSnapshots("digest", SnapshotOptions.none()), Digest::new, Clock.SYSTEM, MAX_QUERIES);
         host.start();
-        Eventually.equal(exchange.trade(50).size(), host::number);
+        await().until(host::number, equalTo(exchange.trade(50).size()));
 
-        Eventually.equal(exchange.restore(fork).trade(200).size(), host::number);
-        Eventually.equal(exchange.restore(fork).size(), host::number);
+        await().until(host::number, equalTo(exchange.restore(fork).trade(200).size()));
+        await().until(host::number, equalTo(exchange.restore(fork).size()));
 
         assertThat(host.seeds()).isEqualTo(3);
         assertThat(host.failure()).isEmpty();
@@ -76,8 +77,8 @@ class ModelHostTest {
                 },
                 answers::add,
                 fault -> answers.add(fault.getMessage()));
-        Eventually.equal(List.of("invalid query"), () -> List.copyOf(answers));
-        Eventually.equal(100L, host::number);
+        await().until(() -> List.copyOf(answers), equalTo(List.of("invalid query")));
+        await().until(host::number, equalTo(100L));
         assertThat(host.failure()).isEmpty();
     }
 
@@ -88,7 +89,7 @@ class ModelHostTest {
         }
         assertThat(ask()).isFalse();
         host.start();
-        Eventually.equal(MAX_QUERIES, answers::size);
+        await().until(answers::size, equalTo(MAX_QUERIES));
         host.close();
         assertThat(ask()).isFalse();
     }
@@ -97,24 +98,22 @@ class ModelHostTest {
     void anInvalidOutputStopsTheModelWhichStillAnswersQueries() {
         broken.set(51);
         host.start();
-        Eventually.equal(
-                "digest stopped at output 50: no such asset",
-                () -> host.failure().orElse(""));
+        await().until(() -> host.failure().orElse(""), equalTo("digest stopped at output 50: no such asset"));
         assertThat(ask()).isTrue();
-        Eventually.equal(1, answers::size);
+        await().until(answers::size, equalTo(1));
     }
 
     @Test
     void aModelThatStoppedCanStartAgain() {
         broken.set(51);
         host.start();
-        Eventually.equal(true, () -> host.failure().isPresent());
+        await().until(() -> host.failure().isPresent());
         broken.set(Long.MAX_VALUE);
         host.restart();
-        Eventually.equal(100L, host::number);
+        await().until(host::number, equalTo(100L));
         assertThat(host.failure()).isEmpty();
         assertThat(ask()).isTrue();
-        Eventually.equal(List.of(source.all().hash), () -> List.copyOf(answers));
+        await().until(() -> List.copyOf(answers), equalTo(List.of(source.all().hash)));
     }
 
     @Test
@@ -133,14 +132,12 @@ class ModelHostTest {
                 };
         broken.set(51);
         host.start();
-        Eventually.equal(
-                "digest waits after output 50: no such asset",
-                () -> host.failure().orElse(""));
+        await().until(() -> host.failure().orElse(""), equalTo("digest waits after output 50: no such asset"));
         broken.set(Long.MAX_VALUE);
-        Eventually.equal(100L, host::number);
+        await().until(host::number, equalTo(100L));
         assertThat(host.failure()).isEmpty();
         assertThat(ask()).isTrue();
-        Eventually.equal(List.of(source.all().hash), () -> List.copyOf(answers));
+        await().until(() -> List.copyOf(answers), equalTo(List.of(source.all().hash)));
     }
 
     @Test
@@ -149,14 +146,14 @@ class ModelHostTest {
         ModelSnapshots snapshots = new ModelSnapshots("digest", each);
         host = new ModelHost<>(source, snapshots, Digest::new, Clock.SYSTEM, MAX_QUERIES);
         host.start();
-        Eventually.equal(100L, snapshots::output);
+        await().until(snapshots::output, equalTo(100L));
         host.close();
         source.delete(99);
         host = host(each);
         host.start();
-        Eventually.equal(100L, host::number);
+        await().until(host::number, equalTo(100L));
         assertThat(ask()).isTrue();
-        Eventually.equal(List.of(source.all().hash), () -> List.copyOf(answers));
+        await().until(() -> List.copyOf(answers), equalTo(List.of(source.all().hash)));
     }
 
     private boolean ask() {
