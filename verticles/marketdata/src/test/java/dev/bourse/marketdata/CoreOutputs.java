@@ -1,6 +1,6 @@
 package dev.bourse.marketdata;
 
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
@@ -11,6 +11,7 @@ import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +23,8 @@ final class CoreOutputs implements FollowedOutputs {
     /** 2024-01-15T10:00:00Z, a Monday, in microseconds. */
     static final long START = 1_705_312_800_000_000L;
 
-    private final ExchangeCore core = new ExchangeCore(64);
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-    private final CommandWriter writer = new CommandWriter(buffer);
+    private final ExchangeDriver core = new ExchangeDriver(64, () -> this.now, this::onOutput);
+    private final CommandWriter writer = core.writer();
     private final ConcurrentLinkedQueue<byte[]> waiting = new ConcurrentLinkedQueue<>();
     private final UnsafeBuffer read = new UnsafeBuffer(0, 0);
     private volatile @Nullable RuntimeException failure;
@@ -33,16 +33,16 @@ final class CoreOutputs implements FollowedOutputs {
     private long now = START;
 
     CoreOutputs() {
-        apply(writer.addAsset(1, 1, 2, "USD"));
-        apply(writer.addAsset(1, 2, 0, "ACME"));
-        apply(writer.addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME/USD"));
-        apply(writer.addInstrument(1, 2, 2, 1, 0, 0, 1, 1, "EMPTY"));
-        apply(writer.changePhase(1, 1, Phase.CONTINUOUS));
+        core.send(writer.addAsset(1, 1, 2, "USD"));
+        core.send(writer.addAsset(1, 2, 0, "ACME"));
+        core.send(writer.addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME/USD"));
+        core.send(writer.addInstrument(1, 2, 2, 1, 0, 0, 1, 1, "EMPTY"));
+        core.send(writer.changePhase(1, 1, Phase.CONTINUOUS));
         for (int account = 1; account <= 2; account++) {
-            apply(writer.openAccount(1, account));
-            apply(writer.changeKyc(1, account, Kyc.VERIFIED));
-            apply(writer.deposit(1, account, 1, 1_000_000_000, 1));
-            apply(writer.deposit(1, account, 2, 1_000_000, 2));
+            core.send(writer.openAccount(1, account));
+            core.send(writer.changeKyc(1, account, Kyc.VERIFIED));
+            core.send(writer.deposit(1, account, 1, 1_000_000_000, 1));
+            core.send(writer.deposit(1, account, 2, 1_000_000, 2));
         }
     }
 
@@ -64,7 +64,7 @@ final class CoreOutputs implements FollowedOutputs {
     }
 
     synchronized void phase(int instrument, Phase phase) {
-        apply(writer.changePhase(1, instrument, phase));
+        core.send(writer.changePhase(1, instrument, phase));
     }
 
     /** The next read fails with this exception. */
@@ -80,15 +80,13 @@ final class CoreOutputs implements FollowedOutputs {
                 .selfTradePrevention(SelfTradePrevention.NONE)
                 .price(price)
                 .quantity(quantity);
-        apply(CommandWriter.PLACE);
+        core.send(CommandWriter.PLACE);
     }
 
-    private void apply(int length) {
-        core.apply(buffer, 0, length, now, (from, offset, size) -> {
-            byte[] copy = new byte[size];
-            from.getBytes(offset, copy);
-            waiting.add(copy);
-        });
+    private void onOutput(DirectBuffer from, int offset, int size) {
+        byte[] copy = new byte[size];
+        from.getBytes(offset, copy);
+        waiting.add(copy);
     }
 
     @Override
@@ -110,7 +108,7 @@ final class CoreOutputs implements FollowedOutputs {
 
     @Override
     public long time() {
-        return core.timestamp();
+        return core.view().time();
     }
 
     @Override

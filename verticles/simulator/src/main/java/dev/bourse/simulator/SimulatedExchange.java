@@ -2,9 +2,9 @@ package dev.bourse.simulator;
 
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.CoreView;
-import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.core.OutputConsumer;
 import dev.bourse.exchange.core.PlannedMarket;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Kyc;
@@ -15,8 +15,6 @@ import dev.bourse.exchange.schedule.SchedulePlanner;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.market.snapshot.ByteSnapshot;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,8 +26,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The core of the exchange with an order flow, in virtual time. Time moves only when the caller says so, and jumps from
- * one action to the next. The same flow and the same calls give the same outputs. Used by one thread.
+ * An order flow and its exchange, in virtual time. Time moves only when the caller says so, and jumps from one action
+ * to the next. The same flow and the same calls give the same outputs. Used by one thread.
  *
  * <p>Without a {@link Setup}, instrument {@code i} of the flow has the number {@code i + 1}. The core charges no fees
  * here, counts money in ticks times lots, and gives every account more than it can spend. What a trader can afford is a
@@ -44,11 +42,9 @@ public final class SimulatedExchange implements FlowCommands {
 
     private static final long PLAN_EVERY = TimeUnit.DAYS.toMicros(7);
 
-    private final ExchangeCore core = new ExchangeCore(EXPECTED_ORDERS);
-    private final CoreView view = core.view();
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-    private final CommandWriter writer = new CommandWriter(buffer);
-    private final OutputConsumer outputs = this::distribute;
+    private final ExchangeDriver driver = new ExchangeDriver(EXPECTED_ORDERS, this::now, this::distribute);
+    private final CoreView view = driver.view();
+    private final CommandWriter writer = driver.writer();
     private final List<Consumer<Headline>> readers = new ArrayList<>();
     private final OrderFlow flow;
     private final CommandTap journal;
@@ -166,7 +162,7 @@ public final class SimulatedExchange implements FlowCommands {
 
     /** Passes all further outputs to an observer, after the flow and the earlier observers have had them. */
     public void observe(OutputObserver observer) {
-        observer.beginAfter(core.outputNumber());
+        observer.beginAfter(driver.outputNumber());
         decoders = Arrays.copyOf(decoders, decoders.length + 1);
         decoders[decoders.length - 1] = new OutputDecoder(observer);
     }
@@ -188,16 +184,12 @@ public final class SimulatedExchange implements FlowCommands {
 
     /** A copy of the present state, which another thread may read. */
     public ExchangeState copyState() {
-        ByteSnapshot saved = ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN);
-        core.transfer(saved);
-        ExchangeCore copy = new ExchangeCore(EXPECTED_ORDERS);
-        copy.transfer(ByteSnapshot.loading(saved.toByteArray(), ByteOrder.LITTLE_ENDIAN));
-        return copy.view().exchangeState();
+        return driver.copyState();
     }
 
     /** How many commands the core has applied. */
     public long commands() {
-        return core.commandNumber();
+        return driver.commandNumber();
     }
 
     /** Does all that is due up to and including a time, and moves the clock there. */
@@ -248,12 +240,12 @@ public final class SimulatedExchange implements FlowCommands {
 
     @Override
     public void send(int length) {
-        apply(buffer, length);
+        apply(driver.buffer(), length);
     }
 
     private void apply(DirectBuffer command, int length) {
         journal.accept(command, length, now);
-        core.apply(command, 0, length, now, outputs);
+        driver.send(command, length);
     }
 
     @Override

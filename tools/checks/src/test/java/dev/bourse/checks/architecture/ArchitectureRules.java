@@ -74,6 +74,7 @@ final class ArchitectureRules {
     private static final List<String> EXCHANGE_CORE = List.of(
             "account",
             "core",
+            "driver",
             "envelope",
             "matching",
             "message",

@@ -1,7 +1,7 @@
 package dev.bourse.fix.market;
 
 import dev.bourse.exchange.book.InstrumentDefinition;
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Kyc;
@@ -21,7 +21,7 @@ import dev.bourse.marketdata.market.MarketModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.DirectBuffer;
 import quickfix.ConfigError;
 import quickfix.DataDictionary;
 import quickfix.InvalidMessage;
@@ -31,9 +31,8 @@ import quickfix.Message;
 final class SubscribedMarket implements MarketSubscriber {
     private static final DataDictionary DICTIONARY = dictionary();
 
-    private final ExchangeCore core = new ExchangeCore(64);
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-    private final CommandWriter writer = new CommandWriter(buffer);
+    private final ExchangeDriver core = new ExchangeDriver(64, () -> 1_705_312_800_000_000L, this::onOutput);
+    private final CommandWriter writer = core.writer();
     private final MarketModel model = new MarketModel(
             new MarketLimits(Map.of(), 4, 1, 1, MarketLimits.DEFAULTS.calendar()), new MarketListener() {});
     private final MarketSubscriptions subscriptions = new MarketSubscriptions(this);
@@ -44,40 +43,40 @@ final class SubscribedMarket implements MarketSubscriber {
     private long clientOrderId;
 
     SubscribedMarket() {
-        apply(writer.addAsset(1, 1, 2, "USD"));
-        apply(writer.addAsset(1, 2, 0, "ACME"));
+        core.send(writer.addAsset(1, 1, 2, "USD"));
+        core.send(writer.addAsset(1, 2, 0, "ACME"));
         for (int id = 1; id <= 2; id++) {
             list(id);
             phase(id, Phase.CONTINUOUS);
-            apply(writer.openAccount(1, id));
-            apply(writer.changeKyc(1, id, Kyc.VERIFIED));
-            apply(writer.deposit(1, id, 1, 1_000_000_000, 1));
-            apply(writer.deposit(1, id, 2, 1_000_000, 2));
+            core.send(writer.openAccount(1, id));
+            core.send(writer.changeKyc(1, id, Kyc.VERIFIED));
+            core.send(writer.deposit(1, id, 1, 1_000_000_000, 1));
+            core.send(writer.deposit(1, id, 2, 1_000_000, 2));
         }
     }
 
     void list(int instrument) {
-        apply(writer.addInstrument(1, instrument, 2, 1, 0, 0, 1, 1, "S" + instrument));
+        core.send(writer.addInstrument(1, instrument, 2, 1, 0, 0, 1, 1, "S" + instrument));
     }
 
     void phase(int instrument, Phase phase) {
-        apply(writer.changePhase(1, instrument, phase));
+        core.send(writer.changePhase(1, instrument, phase));
     }
 
     void ticks(int divisor, TickTable table) {
-        apply(writer.setTicks(1, 1, divisor, table));
+        core.send(writer.setTicks(1, 1, divisor, table));
     }
 
     void amendLastTrade(int revision, long price, long quantity) {
-        apply(writer.amendTrade(1, trades.getLast(), revision, price, quantity, "a mistake"));
+        core.send(writer.amendTrade(1, trades.getLast(), revision, price, quantity, "a mistake"));
     }
 
     void act(CorporateAction.Terms terms) {
-        apply(writer.scheduleAction(1, 1, 0, terms));
+        core.send(writer.scheduleAction(1, 1, 0, terms));
     }
 
     void endDay() {
-        apply(writer.endDay(1));
+        core.send(writer.endDay(1));
     }
 
     void place(Side side, long quantity, long price) {
@@ -93,12 +92,12 @@ final class SubscribedMarket implements MarketSubscriber {
                 .price(price)
                 .quantity(quantity)
                 .displayQuantity(displayed);
-        apply(CommandWriter.PLACE);
+        core.send(CommandWriter.PLACE);
     }
 
     void reduceLastBid(long quantity) {
         writer.replace(1, 1, String.valueOf(clientOrderId)).quantity(quantity);
-        apply(CommandWriter.REPLACE);
+        core.send(CommandWriter.REPLACE);
     }
 
     /** Sends a request, and reads all messages. */
@@ -157,11 +156,9 @@ final class SubscribedMarket implements MarketSubscriber {
         unread.add(message.toString().replace('\u0001', '|').replaceAll("^9=\\d+\\||\\|10=\\d+\\|$", ""));
     }
 
-    private void apply(int length) {
-        core.apply(buffer, 0, length, 1_705_312_800_000_000L, (output, offset, size) -> {
-            model.onOutput(output, offset, size);
-            matches.add(output, offset).ifPresent(trades::add);
-        });
+    private void onOutput(DirectBuffer output, int offset, int size) {
+        model.onOutput(output, offset, size);
+        matches.add(output, offset).ifPresent(trades::add);
     }
 
     private static DataDictionary dictionary() {

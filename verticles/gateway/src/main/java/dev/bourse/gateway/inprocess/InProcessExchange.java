@@ -1,7 +1,6 @@
 package dev.bourse.gateway.inprocess;
 
-import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.port.Exchange;
@@ -16,19 +15,17 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An exchange core that runs on one thread. Commands wait in a bounded queue. The newest outputs are stored for
- * followers that start later.
+ * Connects a gateway to an {@link ExchangeDriver} on a thread of its own. Commands wait in a bounded queue. The newest
+ * outputs are stored for followers that start later.
  */
 public final class InProcessExchange implements Exchange, Outputs {
     private static final int EXPECTED_ORDERS = 10_000;
     private static final int MAX_WAITING = 4_096;
 
-    private final ExchangeCore core = new ExchangeCore(EXPECTED_ORDERS);
-    private final Clock clock;
     private final OutputStore log;
+    private final ExchangeDriver driver;
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
             1,
             1,
@@ -39,8 +36,8 @@ public final class InProcessExchange implements Exchange, Outputs {
 
     /** @param storedOutputs outputs to store. When there are twice as many, the older half is deleted */
     public InProcessExchange(Clock clock, int storedOutputs) {
-        this.clock = clock;
         log = new OutputStore(storedOutputs);
+        driver = new ExchangeDriver(EXPECTED_ORDERS, clock::micros, log::append);
     }
 
     @Override
@@ -65,7 +62,7 @@ public final class InProcessExchange implements Exchange, Outputs {
     @Override
     public void follow(Owner owner, OutputQueue follower) {
         thread.execute(() -> {
-            log.follow(owner, follower, core.view());
+            log.follow(owner, follower, driver.view());
             runSlices();
         });
     }
@@ -83,16 +80,12 @@ public final class InProcessExchange implements Exchange, Outputs {
 
     /** Goes on with the work that commands had no budget for, until the next command comes and does so itself. */
     private void runSlices() {
-        while (core.view().hasBacklog() && thread.getQueue().isEmpty() && !thread.isShutdown()) {
-            byte[] tick = new byte[CommandWriter.LONGEST];
-            new CommandWriter(new UnsafeBuffer(tick)).tick(0);
-            apply(tick);
+        while (driver.view().hasBacklog() && thread.getQueue().isEmpty() && !thread.isShutdown()) {
+            log.answer(driver.commandNumber() + 1, () -> driver.send(driver.writer().tick(0)));
         }
     }
 
     private CommittedAnswer apply(byte[] command) {
-        return log.answer(
-                core.commandNumber() + 1,
-                () -> core.apply(new UnsafeBuffer(command), 0, command.length, clock.micros(), log::append));
+        return log.answer(driver.commandNumber() + 1, () -> driver.send(command));
     }
 }

@@ -2,7 +2,7 @@ package dev.bourse.gateway.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.protocol.Kyc;
@@ -14,6 +14,7 @@ import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,26 +86,25 @@ class CorrectedPositionsTest {
     }
 
     private static final class Market {
-        private final ExchangeCore core = new ExchangeCore(16);
-        private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-        private final CommandWriter writer = new CommandWriter(buffer);
+        private final ExchangeDriver core = new ExchangeDriver(16, () -> 1_000_000, this::onOutput);
+        private final CommandWriter writer = core.writer();
         private final List<TransferKey> transfers = new ArrayList<>();
         private int version;
         private ReadModel model = new ReadModel(BOUNDS, event -> {});
 
         Market(int version) {
             this.version = version;
-            send(writer.addAsset(0, 1, 0, "USD"));
-            send(writer.addAsset(0, 2, 0, "ACME"));
-            send(writer.addInstrument(0, 1, 2, 1, 0, 0, 1, 1, "ACME"));
-            send(writer.setPriceBands(0, 1, 0, 0, CommandWriter.KEEP));
-            send(writer.changePhase(0, 1, Phase.CONTINUOUS));
+            core.send(writer.addAsset(0, 1, 0, "USD"));
+            core.send(writer.addAsset(0, 2, 0, "ACME"));
+            core.send(writer.addInstrument(0, 1, 2, 1, 0, 0, 1, 1, "ACME"));
+            core.send(writer.setPriceBands(0, 1, 0, 0, CommandWriter.KEEP));
+            core.send(writer.changePhase(0, 1, Phase.CONTINUOUS));
             for (int account = 1; account <= 3; account++) {
-                send(writer.openAccount(0, account));
-                send(writer.changeKyc(0, account, Kyc.VERIFIED));
-                send(writer.deposit(0, account, 1, 100_000, "cash"));
+                core.send(writer.openAccount(0, account));
+                core.send(writer.changeKyc(0, account, Kyc.VERIFIED));
+                core.send(writer.deposit(0, account, 1, 100_000, "cash"));
             }
-            send(writer.deposit(0, 2, 2, 100, "shares"));
+            core.send(writer.deposit(0, 2, 2, 100, "shares"));
         }
 
         Valuation play(String story) {
@@ -125,11 +125,11 @@ class CorrectedPositionsTest {
                     version = 3;
                     model.beginTaxLots();
                 }
-                case "day" -> send(writer.endDay(0));
+                case "day" -> core.send(writer.endDay(0));
                 case "move" -> move(nextTransfer(), first);
                 default -> {
                     TransferType type = first > 0 ? TransferType.DEPOSIT : TransferType.WITHDRAWAL;
-                    send(writer.correctTransfer(
+                    core.send(writer.correctTransfer(
                             0,
                             transfers.get(second),
                             type,
@@ -146,7 +146,7 @@ class CorrectedPositionsTest {
 
         private void move(TransferKey key, int shares) {
             if (shares > 0) {
-                send(writer.deposit(
+                core.send(writer.deposit(
                         0,
                         1,
                         2,
@@ -154,10 +154,10 @@ class CorrectedPositionsTest {
                         key.reference(),
                         shares * model.listed("ACME").lastPrice()));
             } else {
-                send(writer.withdraw(0, 1, 2, -shares, transfers.size()));
-                send(writer.changeTransfer(0, key, TransferState.APPROVED, ""));
-                send(writer.changeTransfer(0, key, TransferState.SENT, ""));
-                send(writer.changeTransfer(0, key, TransferState.PAID, ""));
+                core.send(writer.withdraw(0, 1, 2, -shares, transfers.size()));
+                core.send(writer.changeTransfer(0, key, TransferState.APPROVED, ""));
+                core.send(writer.changeTransfer(0, key, TransferState.SENT, ""));
+                core.send(writer.changeTransfer(0, key, TransferState.PAID, ""));
             }
             assertThat(model.transfers().get(key.id()).state()).isEqualTo(TransferState.PAID);
         }
@@ -169,18 +169,16 @@ class CorrectedPositionsTest {
                         .orderType(OrderType.LIMIT)
                         .quantity(quantity)
                         .price(price);
-                send(CommandWriter.PLACE);
+                core.send(CommandWriter.PLACE);
             }
             assertThat(model.listed("ACME").lastPrice()).isEqualTo(price);
         }
 
-        private void send(int length) {
-            core.apply(buffer, 0, length, 1_000_000, (from, offset, size) -> {
-                UnsafeBuffer output = new UnsafeBuffer(new byte[size]);
-                output.putBytes(0, from, offset, size);
-                new MessageHeaderEncoder().wrap(output, 0).version(version);
-                model.onOutput(output, 0, size);
-            });
+        private void onOutput(DirectBuffer from, int offset, int size) {
+            UnsafeBuffer output = new UnsafeBuffer(new byte[size]);
+            output.putBytes(0, from, offset, size);
+            new MessageHeaderEncoder().wrap(output, 0).version(version);
+            model.onOutput(output, 0, size);
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.bourse.gateway.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.DayOverride;
 import dev.bourse.exchange.schedule.SchedulePlanner;
@@ -11,22 +11,20 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** The trading hours in the model are those of the exchange. */
 class MarketPlanTest {
-    private final ExchangeCore core = new ExchangeCore(16);
     private final ReadModel model = new ReadModel(new ReadModel.Bounds(10, 10), event -> {});
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-    private final CommandWriter writer = new CommandWriter(buffer);
+    private final ExchangeDriver core = new ExchangeDriver(16, () -> this.now, model::onOutput);
+    private final CommandWriter writer = core.writer();
     private long now = micros("2026-12-23T15:00:00Z");
 
     @Test
     void thePlanIsThatOfTheExchangeAfterEachChangeOfAnOperator() {
         SchedulePlanner planner = new SchedulePlanner(TradingCalendar.of(TradingCalendar.US_EQUITIES));
         for (byte[] command : planner.missing(core.view().markets().getFirst(), now)) {
-            apply(new UnsafeBuffer(command), command.length);
+            core.send(command);
         }
         assertPlanned();
         override(DayOverride.EXTEND, "", 1_800_000_000L);
@@ -40,7 +38,7 @@ class MarketPlanTest {
     private void override(DayOverride action, String date, long by) {
         int day = date.isEmpty() ? 0 : Math.toIntExact(LocalDate.parse(date).toEpochDay());
         long before = core.outputNumber();
-        apply(buffer, writer.overrideDay(1, 0, action, day, by, "a test"));
+        core.send(writer.overrideDay(1, 0, action, day, by, "a test"));
         assertThat(core.outputNumber()).isGreaterThan(before + 1);
         assertPlanned();
     }
@@ -56,10 +54,6 @@ class MarketPlanTest {
         assertThat(model.plan().calendar())
                 .isEqualTo("us-equities")
                 .isEqualTo(seeded.plan().calendar());
-    }
-
-    private void apply(UnsafeBuffer command, int length) {
-        core.apply(command, 0, length, now, model::onOutput);
     }
 
     private static long micros(String time) {

@@ -3,7 +3,7 @@ package dev.bourse.gateway.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -28,9 +29,8 @@ class ReadModelTest {
     private static final int ACCOUNTS = 4;
     private static final ReadModel.Bounds WIDE = new ReadModel.Bounds(100_000, 100_000);
 
-    private final ExchangeCore core = new ExchangeCore(16);
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-    private final CommandWriter writer = new CommandWriter(buffer);
+    private final ExchangeDriver core = new ExchangeDriver(16, () -> this.now, this::onOutput);
+    private final CommandWriter writer = core.writer();
     private final List<byte[]> outputs = new ArrayList<>();
     private long now = 1_000_000;
     private static final long NONE = PlaceOrderEncoder.priceNullValue();
@@ -69,7 +69,7 @@ class ReadModelTest {
         ReadModelTest exchange = new ReadModelTest();
         exchange.open();
         exchange.trade(new Random(seed), 400);
-        exchange.send(exchange.writer.endDay(1));
+        exchange.core.send(exchange.writer.endDay(1));
 
         ReadModel model = exchange.model(WIDE);
         ListedInstrument acme = model.listed("ACME");
@@ -137,15 +137,15 @@ class ReadModelTest {
     }
 
     private void open() {
-        send(writer.addAsset(1, USD, 2, "USD"));
-        send(writer.addAsset(2, ACME, 0, "ACME"));
-        send(writer.addInstrument(3, 7, ACME, USD, 10, 20, 1, 1, "ACME"));
-        send(writer.changePhase(4, 7, Phase.CONTINUOUS));
+        core.send(writer.addAsset(1, USD, 2, "USD"));
+        core.send(writer.addAsset(2, ACME, 0, "ACME"));
+        core.send(writer.addInstrument(3, 7, ACME, USD, 10, 20, 1, 1, "ACME"));
+        core.send(writer.changePhase(4, 7, Phase.CONTINUOUS));
         for (int account = 1; account <= ACCOUNTS; account++) {
-            send(writer.openAccount(5, account));
-            send(writer.changeKyc(6, account, Kyc.VERIFIED));
-            send(writer.deposit(7, account, USD, 1_000_000, 1));
-            send(writer.deposit(8, account, ACME, 1_000, 2));
+            core.send(writer.openAccount(5, account));
+            core.send(writer.changeKyc(6, account, Kyc.VERIFIED));
+            core.send(writer.deposit(7, account, USD, 1_000_000, 1));
+            core.send(writer.deposit(8, account, ACME, 1_000, 2));
         }
     }
 
@@ -154,14 +154,14 @@ class ReadModelTest {
             now += random.nextInt(1_000);
             int account = 1 + random.nextInt(ACCOUNTS);
             switch (random.nextInt(10)) {
-                case 0 -> send(writer.cancelOrder(9, account, 1 + random.nextInt(i + 1)));
+                case 0 -> core.send(writer.cancelOrder(9, account, 1 + random.nextInt(i + 1)));
                 case 1 -> {
                     writer.replace(9, account, String.valueOf(1 + random.nextInt(i + 1)))
                             .price(90 + random.nextInt(20))
                             .quantity(1 + random.nextInt(30));
-                    send(CommandWriter.REPLACE);
+                    core.send(CommandWriter.REPLACE);
                 }
-                case 2 -> send(random.nextInt(10) == 0 ? writer.cancelAllOfAccount(9, account) : writer.tick(9));
+                case 2 -> core.send(random.nextInt(10) == 0 ? writer.cancelAllOfAccount(9, account) : writer.tick(9));
                 default -> place(random, account);
             }
         }
@@ -185,14 +185,12 @@ class ReadModelTest {
                 .stopPrice(stops ? 90 + random.nextInt(20) : NONE)
                 .displayQuantity(at == TimeInForce.GTC && random.nextInt(5) == 0 ? 1 : NONE)
                 .quantity(quantity);
-        send(CommandWriter.PLACE);
+        core.send(CommandWriter.PLACE);
     }
 
-    private void send(int length) {
-        core.apply(buffer, 0, length, now, (bytes, offset, size) -> {
-            byte[] output = new byte[size];
-            bytes.getBytes(offset, output);
-            outputs.add(output);
-        });
+    private void onOutput(DirectBuffer bytes, int offset, int size) {
+        byte[] output = new byte[size];
+        bytes.getBytes(offset, output);
+        outputs.add(output);
     }
 }

@@ -1,7 +1,7 @@
 package dev.bourse.gateway.model;
 
 import dev.bourse.exchange.account.Accounts;
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.protocol.AllocationState;
@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Random;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -42,15 +43,14 @@ final class TradedExchange {
     /** Each firm is followed by its block account and a customer. */
     private static final int[] TRADERS = {1, 2, 3, 4, FIRM + 1, FIRM + 2, FIRM + 4, FIRM + 5};
 
-    final ExchangeCore core = new ExchangeCore(16);
     /** The latest withdrawal. */
     private TransferKey transfer = new TransferKey(1, 1, "none");
 
     private TransferKey giveUp = transfer;
 
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-    private final CommandWriter writer = new CommandWriter(buffer);
-    private final RandomOptions options = new RandomOptions(buffer);
+    final ExchangeDriver core = new ExchangeDriver(16, () -> this.now, this::onOutput);
+    private final CommandWriter writer = core.writer();
+    private final RandomOptions options = new RandomOptions(core.buffer());
     final List<byte[]> outputs = new ArrayList<>();
     private final Random random;
     private final MatchedTrades matches = new MatchedTrades(Timeline.NONE);
@@ -73,32 +73,32 @@ final class TradedExchange {
     }
 
     private void open() {
-        send(writer.addAsset(1, 1, 2, "USD"));
+        core.send(writer.addAsset(1, 1, 2, "USD"));
         for (int i = 1; i < ASSETS; i++) {
-            send(writer.addAsset(2, i + 1, i, "S" + i));
-            send(writer.addInstrument(3, 6 + i, i + 1, 1, 10, 20, 1, 1, "S" + i + "/USD"));
-            send(writer.setBounds(3, 6 + i, new Bounds(i, 100, 20, 10, 3)));
-            send(writer.changePhase(4, 6 + i, Phase.CONTINUOUS));
+            core.send(writer.addAsset(2, i + 1, i, "S" + i));
+            core.send(writer.addInstrument(3, 6 + i, i + 1, 1, 10, 20, 1, 1, "S" + i + "/USD"));
+            core.send(writer.setBounds(3, 6 + i, new Bounds(i, 100, 20, 10, 3)));
+            core.send(writer.changePhase(4, 6 + i, Phase.CONTINUOUS));
         }
         for (int account = 1; account <= ACCOUNTS; account++) {
-            send(writer.openAccount(5, account));
-            send(writer.changeKyc(6, account, account == ACCOUNTS ? Kyc.PENDING : Kyc.VERIFIED));
+            core.send(writer.openAccount(5, account));
+            core.send(writer.changeKyc(6, account, account == ACCOUNTS ? Kyc.PENDING : Kyc.VERIFIED));
         }
         for (int firm : new int[] {FIRM, FIRM + 3}) {
-            send(writer.setFirm(5, "firm " + firm, 2));
-            send(writer.openFirmAccount(5, firm, "block", true));
-            send(writer.openFirmAccount(5, firm, "customer", false));
+            core.send(writer.setFirm(5, "firm " + firm, 2));
+            core.send(writer.openFirmAccount(5, firm, "block", true));
+            core.send(writer.openFirmAccount(5, firm, "customer", false));
         }
         for (int account : TRADERS) {
             for (int asset = 1; asset <= ASSETS; asset++) {
                 if (account != SHORT_SELLER || asset == 1) {
                     long plenty = account == SHORT_SELLER ? 10_000 : 1_000_000;
                     boolean few = account == SMALL_HOLDER && asset != 1;
-                    send(writer.deposit(7, account, asset, few ? 40 : plenty, references++));
+                    core.send(writer.deposit(7, account, asset, few ? 40 : plenty, references++));
                 }
             }
         }
-        send(writer.setShortLimit(8, SHORT_SELLER, 1, 50_000));
+        core.send(writer.setShortLimit(8, SHORT_SELLER, 1, 50_000));
     }
 
     void trade(int commands) {
@@ -110,27 +110,27 @@ final class TradedExchange {
             int account = TRADERS[random.nextInt(TRADERS.length)];
             long known = 1 + random.nextLong(clientOrderIds.getOrDefault(account, 0L) + 1);
             switch (random.nextInt(24)) {
-                case 0, 1 -> send(writer.cancelNumbered(9, account, known));
+                case 0, 1 -> core.send(writer.cancelNumbered(9, account, known));
                 case 2, 3 -> {
                     writer.replace(9, account, String.valueOf(known))
                             .price(90L + random.nextInt(20))
                             .quantity(1 + random.nextInt(30));
-                    send(options.change(100, now, random));
+                    core.send(options.change(100, now, random));
                 }
-                case 4 -> send(writer.deposit(9, account, 1 + random.nextInt(ASSETS), 500, references++));
-                case 5 -> send(random.nextInt(9) == 0 ? writer.cancelAllOfAccount(9, account) : writer.tick(9));
-                case 6 -> send(random.nextInt(9) == 0 ? writer.endDay(9) : writer.tick(9));
+                case 4 -> core.send(writer.deposit(9, account, 1 + random.nextInt(ASSETS), 500, references++));
+                case 5 -> core.send(random.nextInt(9) == 0 ? writer.cancelAllOfAccount(9, account) : writer.tick(9));
+                case 6 -> core.send(random.nextInt(9) == 0 ? writer.endDay(9) : writer.tick(9));
                 case 7 -> {
                     transfer = new TransferKey(account, core.outputNumber() + 1, String.valueOf(references));
-                    send(writer.withdraw(9, account, 1 + random.nextInt(ASSETS), 700, references++));
+                    core.send(writer.withdraw(9, account, 1 + random.nextInt(ASSETS), 700, references++));
                 }
                 case 8 ->
-                    send(writer.changeTransfer(
+                    core.send(writer.changeTransfer(
                             9, transfer, TransferState.get((short) (1 + random.nextInt(6))), "by chance"));
                 case 9 -> {
-                    send(writer.setApprovalLimit(9, 1, random.nextInt(3_000)));
+                    core.send(writer.setApprovalLimit(9, 1, random.nextInt(3_000)));
                     OptionalInt frozen = account == 1 ? OptionalInt.empty() : OptionalInt.of(account);
-                    send(writer.setWithdrawalFreeze(9, frozen, random.nextInt(4) == 0));
+                    core.send(writer.setWithdrawalFreeze(9, frozen, random.nextInt(4) == 0));
                 }
                 case 10 -> allocate();
                 case 23 -> amend();
@@ -143,7 +143,7 @@ final class TradedExchange {
         if (!trades.isEmpty()) {
             ExchangeTrade trade = trades.get(Math.max(0, trades.size() - 1 - random.nextInt(8)));
             long lots = random.nextLong(trade.buyer().terms().quantity() + 1) * random.nextInt(2);
-            send(writer.amendTrade(
+            core.send(writer.amendTrade(
                     9, trade, random.nextInt(4) / 3, lots == 0 ? 0 : 90L + random.nextInt(20), lots, "by chance"));
         }
     }
@@ -152,10 +152,10 @@ final class TradedExchange {
         if (random.nextBoolean()) {
             giveUp = new TransferKey(FIRM + 1, core.outputNumber() + 1, String.valueOf(references++));
             Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
-            send(writer.allocate(9, FIRM + 1, giveUp.reference(), 7, side, 3, FIRM + 2 + random.nextInt(2)));
+            core.send(writer.allocate(9, FIRM + 1, giveUp.reference(), 7, side, 3, FIRM + 2 + random.nextInt(2)));
         } else {
             AllocationState state = AllocationState.get((short) (1 + random.nextInt(2)));
-            send(writer.endGiveUp(9, giveUp, state, FIRM + 4 + random.nextInt(2)));
+            core.send(writer.endGiveUp(9, giveUp, state, FIRM + 4 + random.nextInt(2)));
         }
     }
 
@@ -183,18 +183,16 @@ final class TradedExchange {
                 .expireTime(force == TimeInForce.GTD ? now + 1 + random.nextInt(5_000_000) : NONE);
         if (account == SHORT_SELLER && side == Side.SELL) {
             writer.options().sellShort(Flag.YES);
-            send(CommandWriter.PLACE_WITH_OPTIONS);
+            core.send(CommandWriter.PLACE_WITH_OPTIONS);
         } else {
-            send(options.add(CommandWriter.PLACE, random));
+            core.send(options.add(CommandWriter.PLACE, random));
         }
     }
 
-    private void send(int length) {
-        core.apply(buffer, 0, length, now, (from, offset, size) -> {
-            byte[] output = new byte[size];
-            from.getBytes(offset, output);
-            outputs.add(output);
-            matches.add(from, offset).ifPresent(trades::add);
-        });
+    private void onOutput(DirectBuffer from, int offset, int size) {
+        byte[] output = new byte[size];
+        from.getBytes(offset, output);
+        outputs.add(output);
+        matches.add(from, offset).ifPresent(trades::add);
     }
 }

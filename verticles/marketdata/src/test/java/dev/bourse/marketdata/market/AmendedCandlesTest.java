@@ -2,7 +2,7 @@ package dev.bourse.marketdata.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.OrderType;
@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.DirectBuffer;
 
 /** After amendments, a market looks like one in which the trades had been right at once. */
 class AmendedCandlesTest {
@@ -85,7 +85,7 @@ class AmendedCandlesTest {
             if (random.nextInt(3) == 0 && wrong > 0 && lots[wrong] > 0) {
                 lots[wrong] = random.nextBoolean() ? 0 : 1 + random.nextLong(lots[wrong]);
                 prices[wrong] = lots[wrong] == 0 ? 0 : prices[wrong] + (random.nextBoolean() ? 30 : -30);
-                amended.apply(amended.writer.amendTrade(
+                amended.core.send(amended.writer.amendTrade(
                         0, amended.trades.get(wrong), revisions[wrong]++, prices[wrong], lots[wrong], "why"));
             }
         }
@@ -108,10 +108,9 @@ class AmendedCandlesTest {
     }
 
     private static final class Market {
-        private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-        final CommandWriter writer = new CommandWriter(buffer);
+        final ExchangeDriver core = new ExchangeDriver(16, () -> this.now, this::onOutput);
+        final CommandWriter writer = core.writer();
         final List<ExchangeTrade> trades = new ArrayList<>();
-        private final ExchangeCore core = new ExchangeCore(16);
         private final MatchedTrades matches = new MatchedTrades(Timeline.NONE);
         private final MarketLimits limits;
         private MarketModel model;
@@ -120,16 +119,16 @@ class AmendedCandlesTest {
         Market(MarketLimits limits) {
             this.limits = limits;
             model = new MarketModel(limits, new MarketListener() {});
-            apply(writer.addAsset(1, 1, 2, "USD"));
-            apply(writer.addAsset(1, 2, 0, "ACME"));
-            apply(writer.addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME"));
-            apply(writer.setPriceBands(1, 1, 0, 0, CommandWriter.KEEP));
-            apply(writer.changePhase(1, 1, Phase.CONTINUOUS));
+            core.send(writer.addAsset(1, 1, 2, "USD"));
+            core.send(writer.addAsset(1, 2, 0, "ACME"));
+            core.send(writer.addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME"));
+            core.send(writer.setPriceBands(1, 1, 0, 0, CommandWriter.KEEP));
+            core.send(writer.changePhase(1, 1, Phase.CONTINUOUS));
             for (int account = 1; account <= 2; account++) {
-                apply(writer.openAccount(1, account));
-                apply(writer.changeKyc(1, account, Kyc.VERIFIED));
-                apply(writer.deposit(1, account, 1, 1_000_000_000, 1));
-                apply(writer.deposit(1, account, 2, 1_000_000, 2));
+                core.send(writer.openAccount(1, account));
+                core.send(writer.changeKyc(1, account, Kyc.VERIFIED));
+                core.send(writer.deposit(1, account, 1, 1_000_000_000, 1));
+                core.send(writer.deposit(1, account, 2, 1_000_000, 2));
             }
         }
 
@@ -146,7 +145,7 @@ class AmendedCandlesTest {
                         .timeInForce(TimeInForce.GTC)
                         .price(price)
                         .quantity(lots);
-                apply(CommandWriter.PLACE);
+                core.send(CommandWriter.PLACE);
             }
         }
 
@@ -157,11 +156,9 @@ class AmendedCandlesTest {
             model.transfer(ByteSnapshot.loading(saved.toByteArray(), ByteOrder.LITTLE_ENDIAN));
         }
 
-        void apply(int length) {
-            core.apply(buffer, 0, length, now, (output, offset, size) -> {
-                model.onOutput(output, offset, size);
-                matches.add(output, offset).ifPresent(trades::add);
-            });
+        private void onOutput(DirectBuffer output, int offset, int size) {
+            model.onOutput(output, offset, size);
+            matches.add(output, offset).ifPresent(trades::add);
         }
     }
 }

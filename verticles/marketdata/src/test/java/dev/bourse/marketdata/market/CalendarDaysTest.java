@@ -2,7 +2,7 @@ package dev.bourse.marketdata.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.OrderType;
@@ -18,7 +18,6 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -26,11 +25,10 @@ import org.junit.jupiter.api.Test;
 class CalendarDaysTest {
     private static final TradingCalendar NEW_YORK = TradingCalendar.of(TradingCalendar.US_EQUITIES);
 
-    private final ExchangeCore core = new ExchangeCore(16);
     private final MarketModel market =
             new MarketModel(MarketLimits.DEFAULTS.withCalendar(NEW_YORK), new MarketListener() {});
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-    private final CommandWriter writer = new CommandWriter(buffer);
+    private final ExchangeDriver core = new ExchangeDriver(16, () -> this.now, market::onOutput);
+    private final CommandWriter writer = core.writer();
     private final SchedulePlanner planner = new SchedulePlanner(NEW_YORK);
     private long now = micros("2026-12-23T10:00:00Z");
     private long clientOrderId;
@@ -65,17 +63,17 @@ class CalendarDaysTest {
     }
 
     private void open() {
-        apply(writer.addAsset(1, 1, 2, "USD"));
-        apply(writer.addAsset(1, 2, 0, "ACME"));
-        apply(writer.addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME"));
+        core.send(writer.addAsset(1, 1, 2, "USD"));
+        core.send(writer.addAsset(1, 2, 0, "ACME"));
+        core.send(writer.addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME"));
         for (int account = 1; account <= 2; account++) {
-            apply(writer.openAccount(1, account));
-            apply(writer.changeKyc(1, account, Kyc.VERIFIED));
-            apply(writer.deposit(1, account, 1, 1_000_000_000, 1));
-            apply(writer.deposit(1, account, 2, 1_000_000, 2));
+            core.send(writer.openAccount(1, account));
+            core.send(writer.changeKyc(1, account, Kyc.VERIFIED));
+            core.send(writer.deposit(1, account, 1, 1_000_000_000, 1));
+            core.send(writer.deposit(1, account, 2, 1_000_000, 2));
         }
         for (byte[] command : planner.missing(core.view().markets().getFirst(), now)) {
-            core.apply(new UnsafeBuffer(command), 0, command.length, now, market::onOutput);
+            core.send(command);
         }
     }
 
@@ -87,7 +85,7 @@ class CalendarDaysTest {
 
     private void at(String time) {
         now = micros(time);
-        apply(writer.tick(1));
+        core.send(writer.tick(1));
     }
 
     private void place(int account, Side side, long price, long quantity) {
@@ -98,11 +96,7 @@ class CalendarDaysTest {
                 .selfTradePrevention(SelfTradePrevention.NONE)
                 .price(price)
                 .quantity(quantity);
-        apply(CommandWriter.PLACE);
-    }
-
-    private void apply(int length) {
-        core.apply(buffer, 0, length, now, market::onOutput);
+        core.send(CommandWriter.PLACE);
     }
 
     private InstrumentMarket instrument() {

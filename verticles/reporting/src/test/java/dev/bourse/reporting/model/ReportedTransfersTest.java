@@ -2,7 +2,7 @@ package dev.bourse.reporting.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.protocol.Kyc;
@@ -11,7 +11,6 @@ import dev.bourse.exchange.protocol.TransferType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -24,20 +23,15 @@ class ReportedTransfersTest {
     private static final int DESTINATION = 11;
     private static final int USD = 1;
 
-    private final ExchangeCore core = new ExchangeCore(64);
     private final ReportingModel model = new ReportingModel(StoredState.EMPTY);
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
-    private final CommandWriter writer = new CommandWriter(buffer);
-
-    private void apply(int length) {
-        core.apply(buffer, 0, length, core.commandNumber() + 1, model::onOutput);
-    }
+    private final ExchangeDriver core = new ExchangeDriver(64, () -> 1, model::onOutput);
+    private final CommandWriter writer = core.writer();
 
     private void open() {
-        apply(writer.addAsset(0, USD, 2, "USD"));
-        apply(writer.openAccount(0, 7));
-        apply(writer.changeKyc(0, 7, Kyc.VERIFIED));
-        apply(writer.deposit(0, 7, USD, 1_000, "first"));
+        core.send(writer.addAsset(0, USD, 2, "USD"));
+        core.send(writer.openAccount(0, 7));
+        core.send(writer.changeKyc(0, 7, Kyc.VERIFIED));
+        core.send(writer.deposit(0, 7, USD, 1_000, "first"));
     }
 
     /** Type, amount, state and corrected transfer of each row. */
@@ -60,15 +54,15 @@ class ReportedTransfersTest {
     void states() {
         open();
         long withdrawal = core.outputNumber() + 1;
-        apply(writer.withdraw(0, 7, USD, 300, "rent", 77));
+        core.send(writer.withdraw(0, 7, USD, 300, "rent", 77));
         TransferKey rent = new TransferKey(7, withdrawal, "rent");
-        apply(writer.changeTransfer(0, rent, TransferState.APPROVED, ""));
-        apply(writer.changeTransfer(0, rent, TransferState.SENT, ""));
-        apply(writer.changeTransfer(0, rent, TransferState.PAID, ""));
+        core.send(writer.changeTransfer(0, rent, TransferState.APPROVED, ""));
+        core.send(writer.changeTransfer(0, rent, TransferState.SENT, ""));
+        core.send(writer.changeTransfer(0, rent, TransferState.PAID, ""));
         long refused = core.outputNumber() + 1;
-        apply(writer.withdraw(0, 7, USD, 50, "gift"));
-        apply(writer.changeTransfer(0, new TransferKey(7, refused, "gift"), TransferState.REFUSED, "no"));
-        apply(writer.correctTransfer(0, rent, TransferType.DEPOSIT, 20, "too much"));
+        core.send(writer.withdraw(0, 7, USD, 50, "gift"));
+        core.send(writer.changeTransfer(0, new TransferKey(7, refused, "gift"), TransferState.REFUSED, "no"));
+        core.send(writer.correctTransfer(0, rent, TransferType.DEPOSIT, 20, "too much"));
 
         RowBatch batch = model.takeBatch();
 

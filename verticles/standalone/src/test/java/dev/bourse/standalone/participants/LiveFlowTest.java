@@ -2,7 +2,7 @@ package dev.bourse.standalone.participants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.message.CommandWriter;
@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
 /** An order flow in a market with one stock, by a clock that the test moves. */
@@ -187,7 +187,7 @@ class LiveFlowTest {
         LiveFlow flow = start(crowd(), 1);
         run(flow, 10 * SECOND);
 
-        market.apply(market.writer.setTicks(0, STOCK, 100, TickTable.EVERY_TICK));
+        market.core.send(market.writer.setTicks(0, STOCK, 100, TickTable.EVERY_TICK));
         market.trades.clear();
         run(flow, 60 * SECOND);
 
@@ -254,9 +254,8 @@ class LiveFlowTest {
 
     /** The real core, without its journal. */
     private final class CoreMarket extends OutputObserver implements FlowMarket {
-        private final ExchangeCore core = new ExchangeCore(16);
-        private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-        private final CommandWriter writer = new CommandWriter(buffer);
+        private final ExchangeDriver core = new ExchangeDriver(16, () -> now, this::onOutput);
+        private final CommandWriter writer = core.writer();
         private final OutputDecoder decoder = new OutputDecoder(this);
         private final List<Long> rested = new ArrayList<>();
         private final List<Long> trades = new ArrayList<>();
@@ -269,41 +268,39 @@ class LiveFlowTest {
 
         void open(Participants participants) {
             accounts = IntStream.rangeClosed(1, participants.accounts()).boxed().toList();
-            apply(writer.addAsset(0, 1, 2, "USD"));
-            apply(writer.addAsset(0, 2, 0, "ACME"));
-            apply(writer.addInstrument(0, STOCK, 2, 1, 0, 0, 1, 1, "ACME"));
-            apply(writer.setPriceBands(0, STOCK, 0, 0, PRICE));
-            apply(writer.changePhase(0, STOCK, Phase.CONTINUOUS));
+            core.send(writer.addAsset(0, 1, 2, "USD"));
+            core.send(writer.addAsset(0, 2, 0, "ACME"));
+            core.send(writer.addInstrument(0, STOCK, 2, 1, 0, 0, 1, 1, "ACME"));
+            core.send(writer.setPriceBands(0, STOCK, 0, 0, PRICE));
+            core.send(writer.changePhase(0, STOCK, Phase.CONTINUOUS));
             for (int account : accounts) {
-                apply(writer.openAccount(0, account));
-                apply(writer.changeKyc(0, account, Kyc.VERIFIED));
-                apply(writer.deposit(0, account, 1, 1L << 40, "money"));
-                apply(writer.deposit(0, account, 2, 1L << 30, "shares"));
+                core.send(writer.openAccount(0, account));
+                core.send(writer.changeKyc(0, account, Kyc.VERIFIED));
+                core.send(writer.deposit(0, account, 1, 1L << 40, "money"));
+                core.send(writer.deposit(0, account, 2, 1L << 30, "shares"));
             }
         }
 
         void split() {
             adjusted = Set.of("ACME");
-            apply(writer.scheduleAction(0, STOCK, 0, CorporateAction.Terms.split(2, 1)));
+            core.send(writer.scheduleAction(0, STOCK, 0, CorporateAction.Terms.split(2, 1)));
         }
 
         int openOrders() {
             return core.view().book(STOCK).orderCount(Side.SELL);
         }
 
-        private void apply(int length) {
-            core.apply(buffer, 0, length, now, (output, offset, size) -> {
-                decoder.decode(output, offset);
-                byte[] copy = new byte[size];
-                output.getBytes(offset, copy);
-                reader.accept(copy);
-            });
+        private void onOutput(DirectBuffer output, int offset, int size) {
+            decoder.decode(output, offset);
+            byte[] copy = new byte[size];
+            output.getBytes(offset, copy);
+            reader.accept(copy);
         }
 
         @Override
         public Entry enter(Consumer<byte[]> outputs) {
             send(List.of());
-            accounts.forEach(account -> apply(writer.cancelAllOfAccount(0, account)));
+            accounts.forEach(account -> core.send(writer.cancelAllOfAccount(0, account)));
             reader = outputs;
             var listed = new FlowStart.Listed(STOCK, PRICE, Phase.CONTINUOUS);
             FlowStart start = new FlowStart(now, ALWAYS, List.of(listed), accounts);
@@ -317,8 +314,7 @@ class LiveFlowTest {
             }
             for (byte[] command : all) {
                 commands++;
-                buffer.putBytes(0, command);
-                apply(command.length);
+                core.send(command);
             }
             return number();
         }

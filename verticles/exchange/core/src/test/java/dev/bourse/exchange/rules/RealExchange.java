@@ -2,7 +2,7 @@ package dev.bourse.exchange.rules;
 
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.core.CoreView;
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
 import dev.bourse.exchange.message.CommandWriter;
@@ -27,7 +27,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.DirectBuffer;
 
 /** Sends the commands of the model to a real core, and reads the outcome from its outputs and its state. */
 final class RealExchange {
@@ -36,9 +36,8 @@ final class RealExchange {
     private static final int INSTRUMENT = 7;
     private static final long TWO_MINUTES = 120_000_000;
 
-    private final ExchangeCore core = new ExchangeCore(64);
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[CommandWriter.LONGEST]);
-    private final CommandWriter writer = new CommandWriter(buffer);
+    private final ExchangeDriver core = new ExchangeDriver(64, () -> this.now, this::onOutput);
+    private final CommandWriter writer = core.writer();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MatchedTrades matches = new MatchedTrades(Timeline.NONE);
     private final List<ExchangeTrade> trades = new ArrayList<>();
@@ -51,22 +50,22 @@ final class RealExchange {
 
     RealExchange() {
         FeeRules.Schedule fees = FeeRules.Schedule.OF_INSTRUMENT;
-        send(writer.addAsset(0, USD, 2, "USD"));
-        send(writer.addAsset(0, ACME, 0, "ACME"));
-        send(writer.addInstrument(0, INSTRUMENT, ACME, USD, 0, 0, 1, 1, "ACME/USD"));
-        send(writer.setFeesInPpm(0, INSTRUMENT, fees.maker(), fees.taker()));
-        send(writer.setPriceBands(0, INSTRUMENT, 0, 0, CommandWriter.KEEP));
-        send(writer.changePhase(0, INSTRUMENT, Phase.CONTINUOUS));
+        core.send(writer.addAsset(0, USD, 2, "USD"));
+        core.send(writer.addAsset(0, ACME, 0, "ACME"));
+        core.send(writer.addInstrument(0, INSTRUMENT, ACME, USD, 0, 0, 1, 1, "ACME/USD"));
+        core.send(writer.setFeesInPpm(0, INSTRUMENT, fees.maker(), fees.taker()));
+        core.send(writer.setPriceBands(0, INSTRUMENT, 0, 0, CommandWriter.KEEP));
+        core.send(writer.changePhase(0, INSTRUMENT, Phase.CONTINUOUS));
         for (int account = 1; account <= ModelMarket.TRADERS; account++) {
-            send(writer.openAccount(0, account));
-            send(writer.changeKyc(0, account, Kyc.VERIFIED));
+            core.send(writer.openAccount(0, account));
+            core.send(writer.changeKyc(0, account, Kyc.VERIFIED));
         }
     }
 
     ModelOutcome apply(ModelCommand command) {
         int tradesBefore = trades.size();
         refusal = RejectReason.NULL_VAL;
-        send(write(command));
+        core.send(write(command));
         CoreView view = core.view();
         OrderBook book = view.book(INSTRUMENT);
         List<ModelOutcome.Open> orders = new ArrayList<>();
@@ -138,30 +137,28 @@ final class RealExchange {
         return CommandWriter.PLACE_WITH_OPTIONS;
     }
 
-    private void send(int length) {
-        core.apply(buffer, 0, length, now, (bytes, offset, size) -> {
-            matches.add(bytes, offset).ifPresent(trades::add);
-            int kind = header.wrap(bytes, offset).templateId();
-            if (kind == OrderAcceptedDecoder.TEMPLATE_ID) {
-                orderIds.add(new OrderAcceptedDecoder()
-                        .wrapAndApplyHeader(bytes, offset, header)
-                        .orderId());
-            } else if (kind == CollateralChangedDecoder.TEMPLATE_ID) {
-                CollateralChangedDecoder it = new CollateralChangedDecoder().wrapAndApplyHeader(bytes, offset, header);
-                shorts.put(
-                        it.accountId(),
-                        new ModelOutcome.Shorts(
-                                it.shortValue(),
-                                it.orderValue(),
-                                it.required(),
-                                it.collateral(),
-                                it.uncovered() == Flag.YES));
-            } else if (kind == RejectedDecoder.TEMPLATE_ID) {
-                refusal = new RejectedDecoder()
-                        .wrapAndApplyHeader(bytes, offset, header)
-                        .reason();
-            }
-        });
+    private void onOutput(DirectBuffer bytes, int offset, int size) {
+        matches.add(bytes, offset).ifPresent(trades::add);
+        int kind = header.wrap(bytes, offset).templateId();
+        if (kind == OrderAcceptedDecoder.TEMPLATE_ID) {
+            orderIds.add(new OrderAcceptedDecoder()
+                    .wrapAndApplyHeader(bytes, offset, header)
+                    .orderId());
+        } else if (kind == CollateralChangedDecoder.TEMPLATE_ID) {
+            CollateralChangedDecoder it = new CollateralChangedDecoder().wrapAndApplyHeader(bytes, offset, header);
+            shorts.put(
+                    it.accountId(),
+                    new ModelOutcome.Shorts(
+                            it.shortValue(),
+                            it.orderValue(),
+                            it.required(),
+                            it.collateral(),
+                            it.uncovered() == Flag.YES));
+        } else if (kind == RejectedDecoder.TEMPLATE_ID) {
+            refusal = new RejectedDecoder()
+                    .wrapAndApplyHeader(bytes, offset, header)
+                    .reason();
+        }
     }
 
     private ModelOutcome.Open open(OrderImage it) {

@@ -1,6 +1,6 @@
 package dev.bourse.gateway.backoffice.market;
 
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.gateway.backoffice.market.MarketDefinition.Listing;
@@ -33,7 +33,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,11 +50,12 @@ final class MarketTrial {
     private static final String PRICE_BAND = "priceBand";
 
     private final JsonObject contract = Contract.readAll();
-    private final ExchangeCore core = new ExchangeCore(1);
+    private final ExchangeDriver driver = new ExchangeDriver(1, () -> 1, this::onOutput);
     private final ReadModel model = new ReadModel(new ReadModel.Bounds(1, 1), event -> {});
     private final Commands commands = new Commands();
     private final List<Listing> listings = new ArrayList<>();
     private final List<byte[]> applied = new ArrayList<>();
+    private final List<Problem> rejections = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
     /** The line of each listing by its kind and symbol, also if it has faults. */
     private final Map<String, Integer> lines = new HashMap<>();
@@ -186,20 +187,22 @@ final class MarketTrial {
 
     /** Fails with the error that the API has for the core's rejection. */
     private void apply(byte[] command) {
-        List<Problem> rejections = new ArrayList<>();
-        MessageHeaderDecoder header = new MessageHeaderDecoder();
-        core.apply(new UnsafeBuffer(command), 0, command.length, 1, (buffer, offset, length) -> {
-            model.onOutput(buffer, offset, length);
-            if (header.wrap(buffer, offset).templateId() == RejectedDecoder.TEMPLATE_ID) {
-                rejections.add(Rejections.problem(new RejectedDecoder()
-                        .wrapAndApplyHeader(buffer, offset, header)
-                        .reason()));
-            }
-        });
+        rejections.clear();
+        driver.send(command);
         if (!rejections.isEmpty()) {
             throw rejections.getFirst();
         }
         applied.add(command);
+    }
+
+    private void onOutput(DirectBuffer buffer, int offset, int length) {
+        model.onOutput(buffer, offset, length);
+        MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        if (header.templateId() == RejectedDecoder.TEMPLATE_ID) {
+            rejections.add(Rejections.problem(new RejectedDecoder()
+                    .wrapAndApplyHeader(buffer, offset, header)
+                    .reason()));
+        }
     }
 
     /** A mapping of the file as the body of a call. It has the values that the contract allows. */
