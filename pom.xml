@@ -19,7 +19,7 @@
     <module>shared/servers/programs</module>
     <module>shared/servers</module>
     <module>shared/database</module>
-    <module>shared/tables</module>
+    <module>shared/files</module>
     <module>clients/java</module>
     <module>clients/junit</module>
     <module>tools/chaos/venues</module>
@@ -163,7 +163,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-programs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-servers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-database</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-tables</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-files</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-client</artifactId><version>${project.version}</version></dependency>

@@ -64,7 +64,7 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-tables</artifactId>
+      <artifactId>bourse-files</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

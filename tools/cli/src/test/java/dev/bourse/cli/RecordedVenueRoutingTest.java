@@ -3,15 +3,15 @@ package dev.bourse.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.cli.analyse.UsTrades;
-import dev.bourse.data.record.RecordCounters;
-import dev.bourse.data.record.RejectionListener;
-import dev.bourse.data.venue.JsonValue;
 import dev.bourse.data.venue.Listing;
 import dev.bourse.data.venue.QuoteSequence;
 import dev.bourse.data.venue.TradeSequence;
 import dev.bourse.data.venue.Venue;
 import dev.bourse.data.venue.VenueBook;
 import dev.bourse.data.venue.VenueMarket;
+import dev.bourse.files.format.JsonValue;
+import dev.bourse.files.record.RecordCounters;
+import dev.bourse.files.record.RejectionListener;
 import dev.bourse.gateway.backoffice.routing.venue.FillTotals;
 import dev.bourse.gateway.backoffice.routing.venue.GlobalBook;
 import dev.bourse.gateway.backoffice.routing.venue.RouteRequest;

@@ -1,7 +1,7 @@
 package dev.bourse.data;
 
-import dev.bourse.data.record.FeedReport;
-import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.files.record.FeedReport;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import java.util.EnumMap;

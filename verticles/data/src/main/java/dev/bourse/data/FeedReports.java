@@ -1,7 +1,7 @@
 package dev.bourse.data;
 
-import dev.bourse.data.record.FeedReport;
-import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.files.record.FeedReport;
+import dev.bourse.files.record.RecordVerdict;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.bourse.data;
 
-import dev.bourse.data.record.RejectionListener;
+import dev.bourse.files.record.RejectionListener;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.telemetry.RotatingLog;
 import dev.bourse.platform.telemetry.Telemetry;

@@ -1,7 +1,7 @@
 package dev.bourse.data;
 
-import dev.bourse.data.record.Rejection;
-import dev.bourse.data.record.RejectionListener;
+import dev.bourse.files.record.Rejection;
+import dev.bourse.files.record.RejectionListener;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,9 +2,9 @@ package dev.bourse.bench.analyse;
 
 import dev.bourse.bench.process.ChildJvm;
 import dev.bourse.cli.analyse.AnalyseCommand;
+import dev.bourse.files.library.DuckDb;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.launch.CommandLines;
-import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

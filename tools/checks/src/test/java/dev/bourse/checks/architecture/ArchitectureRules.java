@@ -269,7 +269,7 @@ final class ArchitectureRules {
         String[] all = GROUPS.stream().map(group -> root + "." + group + "..").toArray(String[]::new);
         return noClasses()
                 .that()
-                .resideInAnyPackage(root + ".market..", root + ".platform..")
+                .resideInAnyPackage(root + ".market..", root + ".platform..", root + ".files..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(all)
@@ -285,7 +285,7 @@ final class ArchitectureRules {
     }
 
     /**
-     * A group depends on {@code platform}, {@code market}, {@code database}, {@code tables} and, for some groups, the
+     * A group depends on {@code platform}, {@code market}, {@code database}, {@code files} and, for some groups, the
      * client of the exchange. Only {@code standalone}, {@code bench} and {@code chaos} may depend on several groups.
      */
     ArchRule groupDependsOnSharedOnly(String group) {
@@ -294,7 +294,7 @@ final class ArchitectureRules {
                 root + ".market..",
                 root + ".platform..",
                 root + ".database..",
-                root + ".tables.."));
+                root + ".files.."));
         if (group.equals("gateway")) {
             // The protocol that it serves.
             allowed.add(root + ".client..");

@@ -38,7 +38,7 @@ class ArchitectureTest {
                 .contains(
                         "platform.flow",
                         "market.message",
-                        "data.format",
+                        "files.format",
                         "state.bar",
                         "exchange.matching",
                         "exchange.core")
@@ -170,7 +170,7 @@ class ArchitectureTest {
                 "market.arithmetic.WideDivision",
                 "exchange.account.Money",
                 "exchange.core.ClientId",
-                "data.format.Digits",
+                "files.format.Digits",
                 // Bars keep the words of their sums in their own fields and bytes, because there are millions of them.
                 "state.bar.MutableBar",
                 "state.bar.ClosedBars");

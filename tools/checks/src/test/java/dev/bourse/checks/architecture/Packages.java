@@ -41,7 +41,10 @@ final class Packages {
             "client",
             "junit",
             "database",
-            "tables",
+            "files",
+            "files.library",
+            "files.replay",
+            "files.table",
             // Starts other servers as child processes.
             "servers",
             "programs",
@@ -63,8 +66,6 @@ final class Packages {
             "platform.time",
             "data",
             "data.feed",
-            "data.file",
-            "data.replay",
             "data.universe",
             "data.vendor",
             "state",
@@ -130,7 +131,7 @@ final class Packages {
     /** Wiring types in core packages, each with its reason. */
     static final Set<String> WIRING_IN_CORE = Set.of(
             // Feeds on several threads read and add symbols.
-            "dev.bourse.data.record.LocalInstruments",
+            "dev.bourse.files.record.LocalInstruments",
             // They open payloads, which core code then reads.
             "dev.bourse.classification.payload.ConfiguredPayloads",
             "dev.bourse.classification.payload.EngineLoader",
@@ -214,7 +215,7 @@ final class Packages {
         // The main thread of a command, while the previous states are classified.
         "dev.bourse.cli.analyse.BatchRelay",
         // The thread that reads files, which is the main thread of a command or one of the feed's own.
-        "dev.bourse.data.file.Prefetcher",
+        "dev.bourse.files.Prefetcher",
         // The main thread of a benchmark.
         "dev.bourse.bench.pipeline.PipelineRun",
         "dev.bourse.bench.cluster.BareBridge",

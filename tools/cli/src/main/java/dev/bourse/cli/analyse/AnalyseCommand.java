@@ -1,10 +1,10 @@
 package dev.bourse.cli.analyse;
 
 import dev.bourse.cli.analyse.ResultTables.Table;
-import dev.bourse.data.file.Recording;
-import dev.bourse.data.record.FeedReport;
+import dev.bourse.files.Recording;
+import dev.bourse.files.record.FeedReport;
+import dev.bourse.files.table.TableFormat;
 import dev.bourse.platform.partition.Partitions;
-import dev.bourse.tables.TableFormat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;

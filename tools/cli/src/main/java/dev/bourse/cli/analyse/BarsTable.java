@@ -1,13 +1,13 @@
 package dev.bourse.cli.analyse;
 
+import dev.bourse.files.table.Column;
+import dev.bourse.files.table.TableFormat;
+import dev.bourse.files.table.TableWriter;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.state.bar.BarListener;
 import dev.bourse.state.bar.BarRules;
-import dev.bourse.tables.Column;
-import dev.bourse.tables.TableFormat;
-import dev.bourse.tables.TableWriter;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;

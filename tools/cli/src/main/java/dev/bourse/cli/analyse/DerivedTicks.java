@@ -1,6 +1,6 @@
 package dev.bourse.cli.analyse;
 
-import dev.bourse.data.record.TickSink;
+import dev.bourse.files.record.TickSink;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;

@@ -1,10 +1,10 @@
 package dev.bourse.cli.analyse;
 
-import dev.bourse.data.file.FileOptions;
-import dev.bourse.data.file.ReadListener;
-import dev.bourse.data.file.Recording;
-import dev.bourse.data.record.LocalInstruments;
-import dev.bourse.data.replay.ReplayFiles;
+import dev.bourse.files.FileOptions;
+import dev.bourse.files.ReadListener;
+import dev.bourse.files.Recording;
+import dev.bourse.files.record.LocalInstruments;
+import dev.bourse.files.replay.ReplayFiles;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.platform.config.Settings;

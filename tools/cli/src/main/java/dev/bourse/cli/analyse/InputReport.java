@@ -1,13 +1,13 @@
 package dev.bourse.cli.analyse;
 
-import dev.bourse.data.file.ReadListener;
-import dev.bourse.data.layout.RowReader;
-import dev.bourse.data.record.FeedReport;
-import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.data.record.Rejection;
-import dev.bourse.tables.Column;
-import dev.bourse.tables.TableFormat;
-import dev.bourse.tables.TableWriter;
+import dev.bourse.files.ReadListener;
+import dev.bourse.files.layout.RowReader;
+import dev.bourse.files.record.FeedReport;
+import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.files.record.Rejection;
+import dev.bourse.files.table.Column;
+import dev.bourse.files.table.TableFormat;
+import dev.bourse.files.table.TableWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -19,7 +19,7 @@ final class Progress {
         this.printed = nanos.getAsLong();
     }
 
-    /** See {@link dev.bourse.data.file.ReadListener#progress}. */
+    /** See {@link dev.bourse.files.ReadListener#progress}. */
     void show(String step, long ticks, long total) {
         long now = nanos.getAsLong();
         if (now - printed >= INTERVAL_NANOS) {

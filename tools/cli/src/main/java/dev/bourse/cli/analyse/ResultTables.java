@@ -1,6 +1,6 @@
 package dev.bourse.cli.analyse;
 
-import dev.bourse.tables.TableFormat;
+import dev.bourse.files.table.TableFormat;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.bourse.cli.analyse;
 
 import dev.bourse.classification.evaluation.ReplayedEngines.ClosedState;
-import dev.bourse.data.file.Recording;
-import dev.bourse.data.layout.FileTick;
-import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.files.Recording;
+import dev.bourse.files.layout.FileTick;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;

@@ -1,14 +1,14 @@
 package dev.bourse.cli.analyse;
 
+import dev.bourse.files.table.Column;
+import dev.bourse.files.table.TableFormat;
+import dev.bourse.files.table.TableWriter;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
-import dev.bourse.tables.Column;
-import dev.bourse.tables.TableFormat;
-import dev.bourse.tables.TableWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

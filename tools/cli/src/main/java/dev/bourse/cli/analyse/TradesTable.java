@@ -1,13 +1,13 @@
 package dev.bourse.cli.analyse;
 
-import dev.bourse.data.file.Recording;
+import dev.bourse.files.Recording;
+import dev.bourse.files.table.Column;
+import dev.bourse.files.table.TableFormat;
+import dev.bourse.files.table.TableWriter;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.tables.Column;
-import dev.bourse.tables.TableFormat;
-import dev.bourse.tables.TableWriter;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;

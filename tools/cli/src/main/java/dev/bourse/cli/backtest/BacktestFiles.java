@@ -1,13 +1,13 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.files.table.Column;
+import dev.bourse.files.table.TableFormat;
+import dev.bourse.files.table.TableWriter;
 import dev.bourse.market.message.Signal;
 import dev.bourse.simulation.backtest.BacktestListener;
 import dev.bourse.simulation.backtest.BacktestResult;
 import dev.bourse.simulation.backtest.Measure;
 import dev.bourse.simulation.backtest.report.ReportPage;
-import dev.bourse.tables.Column;
-import dev.bourse.tables.TableFormat;
-import dev.bourse.tables.TableWriter;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.bourse.cli.backtest;
 
 import dev.bourse.cli.analyse.NamedEngines;
 import dev.bourse.cli.analyse.ResultFolder;
+import dev.bourse.files.table.TableFormat;
 import dev.bourse.simulation.backtest.BacktestResult;
 import dev.bourse.simulation.backtest.report.ReportPage;
-import dev.bourse.tables.TableFormat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

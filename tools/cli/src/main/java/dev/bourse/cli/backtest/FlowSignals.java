@@ -3,7 +3,7 @@ package dev.bourse.cli.backtest;
 import dev.bourse.classification.evaluation.ReplayedEngines;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.StateReplay;
-import dev.bourse.data.layout.FileTick;
+import dev.bourse.files.layout.FileTick;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.platform.partition.Partitions;

@@ -1,10 +1,10 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.files.table.Column;
+import dev.bourse.files.table.TableFormat;
+import dev.bourse.files.table.TableWriter;
 import dev.bourse.simulation.backtest.BacktestResult;
 import dev.bourse.simulation.backtest.Measure;
-import dev.bourse.tables.Column;
-import dev.bourse.tables.TableFormat;
-import dev.bourse.tables.TableWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;

@@ -3,7 +3,7 @@ package dev.bourse.cli.backtest;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.InputFiles;
 import dev.bourse.cli.analyse.InputReport;
-import dev.bourse.data.file.Recording;
+import dev.bourse.files.Recording;
 import dev.bourse.simulation.backtest.FileMarket;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.bourse.cli.backtest;
 
-import dev.bourse.data.file.Recording;
-import dev.bourse.data.layout.FileTick;
-import dev.bourse.data.record.FeedReport;
-import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.files.Recording;
+import dev.bourse.files.layout.FileTick;
+import dev.bourse.files.record.FeedReport;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;

@@ -2,7 +2,7 @@ package dev.bourse.cli.history;
 
 import dev.bourse.cli.analyse.InputFiles;
 import dev.bourse.cli.analyse.InputReport;
-import dev.bourse.data.file.Recording;
+import dev.bourse.files.Recording;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.HistoryImport;
 import java.io.IOException;

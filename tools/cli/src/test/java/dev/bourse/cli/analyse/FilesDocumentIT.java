@@ -2,9 +2,9 @@ package dev.bourse.cli.analyse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.files.library.DuckDb;
 import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.process.DocumentExamples;
-import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

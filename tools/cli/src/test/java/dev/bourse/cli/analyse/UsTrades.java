@@ -69,7 +69,7 @@ public final class UsTrades {
 
     /** Returns the path of a small recording in the repository, which has the format of a real one. */
     public static Path invented(String name) {
-        return ROOT.resolve("verticles/data/src/test/resources/recordings").resolve(name);
+        return ROOT.resolve("shared/files/src/test/resources/recordings").resolve(name);
     }
 
     /**

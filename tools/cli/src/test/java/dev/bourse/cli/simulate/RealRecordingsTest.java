@@ -3,12 +3,12 @@ package dev.bourse.cli.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.cli.analyse.UsTrades;
-import dev.bourse.data.format.ItchMessages;
-import dev.bourse.data.replay.ReplayFiles;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.files.format.ItchMessages;
+import dev.bourse.files.replay.ReplayFiles;
 import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.simulator.OutputObserver;
 import dev.bourse.simulator.SimulatedExchange;

@@ -1,7 +1,7 @@
 package dev.bourse.data.exchange;
 
 /**
- * A tick from a match on the exchange. See {@link dev.bourse.data.record.TickSink} for the units.
+ * A tick from a match on the exchange. See {@link dev.bourse.files.record.TickSink} for the units.
  *
  * @param output number of the output with the match
  */

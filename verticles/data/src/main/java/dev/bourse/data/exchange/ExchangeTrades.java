@@ -1,7 +1,5 @@
 package dev.bourse.data.exchange;
 
-import dev.bourse.data.record.InstrumentDirectory;
-import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.exchange.protocol.ActionChangedDecoder;
 import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
@@ -25,6 +23,8 @@ import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.OutputListener;
 import dev.bourse.exchange.state.TickHistory;
+import dev.bourse.files.record.InstrumentDirectory;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.instrument.ExchangeListing;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;

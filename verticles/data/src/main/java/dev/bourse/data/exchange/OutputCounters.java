@@ -1,8 +1,8 @@
 package dev.bourse.data.exchange;
 
-import dev.bourse.data.record.FeedReport;
-import dev.bourse.data.record.RecordCounters;
-import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.files.record.FeedReport;
+import dev.bourse.files.record.RecordCounters;
+import dev.bourse.files.record.RecordVerdict;
 import java.nio.charset.StandardCharsets;
 
 /** Counts each output of the exchange once, even if it is read again. One thread counts, any thread may report. */

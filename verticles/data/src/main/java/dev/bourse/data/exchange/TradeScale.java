@@ -1,6 +1,6 @@
 package dev.bourse.data.exchange;
 
-import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.ExchangeListing;
 import dev.bourse.market.instrument.Instrument;

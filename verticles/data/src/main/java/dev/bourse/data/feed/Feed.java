@@ -1,7 +1,7 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.data.record.FeedReport;
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.files.record.FeedReport;
 import dev.bourse.platform.config.Settings;
 import io.vertx.core.Future;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.data.record.RejectionListener;
+import dev.bourse.files.record.RejectionListener;
 import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Context;
 

@@ -1,13 +1,12 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.data.file.FileOptions;
-import dev.bourse.data.file.ReadListener;
-import dev.bourse.data.file.Recording;
-import dev.bourse.data.file.ReplayPace;
-import dev.bourse.data.record.FeedReport;
-import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.data.record.Rejection;
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.files.FileOptions;
+import dev.bourse.files.ReadListener;
+import dev.bourse.files.Recording;
+import dev.bourse.files.record.FeedReport;
+import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.files.record.Rejection;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
 import io.vertx.core.Future;

@@ -1,10 +1,9 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.feed.TickIntake.Result;
-import dev.bourse.data.file.Recording;
-import dev.bourse.data.file.ReplayPace;
-import dev.bourse.data.record.TickBlock;
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.data.tick.TickBlock;
+import dev.bourse.files.Recording;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;

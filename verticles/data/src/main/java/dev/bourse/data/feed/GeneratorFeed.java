@@ -2,8 +2,8 @@ package dev.bourse.data.feed;
 
 import dev.bourse.data.feed.TickIntake.Result;
 import dev.bourse.data.generator.GeneratorCursor;
-import dev.bourse.data.record.FeedReport;
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.files.record.FeedReport;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.TickFlags;

@@ -1,9 +1,6 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.feed.TickIntake.Result;
-import dev.bourse.data.record.FeedReport;
-import dev.bourse.data.record.RecordCounters;
-import dev.bourse.data.record.RejectionListener;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorFields;
@@ -11,6 +8,9 @@ import dev.bourse.data.vendor.VendorProgress;
 import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.data.vendor.VendorTarget;
 import dev.bourse.data.vendor.Vendors;
+import dev.bourse.files.record.FeedReport;
+import dev.bourse.files.record.RecordCounters;
+import dev.bourse.files.record.RejectionListener;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Future;

@@ -1,6 +1,6 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.data.record.LiveTick;
+import dev.bourse.data.tick.LiveTick;
 import dev.bourse.market.message.TickFlags;
 import java.util.HashSet;
 import java.util.Set;

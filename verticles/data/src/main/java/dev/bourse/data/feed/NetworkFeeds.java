@@ -1,8 +1,8 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.data.record.InstrumentDirectory;
-import dev.bourse.data.record.SymbolCache;
 import dev.bourse.data.vendor.VendorFields;
+import dev.bourse.files.record.InstrumentDirectory;
+import dev.bourse.files.record.SymbolCache;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.platform.config.HostPort;

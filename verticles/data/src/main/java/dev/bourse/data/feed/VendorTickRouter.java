@@ -1,8 +1,8 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.feed.TickIntake.Result;
-import dev.bourse.data.record.LiveTick;
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.data.tick.LiveTick;
 import dev.bourse.data.vendor.ForwardedTicks.Tick;
 import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorProgress;

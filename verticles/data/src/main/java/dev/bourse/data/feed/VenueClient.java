@@ -1,7 +1,7 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.data.venue.JsonValue;
 import dev.bourse.data.venue.Venue;
+import dev.bourse.files.format.JsonValue;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.flow.Backoff;

@@ -1,11 +1,11 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.data.record.FeedReport;
-import dev.bourse.data.record.RecordCounters;
-import dev.bourse.data.record.RejectionListener;
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.venue.Listing;
 import dev.bourse.data.venue.Venue;
+import dev.bourse.files.record.FeedReport;
+import dev.bourse.files.record.RecordCounters;
+import dev.bourse.files.record.RejectionListener;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;

@@ -1,9 +1,6 @@
 package dev.bourse.data.feed;
 
-import dev.bourse.data.record.RecordCounters;
-import dev.bourse.data.record.RecordVerdict;
 import dev.bourse.data.resume.FeedPosition;
-import dev.bourse.data.venue.JsonValue;
 import dev.bourse.data.venue.Listing;
 import dev.bourse.data.venue.QuoteSequence;
 import dev.bourse.data.venue.TradeSequence;
@@ -11,6 +8,9 @@ import dev.bourse.data.venue.Venue;
 import dev.bourse.data.venue.VenueBook;
 import dev.bourse.data.venue.VenueEvent;
 import dev.bourse.data.venue.VenueMarket;
+import dev.bourse.files.format.JsonValue;
+import dev.bourse.files.record.RecordCounters;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;

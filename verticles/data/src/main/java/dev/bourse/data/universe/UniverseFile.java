@@ -1,9 +1,9 @@
 package dev.bourse.data.universe;
 
-import dev.bourse.data.record.FeedReport;
-import dev.bourse.data.record.RecordCounters;
-import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.data.record.RejectionListener;
+import dev.bourse.files.record.FeedReport;
+import dev.bourse.files.record.RecordCounters;
+import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.files.record.RejectionListener;
 import dev.bourse.market.instrument.InstrumentDraft;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.bourse.data.universe;
 
-import dev.bourse.data.format.Digits;
-import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.files.format.Digits;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;

@@ -5,6 +5,7 @@ import dev.bourse.data.venue.VenueEvent.Level;
 import dev.bourse.data.venue.VenueEvent.Levels;
 import dev.bourse.data.venue.VenueEvent.Trade;
 import dev.bourse.data.venue.VenueEvent.Unchecked;
+import dev.bourse.files.format.JsonValue;
 import io.aeron.Subscription;
 import io.vertx.redis.client.Request;
 import java.math.BigDecimal;

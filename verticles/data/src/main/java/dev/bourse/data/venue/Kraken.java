@@ -4,6 +4,7 @@ import dev.bourse.data.venue.VenueEvent.Checksum;
 import dev.bourse.data.venue.VenueEvent.Level;
 import dev.bourse.data.venue.VenueEvent.Levels;
 import dev.bourse.data.venue.VenueEvent.Trade;
+import dev.bourse.files.format.JsonValue;
 import dev.bourse.market.instrument.Decimals;
 import io.aeron.Subscription;
 import io.vertx.redis.client.Request;

@@ -1,6 +1,6 @@
 package dev.bourse.data.venue;
 
-import dev.bourse.data.record.LiveTick;
+import dev.bourse.data.tick.LiveTick;
 import java.util.ArrayDeque;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

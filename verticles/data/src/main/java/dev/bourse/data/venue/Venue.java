@@ -2,6 +2,7 @@ package dev.bourse.data.venue;
 
 import dev.bourse.data.venue.VenueEvent.Levels;
 import dev.bourse.data.venue.VenueEvent.Trade;
+import dev.bourse.files.format.JsonValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

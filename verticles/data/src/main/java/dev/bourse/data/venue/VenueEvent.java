@@ -1,5 +1,6 @@
 package dev.bourse.data.venue;
 
+import dev.bourse.files.format.JsonValue;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Predicate;

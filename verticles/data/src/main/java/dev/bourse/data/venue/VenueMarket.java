@@ -1,12 +1,12 @@
 package dev.bourse.data.venue;
 
-import dev.bourse.data.record.LiveTick;
-import dev.bourse.data.record.RecordCounters;
-import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.data.tick.LiveTick;
 import dev.bourse.data.venue.VenueEvent.Heartbeat;
 import dev.bourse.data.venue.VenueEvent.Level;
 import dev.bourse.data.venue.VenueEvent.Levels;
 import dev.bourse.data.venue.VenueEvent.Trade;
+import dev.bourse.files.record.RecordCounters;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;

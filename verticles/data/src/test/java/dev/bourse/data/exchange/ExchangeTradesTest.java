@@ -2,11 +2,11 @@ package dev.bourse.data.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.data.record.FeedReport;
-import dev.bourse.data.record.InstrumentDirectory;
-import dev.bourse.data.record.RecordCounters;
-import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.data.record.RejectionListener;
+import dev.bourse.files.record.FeedReport;
+import dev.bourse.files.record.InstrumentDirectory;
+import dev.bourse.files.record.RecordCounters;
+import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.files.record.RejectionListener;
 import dev.bourse.market.instrument.ExchangeListing;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;

@@ -2,7 +2,7 @@ package dev.bourse.data.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.data.record.RejectionListener;
+import dev.bourse.files.record.RejectionListener;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;

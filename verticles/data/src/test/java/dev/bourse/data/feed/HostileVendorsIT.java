@@ -3,7 +3,7 @@ package dev.bourse.data.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.http.Strangers;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.bourse.data.record.RecordVerdict;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.platform.cluster.TestNode;
 import io.vertx.core.http.HttpServer;

@@ -2,7 +2,7 @@ package dev.bourse.data.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.data.record.LiveTick;
+import dev.bourse.data.tick.LiveTick;
 import dev.bourse.data.vendor.ForwardedTicks.Tick;
 import dev.bourse.data.vendor.Vendor;
 import dev.bourse.market.instrument.Universe;

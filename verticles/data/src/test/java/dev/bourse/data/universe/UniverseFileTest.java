@@ -2,10 +2,10 @@ package dev.bourse.data.universe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.data.file.SharedData;
-import dev.bourse.data.record.RecordVerdict;
-import dev.bourse.data.record.RejectionListener;
+import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.files.record.RejectionListener;
 import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.platform.file.SharedData;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

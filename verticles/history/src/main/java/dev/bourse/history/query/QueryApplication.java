@@ -1,8 +1,8 @@
 package dev.bourse.history.query;
 
+import dev.bourse.files.library.DuckDb;
 import dev.bourse.history.confine.Confinement;
 import dev.bourse.history.storage.HistoryFolder;
-import dev.bourse.tables.DuckDb;
 import io.vertx.core.json.JsonArray;
 import java.io.BufferedReader;
 import java.io.IOException;

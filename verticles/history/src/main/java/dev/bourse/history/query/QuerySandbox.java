@@ -1,11 +1,11 @@
 package dev.bourse.history.query;
 
+import dev.bourse.files.library.DuckDb;
 import dev.bourse.history.query.QueryException.Reason;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.TickSql;
-import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

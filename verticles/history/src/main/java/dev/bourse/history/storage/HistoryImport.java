@@ -1,5 +1,6 @@
 package dev.bourse.history.storage;
 
+import dev.bourse.files.library.DuckDb;
 import dev.bourse.history.record.BatchRows;
 import dev.bourse.history.record.RowBuilder;
 import dev.bourse.history.table.HistorySql;
@@ -9,7 +10,6 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.PrivateFiles;
-import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;

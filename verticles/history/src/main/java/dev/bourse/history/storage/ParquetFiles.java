@@ -1,5 +1,6 @@
 package dev.bourse.history.storage;
 
+import dev.bourse.files.library.DuckDb;
 import dev.bourse.history.table.HistoryFiles;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
@@ -7,7 +8,6 @@ import dev.bourse.history.table.Segments;
 import dev.bourse.history.table.TickSql;
 import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.PrivateFiles;
-import dev.bourse.tables.DuckDb;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.bourse.sandbox.command;
 
-import dev.bourse.data.file.FileOptions;
-import dev.bourse.data.replay.ReplayFiles;
+import dev.bourse.files.FileOptions;
+import dev.bourse.files.replay.ReplayFiles;
 import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.platform.config.Settings;
 import java.io.IOException;

@@ -234,7 +234,7 @@ class BinanceMarketIT {
     }
 
     private static Set<String> shapesOfTheInventedRecording() throws IOException {
-        Path file = Application.root().resolve("verticles/data/src/test/resources/recordings/binance.txt");
+        Path file = Application.root().resolve("shared/files/src/test/resources/recordings/binance.txt");
         return shapes(Files.readAllLines(file).stream());
     }
 

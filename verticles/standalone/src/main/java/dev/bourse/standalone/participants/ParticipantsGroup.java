@@ -1,8 +1,8 @@
 package dev.bourse.standalone.participants;
 
-import dev.bourse.data.file.FileOptions;
-import dev.bourse.data.replay.ReplayFiles;
 import dev.bourse.exchange.ExchangeGroup;
+import dev.bourse.files.FileOptions;
+import dev.bourse.files.replay.ReplayFiles;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.replay.MarketRecording;

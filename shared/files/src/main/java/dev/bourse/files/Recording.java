@@ -1,0 +1,338 @@
+package dev.bourse.files;
+
+import dev.bourse.files.layout.FileTick;
+import dev.bourse.files.layout.RecordedSymbol;
+import dev.bourse.files.layout.RepeatFilter;
+import dev.bourse.files.record.FeedReport;
+import dev.bourse.files.record.InstrumentDirectory;
+import dev.bourse.files.record.LocalInstruments;
+import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.files.record.TickSink;
+import dev.bourse.market.bar.Split;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.TickFlags;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ticks of recorded files in the order of their time, without repeated and cancelled trades. They can be read any
+ * number of times, also by several threads.
+ *
+ * <pre>{@code
+ * try (Recording recording = Recording.read(paths, options, instruments, listener)) {
+ *     recording.forEach((instrument, time, price, size, flags) -> ...);
+ * }
+ * }</pre>
+ */
+public final class Recording implements AutoCloseable {
+    private static final int PROGRESS_TICKS = 1 << 20;
+
+    private final TickSorter sorter = new TickSorter(TickSorter.RUN_TICKS);
+    private final LocalInstruments numbers = new LocalInstruments(Universe.EMPTY, true);
+    private final List<RecordedSymbol> symbols = new ArrayList<>();
+    private final RowLedger ledger;
+    private final ReadListener listener;
+    private long read;
+    private long ticks;
+    private long openings;
+    private Universe universe = Universe.EMPTY;
+
+    private Recording(ReadListener listener) {
+        this.listener = listener;
+        this.ledger = new RowLedger(listener);
+    }
+
+    /**
+     * Reads files, folders and zip archives to their end. Blocks.
+     *
+     * @param instruments has the instruments of the symbols, or adds them
+     * @throws IOException if a file is damaged or not understood. The message names the file and the remedy
+     */
+    public static Recording read(
+            List<Path> paths, FileOptions options, InstrumentDirectory instruments, ReadListener listener)
+            throws IOException {
+        Recording recording = new Recording(listener);
+        try {
+            recording.load(paths, options);
+            recording.resolve(options, instruments);
+            recording.settle();
+            return recording;
+        } catch (IOException | RuntimeException failed) {
+            recording.close();
+            throw failed;
+        }
+    }
+
+    /** The instruments of the ticks. */
+    public Universe universe() {
+        return universe;
+    }
+
+    /** The splits of an instrument in the order of their times. */
+    public List<Split> splits(Instrument instrument) {
+        return symbolOf(instrument).splits();
+    }
+
+    /** The dividends for each unit of an instrument, by the start of their bar in milliseconds since 1970. */
+    public NavigableMap<Long, BigDecimal> dividends(Instrument instrument) {
+        return symbolOf(instrument).dividends();
+    }
+
+    /**
+     * Whether some ticks of an instrument are cancels. Those with an id are not, since they leave with their trades.
+     */
+    public boolean hasCancelTicks(Instrument instrument) {
+        return symbolOf(instrument).hasCancelTicks();
+    }
+
+    private RecordedSymbol symbolOf(Instrument instrument) {
+        return symbols.get(numbers.find(instrument.symbol()).orElseThrow().id());
+    }
+
+    /** What became of the rows. */
+    public FeedReport report() {
+        return ledger.counters().report();
+    }
+
+    /** Passes all ticks to the sink, on the calling thread. */
+    public void forEach(TickSink sink) throws IOException {
+        replay(tick -> {
+            if (!TickFlags.opensBar(tick.flags)) {
+                sink.tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
+            }
+        });
+    }
+
+    /**
+     * Passes on all ticks on the calling thread, while a second thread merges and converts the next ones. A tick is
+     * valid only during its call. Only this method also passes on each {@link TickFlags#BAR_OPENING}.
+     */
+    public void replay(Consumer<FileTick> receiver) throws IOException {
+        replay(receiver, null);
+    }
+
+    /**
+     * As {@link #replay(Consumer)}, for a caller that has a second thread already.
+     *
+     * @param second an executor with a single thread, or null for a new one
+     */
+    public void replay(Consumer<FileTick> receiver, @Nullable ExecutorService second) throws IOException {
+        long total = report().ticks() + openings;
+        long done = 0;
+        try (Prefetcher<Block> blocks = new Prefetcher<>(Block::new, from(0)::fill, second)) {
+            for (Block block = blocks.next(); block.size > 0; block = blocks.next()) {
+                block.forEach(receiver);
+                done += block.size;
+                progress("applied", done, total);
+            }
+        }
+    }
+
+    /** Reports that a tick could not be used. Only one reader of a recording may do this. */
+    public void drop(FileTick tick, RecordVerdict verdict, String detail) {
+        ledger.revise(tick.origin, verdict, () -> symbols.get(tick.symbol).describe(tick), detail);
+    }
+
+    /** Starts to read at a time in milliseconds since 1970. */
+    public Cursor from(long time) throws IOException {
+        return new Cursor(time * FileTick.MILLI);
+    }
+
+    private void load(List<Path> paths, FileOptions options) throws IOException {
+        try (BarRows bars = new BarRows(options.hints());
+                FileLoader loader = new FileLoader(options, numbers, ledger, tick -> take(tick, bars))) {
+            for (Path path : paths) {
+                SourceFile.forEach(
+                        path,
+                        options.maxRatio(),
+                        listener,
+                        file -> listener.understood(file.name(), loader.load(file)));
+            }
+            addBars(bars);
+            ledger.counters().ticks(ticks);
+        }
+        sorter.finish();
+    }
+
+    private void take(FileTick tick, BarRows bars) {
+        while (tick.symbol >= symbols.size()) {
+            symbols.add(new RecordedSymbol(nameOf(symbols.size())));
+        }
+        if (tick.local == FileTick.NOT_LOCAL) {
+            add(tick);
+        } else {
+            bars.add(tick);
+        }
+        progress("read", ++read, 0);
+    }
+
+    private String nameOf(int symbol) {
+        return numbers.byId(symbol).orElseThrow().symbol();
+    }
+
+    private void addBars(BarRows bars) throws IOException {
+        List<Integer> byName = IntStream.range(0, symbols.size())
+                .boxed()
+                .sorted(Comparator.comparing(this::nameOf))
+                .toList();
+        int[] ranks = new int[byName.size()];
+        for (int rank = 0; rank < ranks.length; rank++) {
+            ranks[byName.get(rank)] = rank;
+        }
+        List<String> notes = bars.finish(symbol -> ranks[symbol], this::add, (close, verdict) -> {
+            ledger.counters().ticks(1);
+            drop(close, verdict, "another bar has the same symbol and time, but other values");
+        });
+        if (!notes.isEmpty()) {
+            listener.understood("all files", notes);
+        }
+    }
+
+    private void add(FileTick tick) {
+        if (TickFlags.kind(tick.flags) == TickFlags.DIVIDEND) {
+            symbols.get(tick.symbol).addDividend(tick);
+            return;
+        }
+        if (TickFlags.opensBar(tick.flags)) {
+            openings++;
+        } else {
+            symbols.get(tick.symbol).add(tick);
+            ticks++;
+        }
+        sorter.add(tick);
+    }
+
+    private void progress(String step, long done, long total) {
+        if (done % PROGRESS_TICKS == 0) {
+            listener.progress(step, done, total);
+        }
+    }
+
+    private void resolve(FileOptions options, InstrumentDirectory instruments) {
+        List<Instrument> found = new ArrayList<>();
+        for (RecordedSymbol symbol : symbols) {
+            symbol.resolve(instruments, options.priceDecimals(), options.sizeDecimals())
+                    .ifPresent(found::add);
+        }
+        universe = Universe.of(found);
+        List<RecordedSymbol> inexact =
+                symbols.stream().filter(symbol -> !symbol.isExact()).toList();
+        if (!inexact.isEmpty()) {
+            listener.understood(
+                    "all files",
+                    List.of(
+                            "symbols with values that do not fit their decimals: " + inexact.size() + ". "
+                                    + inexact.getFirst(),
+                            "such values are rejected, but floating-point numbers like 0.30000000000000004 are"
+                                    + " rounded"));
+        }
+    }
+
+    /** Reports the ticks that each cursor will leave out. */
+    private void settle() throws IOException {
+        if (symbols.stream().anyMatch(RecordedSymbol::hasCancels)) {
+            long done = 0;
+            for (Cursor all = from(0); all.advance(); ) {
+                symbols.get(all.tick.symbol).matchCancel(all.tick);
+                progress("checked", ++done, ticks + openings);
+            }
+        }
+        if (symbols.stream().anyMatch(RecordedSymbol::mayLoseTicks)) {
+            long done = 0;
+            for (Cursor all = from(0); all.advance(); ) {
+                RecordVerdict verdict = all.evaluate();
+                progress("checked", ++done, ticks + openings);
+                if (verdict != RecordVerdict.ACCEPTED && !TickFlags.opensBar(all.tick.flags)) {
+                    drop(all.tick, verdict, detail(verdict, symbols.get(all.tick.symbol)));
+                }
+            }
+        }
+    }
+
+    private static String detail(RecordVerdict verdict, RecordedSymbol symbol) {
+        return switch (verdict) {
+            case PRICE_SCALE, PRICE_RANGE, SIZE_SCALE, SIZE_RANGE -> symbol + ", and the value does not fit them";
+            case DUPLICATE -> "another row has the same symbol, time and id, but other values";
+            case UNKNOWN_TRADE -> "no trade in the 24 hours before the cancel has its id";
+            default -> "";
+        };
+    }
+
+    @Override
+    public void close() throws IOException {
+        sorter.close();
+    }
+
+    private static final class Block {
+        private final FileTick[] ticks = new FileTick[4_096];
+        private int size;
+
+        void forEach(Consumer<FileTick> receiver) {
+            for (int index = 0; index < size; index++) {
+                receiver.accept(ticks[index]);
+            }
+        }
+    }
+
+    /** A place in the ticks. Used by one thread at a time, which may block. */
+    public final class Cursor {
+        private FileTick tick = new FileTick();
+        private final RepeatFilter repeats = new RepeatFilter();
+        private final TickSorter.Merge merge;
+        private final long fromNanos;
+
+        private Cursor(long fromNanos) throws IOException {
+            this.merge = sorter.read(fromNanos);
+            this.fromNanos = fromNanos;
+        }
+
+        /** Passes the next tick to the sink. Returns false at the end. */
+        public boolean next(TickSink sink) throws IOException {
+            boolean found = advanceToAccepted();
+            while (found && TickFlags.opensBar(tick.flags)) {
+                found = advanceToAccepted();
+            }
+            if (found) {
+                sink.tick(tick.instrument, tick.millis(), tick.price, tick.size, tick.flags);
+            }
+            return found;
+        }
+
+        private void fill(Block block) throws IOException {
+            for (block.size = 0; block.size < block.ticks.length && advanceToAccepted(); block.size++) {
+                FileTick spare = block.ticks[block.size];
+                block.ticks[block.size] = tick;
+                tick = spare == null ? new FileTick() : spare;
+            }
+        }
+
+        private boolean advanceToAccepted() throws IOException {
+            while (advance()) {
+                if (tick.nanos >= fromNanos && evaluate() == RecordVerdict.ACCEPTED) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private boolean advance() throws IOException {
+            return merge.next(tick);
+        }
+
+        private RecordVerdict evaluate() {
+            RecordedSymbol symbol = symbols.get(tick.symbol);
+            RecordVerdict verdict = symbol.convert(tick);
+            return verdict == RecordVerdict.ACCEPTED && symbol.mayRepeat() ? repeats.check(tick) : verdict;
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.bourse.files;
+
+import dev.bourse.files.layout.ColumnTranslations;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Finds the encoding of a text. Spreadsheets and brokers' programs still write the code page of their country. */
+final class TextEncoding {
+    /** Western, simplified Chinese, Japanese, Korean, Cyrillic and traditional Chinese, as Windows has them. */
+    private static final List<String> CODE_PAGES =
+            List.of("windows-1252", "GB18030", "windows-31j", "x-windows-949", "windows-1251", "x-windows-950");
+
+    private static final int HEADER_LINES = 20;
+
+    private TextEncoding() {}
+
+    /** A text that is no Unicode has the code page in which most of its first cells are known names of columns. */
+    static Charset of(byte[] head) {
+        if (head.length > 1 && ((head[0] == -1 && head[1] == -2) || (head[0] == -2 && head[1] == -1))) {
+            return StandardCharsets.UTF_16;
+        }
+        boolean invalid = StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(head), CharBuffer.allocate(head.length), false)
+                .isError();
+        return invalid ? codePage(head) : StandardCharsets.UTF_8;
+    }
+
+    private static Charset codePage(byte[] head) {
+        Charset best = StandardCharsets.ISO_8859_1;
+        long most = -1;
+        for (String name : CODE_PAGES) {
+            long known = Charset.isSupported(name) ? knownNames(new String(head, Charset.forName(name))) : -1;
+            if (known > most) {
+                most = known;
+                best = Charset.forName(name);
+            }
+        }
+        return best;
+    }
+
+    private static long knownNames(String text) {
+        return text.lines()
+                .limit(HEADER_LINES)
+                .flatMap(line -> List.of(line.split("[,;|\t]| {2,}", 100)).stream())
+                .filter(cell -> cell.length() < 50 && ColumnTranslations.isKnown(cell))
+                .count();
+    }
+}

@@ -1,0 +1,272 @@
+package dev.bourse.files;
+
+import dev.bourse.files.layout.FileTick;
+import dev.bourse.market.message.TickFlags;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sorts ticks by time, rank and origin, with bounded memory. It sorts a run of ticks at a time, and appends it to a
+ * temporary file as differences from tick to tick. A reader merges the runs. One thread adds the ticks. After
+ * {@link #finish}, any number of threads can read.
+ */
+final class TickSorter implements AutoCloseable {
+    /** 24 MB in memory. Merging takes 32 kB for each run. */
+    static final int RUN_TICKS = 1 << 19;
+
+    /** So many ticks are written at once while they arrive in order. They extend the last run. */
+    private static final int ORDERED_TICKS = 1 << 13;
+
+    private static final int BUFFER_BYTES = 1 << 15;
+    private static final int NANOS = 0;
+    private static final int ID = 1;
+    private static final int ORIGIN = 2;
+    private static final int PRICE = 3;
+    private static final int SIZE = 4;
+    private static final int REST = 5;
+    private static final int FIELDS = 6;
+
+    private final int runTicks;
+    private final boolean ranked;
+    private final List<Run> runs = new ArrayList<>();
+    private final long[] written = new long[FIELDS];
+    private long[] ticks = new long[FIELDS * 1024];
+    private int count;
+    private boolean inOrder;
+
+    /** The places of the ticks in memory, in their order. */
+    private int[] order = {};
+
+    /** Not a channel, which an interrupt of one reader would close for all. */
+    private @Nullable RandomAccessFile file;
+
+    private record Run(long position, int ticks, long lastNanos) {}
+
+    TickSorter(int runTicks) {
+        this(runTicks, true);
+    }
+
+    private TickSorter(int runTicks, boolean ranked) {
+        this.runTicks = runTicks;
+        this.ranked = ranked;
+    }
+
+    /** Sorts by time and origin alone, so that the ticks of a row stay together and in their order. */
+    static TickSorter ofWholeRows(int runTicks) {
+        return new TickSorter(runTicks, false);
+    }
+
+    void add(FileTick tick) {
+        if (count * FIELDS == ticks.length || count == runTicks) {
+            makeRoom();
+        }
+        int at = FIELDS * count++;
+        ticks[at + NANOS] = tick.nanos;
+        ticks[at + ID] = tick.id;
+        ticks[at + ORIGIN] = tick.origin;
+        ticks[at + PRICE] = tick.price;
+        ticks[at + SIZE] = tick.size;
+        ticks[at + REST] = (long) tick.symbol << 32
+                | (long) tick.priceDecimals << 24
+                | (long) tick.sizeDecimals << 16
+                | tick.flags;
+        inOrder = at == 0 || (inOrder && compare(ticks, at - FIELDS, ticks, at) <= 0);
+    }
+
+    /** Sorts the last run, which stays in memory. */
+    void finish() {
+        order = new int[count];
+        for (int index = 0; index < count; index++) {
+            order[index] = index * FIELDS;
+        }
+        if (!inOrder) {
+            sort(0, count, new int[count]);
+        }
+    }
+
+    /** Reads the ticks from a time on, and possibly some before it. */
+    Merge read(long fromNanos) throws IOException {
+        return new Merge(fromNanos);
+    }
+
+    private void makeRoom() {
+        if (count < runTicks && !(count >= ORDERED_TICKS && inOrder && followsWritten(0))) {
+            ticks = Arrays.copyOf(ticks, FIELDS * Math.min(runTicks, 8 * count));
+            return;
+        }
+        finish();
+        try {
+            spill(file());
+        } catch (IOException full) {
+            throw new UncheckedIOException(
+                    "ticks cannot be sorted in " + System.getProperty("java.io.tmpdir") + ": " + full.getMessage(),
+                    full);
+        }
+        count = 0;
+    }
+
+    /** A stable merge sort, with one comparison for each tick if they are in order already. */
+    private void sort(int from, int to, int[] spare) {
+        if (to - from < 2) {
+            return;
+        }
+        int middle = (from + to) >>> 1;
+        sort(from, middle, spare);
+        sort(middle, to, spare);
+        if (compare(ticks, order[middle - 1], ticks, order[middle]) > 0) {
+            System.arraycopy(order, from, spare, from, middle - from);
+            for (int left = from, right = middle, next = from; left < middle; next++) {
+                boolean takeRight = right < to && compare(ticks, order[right], ticks, spare[left]) < 0;
+                order[next] = takeRight ? order[right++] : spare[left++];
+            }
+        }
+    }
+
+    private int compare(long[] one, int at, long[] other, int otherAt) {
+        if (one[at + NANOS] != other[otherAt + NANOS]) {
+            return Long.compare(one[at + NANOS], other[otherAt + NANOS]);
+        }
+        int byRank = ranked ? Long.compare(rank(one, at), rank(other, otherAt)) : 0;
+        return byRank != 0 ? byRank : Long.compare(one[at + ORIGIN], other[otherAt + ORIGIN]);
+    }
+
+    /** Within one moment, splits come first. Other ticks follow their ids. */
+    private static long rank(long[] fields, int at) {
+        return TickFlags.kind((char) fields[at + REST]) == TickFlags.SPLIT ? -1 : Math.max(0, fields[at + ID]);
+    }
+
+    private void spill(RandomAccessFile out) throws IOException {
+        // Runs stay short, so that a reader that starts at a later time can skip them.
+        if (runs.isEmpty() || runs.getLast().ticks() >= runTicks || !followsWritten(order[0])) {
+            runs.add(new Run(out.length(), 0, 0));
+            Arrays.fill(written, 0);
+        }
+        Run run = runs.removeLast();
+        runs.add(new Run(run.position(), run.ticks() + count, ticks[order[count - 1] + NANOS]));
+        byte[] buffer = new byte[BUFFER_BYTES];
+        int length = 0;
+        for (int at : order) {
+            length = DeltaCoding.write(ticks, at, written, buffer, length);
+            if (length > BUFFER_BYTES - DeltaCoding.ROOM) {
+                out.write(buffer, 0, length);
+                length = 0;
+            }
+        }
+        out.write(buffer, 0, length);
+    }
+
+    private boolean followsWritten(int at) {
+        return runs.isEmpty() || compare(written, 0, ticks, at) <= 0;
+    }
+
+    /** The file has no name, so it also disappears if the process is killed. */
+    private synchronized RandomAccessFile file() throws IOException {
+        if (file == null) {
+            Path path = Files.createTempFile("bourse-ticks", "");
+            file = new RandomAccessFile(path.toFile(), "rw");
+            Files.delete(path);
+        }
+        return file;
+    }
+
+    private synchronized void load(long position, byte[] buffer) throws IOException {
+        file().seek(position);
+        file().readFully(buffer, 0, (int) Math.min(buffer.length, file().length() - position));
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        if (file != null) {
+            file.close();
+        }
+    }
+
+    /** The ticks of all runs in their order. Used by one thread. */
+    final class Merge {
+        private final PriorityQueue<RunReader> waiting = new PriorityQueue<>();
+        private @Nullable RunReader current;
+
+        private Merge(long fromNanos) throws IOException {
+            for (int run = 0; run < runs.size(); run++) {
+                RunReader reader = new RunReader(
+                        run, runs.get(run).position(), runs.get(run).ticks());
+                if (runs.get(run).lastNanos() >= fromNanos && reader.advance()) {
+                    waiting.add(reader);
+                }
+            }
+            current = new RunReader(runs.size(), 0, count);
+        }
+
+        /** Fills in the next tick. Returns false at the end. */
+        boolean next(FileTick tick) throws IOException {
+            if (current == null || !current.advance()) {
+                current = waiting.poll();
+            } else if (!waiting.isEmpty() && waiting.element().compareTo(current) < 0) {
+                waiting.add(current);
+                current = waiting.poll();
+            }
+            if (current == null) {
+                return false;
+            }
+            long[] fields = current.fields;
+            tick.nanos = fields[NANOS];
+            tick.id = fields[ID];
+            tick.origin = fields[ORIGIN];
+            tick.price = fields[PRICE];
+            tick.size = fields[SIZE];
+            tick.symbol = (int) (fields[REST] >>> 32);
+            tick.priceDecimals = (byte) (fields[REST] >>> 24);
+            tick.sizeDecimals = (byte) (fields[REST] >>> 16);
+            tick.flags = (char) fields[REST];
+            return true;
+        }
+    }
+
+    /** Reads a run of the file, or the last one from memory. */
+    private final class RunReader implements Comparable<RunReader> {
+        private final long[] fields = new long[FIELDS];
+        private final byte[] buffer = new byte[BUFFER_BYTES];
+        private final int run;
+        private final int length;
+        private long bufferPosition;
+        private int at;
+        private int read;
+
+        RunReader(int run, long position, int length) {
+            this.run = run;
+            this.bufferPosition = position;
+            this.length = length;
+        }
+
+        boolean advance() throws IOException {
+            if (read == length) {
+                return false;
+            }
+            if (run == runs.size()) {
+                System.arraycopy(ticks, order[read++], fields, 0, FIELDS);
+                return true;
+            }
+            if (read++ == 0 || at > BUFFER_BYTES - DeltaCoding.ROOM) {
+                bufferPosition += at;
+                at = 0;
+                load(bufferPosition, buffer);
+            }
+            at = DeltaCoding.read(buffer, at, fields);
+            return true;
+        }
+
+        @Override
+        public int compareTo(RunReader other) {
+            int byTick = compare(fields, 0, other.fields, 0);
+            return byTick != 0 ? byTick : Integer.compare(run, other.run);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package dev.bourse.files.format;
+
+import dev.bourse.market.message.TickFlags;
+
+/**
+ * What a US trade counts for, by the sale condition tables of the consolidated tape (CTS and UTP). With several
+ * conditions, a trade counts only for what all of them allow. docs/concepts/ticks.md has the table.
+ */
+public final class SaleConditions {
+    /** The letter of each bit in the masks of AlgoSeek and LEAN, from the lowest on. {@code @} restricts nothing. */
+    private static final String LETTER_OF_BIT = "@CNRYFO654TL1TZSA@VDWXHKMPQ@E@@I";
+
+    private SaleConditions() {}
+
+    /** The {@link TickFlags} of the condition letters in {@code bytes[from, to)}, such as {@code @F T}. */
+    public static int flags(byte[] bytes, int from, int to) {
+        int flags = 0;
+        for (int index = from; index < to; index++) {
+            flags |= ofLetter((char) bytes[index]);
+        }
+        return flags;
+    }
+
+    /** The {@link TickFlags} of a mask of AlgoSeek and LEAN. */
+    public static int ofMask(int mask) {
+        int flags = 0;
+        for (int rest = mask; rest != 0; rest &= rest - 1) {
+            flags |= ofLetter(LETTER_OF_BIT.charAt(Integer.numberOfTrailingZeros(rest)));
+        }
+        return flags;
+    }
+
+    private static int ofLetter(char letter) {
+        return switch (letter) {
+            // Average price, price variation, odd lot, contingent
+            case 'B', 'W', 'H', 'I', 'V', '7' -> TickFlags.VOLUME_ONLY;
+            // Cash, next day, seller's option, extended hours
+            case 'C', 'N', 'R', 'T', 'U' -> TickFlags.VOLUME_ONLY;
+            // Out of sequence, bunched sold, prior reference price, derivatively priced
+            case 'Z', 'G', 'P', '4' -> TickFlags.NO_LAST;
+            // Official close, official open, corrected close: these repeat a trade
+            case 'M', 'Q', '9' -> TickFlags.VOLUME_ONLY | TickFlags.NO_VOLUME;
+            default -> TickFlags.TRADE;
+        };
+    }
+}

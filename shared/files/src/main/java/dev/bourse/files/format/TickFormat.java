@@ -1,0 +1,57 @@
+package dev.bourse.files.format;
+
+import dev.bourse.files.record.SymbolCache;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.Optional;
+
+/** The formats that have a parser of their own, because they are binary or need its speed. Both have times of day. */
+public enum TickFormat {
+    US_TRADES("US trades with sale conditions"),
+    ITCH("NASDAQ TotalView-ITCH 5.0");
+
+    /** The decimals of prices in both formats. Sizes have none. */
+    public static final int PRICE_DECIMALS = 4;
+
+    /** The usual zone of the times. */
+    public static final ZoneId NEW_YORK = ZoneId.of("America/New_York");
+
+    private static final int LONGEST_LINE = 1 << 16;
+
+    private final String description;
+
+    TickFormat(String description) {
+        this.description = description;
+    }
+
+    /** The format of a stream that begins with these bytes. Empty for any other. */
+    public static Optional<TickFormat> detect(byte[] head) {
+        if (ItchRecords.isItch(head, head.length)) {
+            return Optional.of(ITCH);
+        }
+        return new String(head, StandardCharsets.ISO_8859_1).startsWith(UsTradesCsv.HEADER)
+                ? Optional.of(US_TRADES)
+                : Optional.empty();
+    }
+
+    /** Creates a parser for the ticks of one day. */
+    public RecordFormat reader(SymbolCache symbols, LocalDate day, ZoneId zone) {
+        // Counted back from noon, so that the trading hours are right on days on which the clocks change.
+        long midnight = day.atTime(LocalTime.NOON)
+                .atZone(zone)
+                .minusHours(12)
+                .toInstant()
+                .toEpochMilli();
+        return switch (this) {
+            case US_TRADES -> new LineRecords(new UsTradesCsv(symbols, midnight), LONGEST_LINE);
+            case ITCH -> new ItchRecords(new ItchMessages(symbols, midnight));
+        };
+    }
+
+    @Override
+    public String toString() {
+        return description;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.bourse.files.layout;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Refuses a file if the course of a column in its first rows contradicts what the column's name suggests. */
+final class ColumnTrends {
+    /** Random sizes go the same way so many times in one of 180,000 files. */
+    private static final int MIN_STEPS = 8;
+
+    private ColumnTrends() {}
+
+    /** @throws IllegalArgumentException with both readings */
+    static void check(Layout layout, List<Row> rows) {
+        if (layout.maySumSizes()) {
+            List<Boolean> rises = changes(layout, rows, layout.column(ColumnRole.SIZE));
+            if (rises.size() >= MIN_STEPS && rises.stream().distinct().count() == 1) {
+                String name = layout.name(ColumnRole.SIZE);
+                throw new IllegalArgumentException("'" + name + "' goes one way only, so it can be the volume of the"
+                        + " day so far or the size of a trade. Choose with --columns size= or --columns size=" + name);
+            }
+        }
+        if (layout.openOfTheDay() != Layout.NONE
+                && 3 * changes(layout, rows, layout.openOfTheDay()).size() > rows.size()) {
+            String name = layout.name(ColumnRole.PRICE);
+            throw new IllegalArgumentException("the open changes from row to row, so '" + name + "' can be the close"
+                    + " of a bar or a trade. Choose with --columns close=" + name + " or --columns price=" + name);
+        }
+    }
+
+    /** Whether the value has risen, for each change within a symbol. */
+    private static List<Boolean> changes(Layout layout, List<Row> rows, int column) {
+        Map<String, Double> last = new HashMap<>();
+        List<Boolean> rises = new ArrayList<>();
+        for (Row row : rows) {
+            double value = Layout.roughly(row, column);
+            Double before = Double.isNaN(value) ? null : last.put(row.text(layout.column(ColumnRole.SYMBOL)), value);
+            if (before != null && before != value) {
+                rises.add(value > before);
+            }
+        }
+        return rises;
+    }
+}

@@ -1,0 +1,333 @@
+package dev.bourse.files.layout;
+
+import dev.bourse.files.format.Digits;
+import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.instrument.Decimals;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.TickFlags;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Makes the ticks of the rows of one layout, without their time and symbol. Used by one thread. */
+final class RowTicks {
+    /** A split, a dividend, a quote and a bar. */
+    private static final int MAX_TICKS = 8;
+
+    /** A ratio with so many decimals can be a rounded fraction. */
+    private static final int ROUNDED_DECIMALS = 6;
+
+    /** The price of an empty side in the files of Databento. */
+    private static final byte[] UNDEFINED = Long.toString(Long.MAX_VALUE).getBytes(StandardCharsets.US_ASCII);
+
+    private static final int BAR_PART = TickFlags.BAR_PART | TickFlags.NO_VOLUME;
+    private static final int RATIO_DECIMALS = 12;
+    private static final int MAX_OLD_SHARES = 1_000;
+    private static final Pattern RATIO =
+            Pattern.compile("(\\d{1,6}(?:\\.\\d{1,20})?)(?: ?(?:[:/]|-?for-?) ?([1-9]\\d{0,5}))?");
+
+    private final Layout layout;
+    private final NumberText numbers;
+    private final CodedColumns codes;
+    private final FileTick[] ticks =
+            Stream.generate(FileTick::new).limit(MAX_TICKS).toArray(FileTick[]::new);
+    private int count;
+    private boolean hadNegativeBar;
+
+    RowTicks(Layout layout, NumberText numbers, Consumer<String> notes) {
+        this.layout = layout;
+        this.numbers = numbers;
+        this.codes = new CodedColumns(layout, notes);
+    }
+
+    /** The number of ticks of the last accepted row. */
+    int count() {
+        return count;
+    }
+
+    FileTick tick(int index) {
+        return ticks[index];
+    }
+
+    /** @throws InvalidRow if the row is rejected */
+    RecordVerdict read(Row row) {
+        count = 0;
+        int kind = layout.isBook() ? CodedColumns.BOOK : codes.kind(row);
+        if (kind < 0) {
+            return kind == CodedColumns.BOOK ? quoteOfBook(row) : RecordVerdict.REFERENCE;
+        }
+        check(row);
+        if (codes.isBroken(row)) {
+            return RecordVerdict.BROKEN_TRADE;
+        }
+        if (has(row, ColumnRole.SPLIT)) {
+            split(row.text(layout.column(ColumnRole.SPLIT)));
+        } else if (kind == TickFlags.SPLIT) {
+            split(row.text(layout.column(ColumnRole.PRICE))
+                    + (has(row, ColumnRole.SIZE) ? ":" + row.text(layout.column(ColumnRole.SIZE)) : ""));
+        }
+        if (has(row, ColumnRole.DIVIDEND) && units(row, ColumnRole.DIVIDEND, true) != 0) {
+            dividend(row);
+        }
+        if (layout.has(ColumnRole.CLOSE) && (hasNoPrices(row) || hasZeroForPrice(row))) {
+            return count == 0 ? RecordVerdict.NO_PRICE : RecordVerdict.ACCEPTED;
+        }
+        quote(row);
+        if (layout.has(ColumnRole.CLOSE)) {
+            bar(row);
+        } else if (kind != TickFlags.SPLIT && (count == 0 || hasNewTrade(row))) {
+            trade(row, kind);
+            if (count == 1 && kind == TickFlags.TRADE && ticks[0].price == 0 && ticks[0].size == 0) {
+                return RecordVerdict.NO_PRICE;
+            }
+        }
+        return RecordVerdict.ACCEPTED;
+    }
+
+    private void dividend(Row row) {
+        if (priced(row, ColumnRole.DIVIDEND, TickFlags.DIVIDEND).price < 0) {
+            throw new InvalidRow(
+                    RecordVerdict.PRICE_RANGE,
+                    "dividend: '" + row.text(layout.column(ColumnRole.DIVIDEND)) + "' is negative");
+        }
+    }
+
+    /** A holiday has empty cells, or one negative number such as -999 in all of them and no volume. */
+    private boolean hasNoPrices(Row row) {
+        String close = row.text(layout.column(ColumnRole.CLOSE));
+        if (!has(row, ColumnRole.CLOSE) || close.equals("-")) {
+            return Layout.OF_BARS.stream()
+                    .allMatch(role ->
+                            !has(row, role) || row.text(layout.column(role)).equals("-"));
+        }
+        return !hadNegativeBar
+                && close.startsWith("-")
+                && Layout.OF_BARS.stream().allMatch(role -> close.equals(row.text(layout.column(role))))
+                && has(row, ColumnRole.SIZE)
+                && units(row, ColumnRole.SIZE, false) <= 0;
+    }
+
+    /** Vendors write 0 for a price that they do not have. It is a real one only where prices also fall below 0. */
+    private boolean hasZeroForPrice(Row row) {
+        boolean any = false;
+        boolean all = true;
+        for (ColumnRole role : Layout.OF_BARS) {
+            if (layout.has(role)) {
+                long price = units(row, role, true);
+                hadNegativeBar |= price < 0;
+                any |= price == 0;
+                all &= price == 0;
+            }
+        }
+        return all || (any && !hadNegativeBar);
+    }
+
+    /** Beside a quote, a price of 0 without a size means that there was no trade. */
+    private boolean hasNewTrade(Row row) {
+        return has(row, ColumnRole.PRICE)
+                && !codes.repeatsTrade(row)
+                && (units(row, ColumnRole.PRICE, true) != 0
+                        || (has(row, ColumnRole.SIZE) && units(row, ColumnRole.SIZE, false) != 0));
+    }
+
+    private RecordVerdict quoteOfBook(Row row) {
+        if (layout.isUsable()) {
+            quote(row);
+        }
+        return count > 0 ? RecordVerdict.ACCEPTED : RecordVerdict.BOOK;
+    }
+
+    private void check(Row row) {
+        if (!layout.isUsable()) {
+            throw new InvalidRow(RecordVerdict.UNKNOWN_MESSAGE, layout.problem());
+        }
+        int columns = row.names().size();
+        if (row.cells() != columns) {
+            throw row.cells() < columns
+                    ? new InvalidRow(RecordVerdict.TRUNCATED, "the row has fewer than " + columns + " values")
+                    : new InvalidRow(RecordVerdict.MALFORMED, "the row has more than " + columns + " values");
+        }
+        if (codes.isSet(row, ColumnRole.SUSPICIOUS)) {
+            throw new InvalidRow(RecordVerdict.SUSPICIOUS, "the vendor marks the row as suspicious");
+        }
+    }
+
+    private void trade(Row row, int kind) {
+        long id = codes.id(row);
+        if (kind == TickFlags.CANCEL && id != FileTick.NO_ID) {
+            next(kind).id = id;
+            return;
+        }
+        for (int index = count - 1; index >= 0 && TickFlags.isQuote(ticks[index].flags); index--) {
+            ticks[index].id = id;
+        }
+        FileTick tick = priced(row, ColumnRole.PRICE, TickFlags.isQuote(kind) ? kind : kind | codes.flags(row));
+        tick.id = id;
+        if (layout.has(ColumnRole.SIGNED_SIZE)) {
+            size(row, ColumnRole.SIGNED_SIZE, tick);
+            tick.flags |= tick.size < 0 ? TickFlags.SELL : TickFlags.BUY;
+            tick.size = Math.abs(tick.size);
+        } else if (layout.has(ColumnRole.SIZE)) {
+            size(row, ColumnRole.SIZE, tick);
+        }
+    }
+
+    /** An empty cell leaves its side as it was. A price of 0 without a size means that the side has no orders. */
+    private void quote(Row row) {
+        if (has(row, ColumnRole.BID)) {
+            side(
+                    row,
+                    ColumnRole.BID,
+                    ColumnRole.BID_SIZE,
+                    TickFlags.BID | (has(row, ColumnRole.ASK) ? TickFlags.ASK_FOLLOWS : 0));
+        }
+        if (has(row, ColumnRole.ASK)) {
+            side(row, ColumnRole.ASK, ColumnRole.ASK_SIZE, TickFlags.ASK);
+        }
+    }
+
+    private void side(Row row, ColumnRole price, ColumnRole size, int flags) {
+        FileTick tick = isUndefined(row, layout.column(price)) ? next(flags) : priced(row, price, flags);
+        if (has(row, size)) {
+            size(row, size, tick);
+        }
+        tick.flags |= tick.price == 0 && tick.size == 0 ? TickFlags.EMPTY : 0;
+    }
+
+    private static boolean isUndefined(Row row, int column) {
+        return Arrays.equals(row.bytes(), row.from(column), row.to(column), UNDEFINED, 0, UNDEFINED.length);
+    }
+
+    /** A rising bar has its low before its high. The close has the whole volume. */
+    private void bar(Row row) {
+        int first = count;
+        BigDecimal close = price(row, ColumnRole.CLOSE);
+        BigDecimal open = layout.has(ColumnRole.OPEN) ? price(row, ColumnRole.OPEN) : close;
+        if ((layout.has(ColumnRole.HIGH) && price(row, ColumnRole.HIGH).compareTo(open.max(close)) < 0)
+                || (layout.has(ColumnRole.LOW) && price(row, ColumnRole.LOW).compareTo(open.min(close)) > 0)) {
+            throw new InvalidRow(
+                    RecordVerdict.PRICE_RANGE,
+                    "open and close are not between low and high."
+                            + " If the columns have another order, name them with --columns");
+        }
+        boolean rising = close.compareTo(open) >= 0;
+        for (ColumnRole role : List.of(
+                ColumnRole.OPEN,
+                rising ? ColumnRole.LOW : ColumnRole.HIGH,
+                rising ? ColumnRole.HIGH : ColumnRole.LOW)) {
+            if (layout.has(role)) {
+                priced(row, role, BAR_PART | (role == ColumnRole.OPEN ? 0 : TickFlags.NO_LAST));
+            }
+        }
+        FileTick last = priced(row, ColumnRole.CLOSE, TickFlags.BAR_CLOSE | TickFlags.NO_COUNT);
+        if (has(row, ColumnRole.SIZE)) {
+            size(row, ColumnRole.SIZE, last);
+        } else {
+            last.flags |= TickFlags.NO_VOLUME;
+        }
+        // With ids, a bar counts once if two files overlap.
+        for (int index = first; index < count && layout.has(ColumnRole.OPEN); index++) {
+            ticks[index].id = (long) index - count;
+        }
+    }
+
+    /** Ratios of 0 and 1 stand for no split. */
+    private void split(String text) {
+        Matcher ratio = RATIO.matcher(text);
+        if (!ratio.matches()) {
+            throw new InvalidRow(RecordVerdict.MALFORMED, "split: '" + text + "' is not a ratio such as 4, 0.1 or 3:2");
+        }
+        BigDecimal shares = new BigDecimal(ratio.group(1));
+        long denominator = denominator(shares);
+        long after = numerator(shares, denominator).longValueExact();
+        long before = denominator * (ratio.group(2) == null ? 1 : Long.parseLong(ratio.group(2)));
+        if (after != 0 && after != before && (!layout.isOfYahoo() || FileTick.isLargeSplit(after, before))) {
+            long common =
+                    BigInteger.valueOf(after).gcd(BigInteger.valueOf(before)).longValue();
+            FileTick tick = next(TickFlags.SPLIT);
+            tick.price = after / common;
+            tick.size = before / common;
+            // With an id, a split counts once if two files overlap.
+            tick.id = -MAX_TICKS;
+        }
+    }
+
+    /** 3 for 0.333333, and 100 for 0.33. */
+    private static long denominator(BigDecimal ratio) {
+        int decimals = Math.min(ratio.scale(), RATIO_DECIMALS);
+        for (int old = 1; decimals >= ROUNDED_DECIMALS && old <= MAX_OLD_SHARES; old++) {
+            BigDecimal fraction = numerator(ratio, old).divide(BigDecimal.valueOf(old), decimals, RoundingMode.HALF_UP);
+            if (fraction.compareTo(ratio.setScale(decimals, RoundingMode.HALF_UP)) == 0) {
+                return old;
+            }
+        }
+        return Decimals.power(decimals);
+    }
+
+    private static BigDecimal numerator(BigDecimal ratio, long denominator) {
+        return ratio.multiply(BigDecimal.valueOf(denominator)).setScale(0, RoundingMode.HALF_UP);
+    }
+
+    private BigDecimal price(Row row, ColumnRole role) {
+        return BigDecimal.valueOf(units(row, role, true), decimals(role));
+    }
+
+    private FileTick priced(Row row, ColumnRole role, int flags) {
+        FileTick tick = next(flags);
+        tick.price = units(row, role, true);
+        tick.priceDecimals = decimals(role);
+        return tick;
+    }
+
+    private void size(Row row, ColumnRole role, FileTick tick) {
+        tick.size = units(row, role, false);
+        tick.sizeDecimals = decimals(role);
+        if (tick.size < 0 && role != ColumnRole.SIGNED_SIZE) {
+            throw new InvalidRow(
+                    RecordVerdict.SIZE_RANGE,
+                    role + ": '" + row.text(layout.column(role))
+                            + "' is negative. If that means a sale, use --columns signed-size=" + layout.name(role));
+        }
+    }
+
+    private long units(Row row, ColumnRole role, boolean isPrice) {
+        long units = layout.has(role) ? numbers.read(row, layout.column(role)) : Digits.NOT_A_NUMBER;
+        if (Digits.isFault(units)
+                || Math.abs(units) > Instrument.MAX_PRICE
+                || decimals(role) > DecimalsChoice.MAX_WRITTEN) {
+            throw new InvalidRow(
+                    isPrice ? Digits.ofPrice(units) : Digits.ofSize(units),
+                    role + ": '" + row.text(layout.column(role))
+                            + (units == Digits.NOT_A_NUMBER
+                                    ? "' is not a number"
+                                    : "' has too many digits for 64 bits"));
+        }
+        return units;
+    }
+
+    private int decimals(ColumnRole role) {
+        return numbers.decimals() + layout.impliedDecimals(role);
+    }
+
+    private FileTick next(int flags) {
+        FileTick tick = ticks[count++];
+        tick.flags = flags;
+        tick.id = FileTick.NO_ID;
+        tick.price = 0;
+        tick.priceDecimals = 0;
+        tick.size = 0;
+        tick.sizeDecimals = 0;
+        return tick;
+    }
+
+    private boolean has(Row row, ColumnRole role) {
+        return !CodedColumns.isNull(row, layout.column(role));
+    }
+}

@@ -1,0 +1,263 @@
+package dev.bourse.files.replay;
+
+import dev.bourse.files.replay.ShadowBook.Execution;
+import dev.bourse.files.replay.ShadowBook.Order;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the order events of Bitstamp, in the CSV that ob-analytics writes. They need no list of trades: a taker is
+ * created like any order, and each of its trades is a row of its own followed by one of the resting order, both with
+ * the price of the trade. The rows of one millisecond are read together.
+ */
+final class BitstampEvents {
+    private static final String ORDERS = "id,timestamp,exchange_timestamp,price,volume,action,direction";
+    private static final String TRADES =
+            "trade_id,timestamp,exchange_timestamp,price,amount,buy_order_id,sell_order_id,side";
+    private static final Pattern PAIR =
+            Pattern.compile("(?<![A-Z])(BTC|ETH|XRP|LTC|BCH|SOL|ADA|XLM|LINK|DOGE)[-_]?(USDT|USDC|USD|EUR|GBP|BTC)");
+    private static final int DECIMALS = 8;
+    private static final long ONE = 100_000_000;
+
+    /** The price of a market order to buy. One to sell has 0. */
+    private static final long ANY_PRICE = 999_999_999 * ONE;
+
+    private static final long TOLERANCE = 1_000_000;
+
+    private final ShadowMarket market;
+    private final ShadowBook book;
+    private final List<Row> rows = new ArrayList<>();
+
+    /** The orders of this millisecond that never rest. */
+    private final Set<Long> passing = new HashSet<>();
+
+    private boolean ended;
+    private long trades;
+
+    private record Row(long line, long id, long millis, long price, long size, char action, boolean buy) {
+        boolean isMarket() {
+            return price == 0 || price == ANY_PRICE;
+        }
+    }
+
+    BitstampEvents(ShadowMarket market, String symbol) {
+        Matcher pair = PAIR.matcher(symbol);
+        String currency = pair.matches() ? pair.group(2) : "USD";
+        this.market = market;
+        this.book = market.book(symbol, new ShadowMarket.Notation(currency, DECIMALS, DECIMALS, ONE));
+    }
+
+    static boolean areOrders(String head) {
+        return header(head).equals(ORDERS);
+    }
+
+    static boolean areTrades(String head) {
+        return header(head).equals(TRADES);
+    }
+
+    private static String header(String head) {
+        return head.lines().findFirst().orElse("").strip().replace("\"", "").replace('.', '_');
+    }
+
+    /** The files have no symbol, so it is the pair in their path, or else BTCUSD. */
+    static String symbolOf(String path) {
+        Matcher pair = PAIR.matcher(path.toUpperCase(Locale.ROOT));
+        return pair.find() ? pair.group(1) + pair.group(2) : "BTCUSD";
+    }
+
+    /** Checks a list of trades, and returns their number. */
+    static long countTrades(InputStream content) throws IOException {
+        NumberedLines lines = new NumberedLines(content);
+        List<String> fields = List.of(TRADES.split(","));
+        long count = 0;
+        lines.next();
+        for (String line = lines.next(); line != null; line = lines.next()) {
+            try {
+                String[] cells = cells(line, fields.size());
+                for (int cell = 0; cell < cells.length - 1; cell++) {
+                    NumberedLines.scaled(fields.get(cell), cells[cell], cell == 3 || cell == 4 ? DECIMALS : 0);
+                }
+                oneOf("side", cells[cells.length - 1], List.of("buy", "sell"));
+            } catch (IllegalArgumentException damaged) {
+                throw NumberedLines.damage(lines.number(), damaged);
+            }
+            count++;
+        }
+        return count;
+    }
+
+    /** Reads a file of orders, and returns the number of its trades. */
+    long read(InputStream content) throws IOException {
+        NumberedLines lines = new NumberedLines(content);
+        trades = 0;
+        lines.next();
+        for (String line = lines.next(); line != null; line = lines.next()) {
+            Row row = parse(line, lines.number());
+            if (!rows.isEmpty() && row.millis != rows.getFirst().millis) {
+                applyRows();
+            }
+            rows.add(row);
+        }
+        if (rows.size() > 1
+                && rows.size() >= book.orderCount()
+                && rows.stream().allMatch(row -> row.action == 'd' && row.size > 0)) {
+            // The recorder has invented them. The last book stays, until a further file begins with its own.
+            rows.forEach(_ -> market.omit(Omission.CLOSING_DELETION));
+            rows.clear();
+            ended = true;
+        } else {
+            applyRows();
+        }
+        return trades;
+    }
+
+    private Row parse(String line, long number) throws IOException {
+        try {
+            if (rows.size() > ShadowMarket.MAX_ORDERS) {
+                throw new IllegalArgumentException("more than " + ShadowMarket.MAX_ORDERS + " rows have the same time");
+            }
+            String[] cells = cells(line, 7);
+            NumberedLines.scaled("timestamp", cells[1], 0);
+            return new Row(
+                    number,
+                    NumberedLines.scaled("id", cells[0], 0),
+                    NumberedLines.scaled("exchange_timestamp", cells[2], 3) / 1_000,
+                    NumberedLines.scaled("price", cells[3], DECIMALS),
+                    NumberedLines.scaled("volume", cells[4], DECIMALS),
+                    "nmd".charAt(oneOf("action", cells[5], List.of("created", "changed", "deleted"))),
+                    oneOf("direction", cells[6], List.of("bid", "ask")) == 0);
+        } catch (IllegalArgumentException damaged) {
+            throw NumberedLines.damage(number, damaged);
+        }
+    }
+
+    private static String[] cells(String line, int count) {
+        String[] cells = line.strip().replace("\"", "").split(",", -1);
+        if (cells.length != count) {
+            throw new IllegalArgumentException("it has " + cells.length + " values, allowed are " + count);
+        }
+        return cells;
+    }
+
+    private static int oneOf(String field, String value, List<String> allowed) {
+        if (!allowed.contains(value)) {
+            throw new IllegalArgumentException(
+                    "the %s is '%.40s', allowed are %s".formatted(field, value, String.join(", ", allowed)));
+        }
+        return allowed.indexOf(value);
+    }
+
+    private void applyRows() throws IOException {
+        findPassing();
+        int at = 0;
+        while (at < rows.size()) {
+            Row row = rows.get(at);
+            try {
+                market.at(row.millis * 1_000, TOLERANCE);
+                if (ended) {
+                    book.clear();
+                    ended = false;
+                }
+                at = applyFrom(at);
+            } catch (IllegalArgumentException damaged) {
+                throw NumberedLines.damage(row.line, damaged);
+            }
+        }
+        rows.clear();
+    }
+
+    /** An order that is deleted as it was created was post-only or immediate, and may cross without a trade. */
+    private void findPassing() {
+        passing.clear();
+        Map<Long, Row> created = new HashMap<>();
+        for (Row row : rows) {
+            Row first = row.action == 'n' ? created.put(row.id, row) : created.remove(row.id);
+            if (row.action == 'd' && first != null && first.size == row.size && first.price == row.price) {
+                passing.add(row.id);
+                market.omit(Omission.FLEETING_ORDER);
+            }
+        }
+    }
+
+    /** Applies a row, or a taker with all its trades. Returns the index of the next row. */
+    private int applyFrom(int first) {
+        Row row = rows.get(first);
+        List<Execution> executions = new ArrayList<>();
+        int at = row.action == 'n' ? first + 1 : first;
+        long left = row.size;
+        for (; at + 1 < rows.size() && rows.get(at).id == row.id; at += 2) {
+            Row own = rows.get(at);
+            Row met = rows.get(at + 1);
+            if (isTrade(own, met) && book.find(met.id) == null && row.action == 'n' && own.size < left) {
+                // The order is older than the recording, and the taker tells how much it had.
+                book.add(met.id, met.buy, met.price, met.size + left - own.size);
+            }
+            left = own.size;
+            Order maker = book.find(met.id);
+            if (maker == null || !isTrade(own, met) || met.size >= maker.size) {
+                break;
+            }
+            // Bitstamp does not send every change of a price.
+            book.modify(maker, met.price, maker.size);
+            executions.add(new Execution(maker, maker.size - met.size));
+        }
+        if (executions.isEmpty()) {
+            apply(row);
+            return first + 1;
+        }
+        boolean isCancelled = at < rows.size() && rows.get(at).id == row.id && rows.get(at).action == 'd';
+        take(row, rows.get(at - 2), isCancelled, executions);
+        for (int met = at - 1; met > first; met -= 2) {
+            if (rows.get(met).action == 'd' && rows.get(met).size > 0) {
+                apply(rows.get(met));
+            }
+        }
+        return at;
+    }
+
+    private static boolean isTrade(Row own, Row met) {
+        return own.action != 'n' && met.action != 'n' && own.buy != met.buy && own.price == met.price;
+    }
+
+    private void take(Row first, Row last, boolean isCancelled, List<Execution> executions) {
+        Order former = book.find(first.id);
+        if (former != null) {
+            book.reduce(former, former.size);
+        }
+        book.removePassed(first.buy, last.price, executions);
+        long traded = executions.stream().mapToLong(Execution::size).sum();
+        boolean hasLimit = first.action == 'n' && !first.isMarket();
+        boolean rests = last.action != 'd' && last.size > 0 && !first.isMarket() && !isCancelled;
+        long limit = hasLimit ? first.price : last.price;
+        // What rests afterwards must not trade as a part of the taker too.
+        book.take(first.buy, limit, hasLimit && !rests ? Math.max(first.size, traded) : traded, executions);
+        trades += executions.size();
+        if (rests) {
+            book.add(first.id, first.buy, limit, last.size);
+        } else {
+            passing.add(first.id);
+        }
+    }
+
+    private void apply(Row row) {
+        Order order = book.find(row.id);
+        if (order != null) {
+            book.modify(order, row.price, row.action == 'd' ? 0 : row.size);
+        } else if (!passing.contains(row.id)) {
+            if (row.action == 'd' || row.size == 0) {
+                market.omit(Omission.UNKNOWN_ORDER);
+            } else {
+                book.add(row.id, row.buy, row.isMarket() ? 0 : row.price, row.size);
+            }
+        }
+    }
+}

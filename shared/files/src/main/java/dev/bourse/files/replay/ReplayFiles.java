@@ -1,0 +1,214 @@
+package dev.bourse.files.replay;
+
+import dev.bourse.files.DbnReader;
+import dev.bourse.files.FileOptions;
+import dev.bourse.files.LobsterReader;
+import dev.bourse.files.ReadListener;
+import dev.bourse.files.SourceFile;
+import dev.bourse.files.format.TickFormat;
+import dev.bourse.market.replay.MarketRecording;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.file.FileFailures;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Makes a recorded market of files. The format and the compression of each are found from its content. All files are
+ * read and checked at once, so a replay never meets damage.
+ */
+public final class ReplayFiles {
+    private static final String FORMATS =
+            "ITCH 5.0, LOBSTER, DBN, the order events of Bitstamp, and the messages of Binance";
+
+    /** NASDAQ names its files as 01302019.NASDAQ_ITCH50. */
+    private static final Pattern MONTH_FIRST =
+            Pattern.compile("(?<!\\d)(0[1-9]|1[0-2])([0-3]\\d)(20\\d\\d)\\.\\w+ITCH");
+
+    private final FileOptions options;
+    private final SpooledRecording recording;
+    private final ShadowMarket market;
+    private final BinanceEvents binance;
+    private final Map<String, BitstampEvents> bitstamp = new HashMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private boolean needsDate;
+    private boolean needsSymbol;
+
+    private ReplayFiles(Set<String> symbols, FileOptions options, SpooledRecording recording) {
+        this.options = options;
+        this.recording = recording;
+        this.market = new ShadowMarket(symbols, recording::add);
+        this.binance = new BinanceEvents(market);
+    }
+
+    /** Reads with the default options. */
+    public static MarketRecording open(List<Path> paths, Set<String> symbols) throws IOException {
+        return open(paths, symbols, FileOptions.from(Settings.of(Map.of())));
+    }
+
+    /**
+     * Reads files, folders and zip archives. The files of one instrument must come in the order of their times.
+     *
+     * @param symbols the instruments to keep, or none for all
+     * @param options of which the symbol, the date, the zone and the ratio of compression count
+     * @throws IOException with the file, the line or record, and the reason, if a file is damaged or no recording
+     */
+    public static MarketRecording open(List<Path> paths, Set<String> symbols, FileOptions options) throws IOException {
+        SpooledRecording recording = new SpooledRecording();
+        try {
+            new ReplayFiles(symbols, options, recording).read(paths, symbols);
+            return recording;
+        } catch (IOException | RuntimeException failure) {
+            recording.close();
+            throw failure;
+        }
+    }
+
+    private void read(List<Path> paths, Set<String> symbols) throws IOException {
+        ReadListener listener = new ReadListener() {
+            @Override
+            public void understood(String file, List<String> how) {
+                notes.add(file + ": " + String.join(", ", how) + ".");
+            }
+        };
+        for (Path path : paths) {
+            SourceFile.forEach(path, options.maxRatio(), listener, this::readFile);
+        }
+        if (options.hints().date().isPresent() && !needsDate) {
+            throw new IOException("--date is for ITCH and LOBSTER. The times of this recording have their dates");
+        }
+        if (options.hints().symbol().isPresent() && !needsSymbol) {
+            throw new IOException("--symbol is for Bitstamp and LOBSTER. Choose from this recording with --symbols");
+        }
+        notes.addAll(market.notes());
+        recording.finish(market.books(), notes);
+        Set<String> missing = new TreeSet<>(symbols);
+        recording.listings().forEach(listing -> missing.remove(listing.symbol()));
+        if (!missing.isEmpty()) {
+            throw new IOException("--symbols: the recording has no orders of " + String.join(", ", missing)
+                    + (market.passedOver().isEmpty()
+                            ? ""
+                            : ". Among its symbols are " + String.join(", ", market.passedOver())));
+        }
+        if (recording.listings().isEmpty()) {
+            throw new IOException(String.join(" ", notes) + " So the recording has no order to play.");
+        }
+    }
+
+    private void readFile(SourceFile file) throws IOException {
+        market.beginFile();
+        try (InputStream content = file.open()) {
+            notes.add(file.name() + ": " + readContent(file, content) + ".");
+            recording.endFile();
+        } catch (IOException | IllegalArgumentException | UncheckedIOException unreadable) {
+            String reason = FileFailures.message(unreadable);
+            boolean hasPlace = reason.matches("(?s)(line|record|message) \\d.*");
+            throw new IOException(file.name() + (hasPlace ? ", " : ": ") + reason, unreadable);
+        }
+    }
+
+    /** Returns what the file is. */
+    private String readContent(SourceFile file, InputStream content) throws IOException {
+        String head = file.headText();
+        if (DbnReader.begins(file.head())) {
+            DbnReader dbn = new DbnReader(content);
+            new DbnEvents(market, dbn).read();
+            return dbn.toString();
+        }
+        if (TickFormat.detect(file.head()).equals(Optional.of(TickFormat.ITCH))) {
+            new ItchEvents(market, midnight(file)).read(content);
+            return TickFormat.ITCH.toString();
+        }
+        if (BitstampEvents.areOrders(head)) {
+            return readBitstamp(file, content);
+        }
+        if (BitstampEvents.areTrades(head)) {
+            return String.format(
+                    Locale.ROOT,
+                    "a list of %,d trades of Bitstamp, which is only counted",
+                    BitstampEvents.countTrades(content));
+        }
+        if (BinanceEvents.begins(head)) {
+            binance.read(content);
+            return "messages of Binance, by level";
+        }
+        if (LobsterReader.begins(head)) {
+            return readLobster(file, content);
+        }
+        Optional<String> messages = LobsterReader.messagesOf(file.ownName());
+        if (messages.isPresent() && file.hasNeighbour(messages.get())) {
+            return "the levels of LOBSTER, which are read only together with " + messages.get();
+        }
+        if (messages.isPresent()) {
+            throw new IOException("it has levels of LOBSTER, and " + messages.get() + " is not beside it");
+        }
+        throw new IOException(
+                head.isEmpty() ? "the file is empty" : "it is no recording of an order book. Allowed are " + FORMATS);
+    }
+
+    private String readBitstamp(SourceFile file, InputStream content) throws IOException {
+        String symbol = symbolOr(BitstampEvents.symbolOf(file.name()));
+        if (!market.wants(symbol)) {
+            return "left out, since it has " + symbol;
+        }
+        long trades = bitstamp.computeIfAbsent(symbol, _ -> new BitstampEvents(market, symbol))
+                .read(content);
+        return String.format(Locale.ROOT, "order events of Bitstamp, as %s, with %,d trades", symbol, trades);
+    }
+
+    private String readLobster(SourceFile file, InputStream messages) throws IOException {
+        String name = file.ownName();
+        String symbol = symbolOr(name.split("[_.]", -1)[0].toUpperCase(Locale.ROOT));
+        Optional<String> bookName = LobsterReader.bookOf(name).filter(file::hasNeighbour);
+        if (!market.wants(symbol)) {
+            return "left out, since it has " + symbol;
+        }
+        try (InputStream book = bookName.isPresent() ? file.openNeighbour(bookName.get()) : null) {
+            new LobsterEvents(market, symbol, new LobsterReader(messages, book)).read(midnight(file));
+            return "messages of LOBSTER"
+                    + (book == null ? " without their orderbook file, so the book lacks what they do not show" : "");
+        }
+    }
+
+    private String symbolOr(String fromName) {
+        needsSymbol = true;
+        return options.hints().symbol().orElse(fromName);
+    }
+
+    private long midnight(SourceFile file) throws IOException {
+        needsDate = true;
+        LocalDate date = options.hints()
+                .date()
+                .or(() -> monthFirst(file.name()))
+                .or(file.fileName()::date)
+                .orElseThrow(() -> new IOException(
+                        "the file has times of day only. Set --date, or put the date into its name as yyyymmdd"));
+        ZoneId zone = options.hints().zone().orElse(TickFormat.NEW_YORK);
+        return date.atStartOfDay(zone).toEpochSecond() * 1_000_000;
+    }
+
+    private static Optional<LocalDate> monthFirst(String name) {
+        Matcher date = MONTH_FIRST.matcher(name);
+        if (!date.find()) {
+            return Optional.empty();
+        }
+        YearMonth month = YearMonth.of(Integer.parseInt(date.group(3)), Integer.parseInt(date.group(1)));
+        return Optional.of(Integer.parseInt(date.group(2)))
+                .filter(month::isValidDay)
+                .map(month::atDay);
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Reads recorded files of any format into a {@link dev.bourse.data.file.Recording}. Files, folders and archives flow
- * in. Ticks flow out in the order of their time, and each row that is dropped is reported.
- */
-@NullMarked
-package dev.bourse.data.file;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Results of the records that feeds read. Records and symbols come in. Verdicts, counts, the newest rejections and
- * instruments go out.
- */
-@NullMarked
-package dev.bourse.data.record;
-
-import org.jspecify.annotations.NullMarked;
