@@ -91,7 +91,7 @@ export class Bourse {
     clock: Clock = systemClock,
   ) {
     if (!/^https?:/.test(url)) {
-      throw new TypeError(`url: '${url}' is not allowed, allowed is an address such as http://localhost:8080`);
+      throw new TypeError(`url must be an address such as http://localhost:8080, but is '${url}'`);
     }
     const { user, password, ended, cookie } = options;
     const page = cookie === true ? { [PAGE_HEADER]: new URL(url).origin } : {};

@@ -170,7 +170,7 @@ describe('the session of a program', () => {
 
 describe('an address', () => {
   it('must be one of HTTP', () => {
-    assert.throws(() => new Bourse('localhost:8080'), /url: 'localhost:8080' is not allowed/);
+    assert.throws(() => new Bourse('localhost:8080'), /url must be .*, but is 'localhost:8080'/);
   });
 });
 

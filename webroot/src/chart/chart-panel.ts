@@ -349,7 +349,7 @@ class ChartPanel {
   private showStatus(): void {
     const { error, bars = [], isLoaded } = this.content?.data ?? {};
     // The analysis knows a listed instrument only after its first trade.
-    const isUntraded = error?.startsWith('symbol:');
+    const isUntraded = error?.startsWith('symbol must be');
     if (error !== undefined && !isUntraded) {
       this.panel.status('error', error);
     } else if (bars.length > 0) {

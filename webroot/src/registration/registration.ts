@@ -139,7 +139,7 @@ async function sendDocuments({ legalName, type, country, expires }: Values, data
       check(
         file.size > 0 && file.size <= MOST_BYTES,
         name,
-        `The file has ${formatPlain(file.size, 0)} bytes. Allowed is 1 byte to 2 MB.`,
+        `The file must be 1 byte to 2 MB in size, but has ${formatPlain(file.size, 0)} bytes.`,
       );
       uploads.push({ ...description, ...(await readDocument(file)) });
     }

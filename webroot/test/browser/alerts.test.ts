@@ -179,12 +179,12 @@ describe('alerts', () => {
     const { api } = user;
     const onSignal = { symbol: stock.symbol, type: 'signal' } as const;
     for (const [terms, field, message] of [
-      [{ engine: 'rnage' }, 'engine', /^No engine has the id 'rnage', allowed are .*range/],
-      [{ class: 'UP' }, 'class', /^No engine has the class 'UP', allowed are .*NEW_HIGH/],
+      [{ engine: 'rnage' }, 'engine', /^No engine has the id 'rnage', expected one of .*range/],
+      [{ class: 'UP' }, 'class', /^No engine has the class 'UP', expected one of .*NEW_HIGH/],
       [
         { engine: 'range', class: 'ABOVE' },
         'class',
-        /^The engine range has no class 'ABOVE', allowed are INSIDE, NEW_HIGH, NEW_LOW$/,
+        /^The engine range has no class 'ABOVE', expected one of INSIDE, NEW_HIGH, NEW_LOW$/,
       ],
     ] as const) {
       await assert.rejects(api.alerts.set('typo', { ...onSignal, ...terms }), { field, message });

@@ -78,7 +78,7 @@ describe('the connection', () => {
     });
 
     await page.getByTestId('sort-last').press('Enter');
-    await expect(page.getByTestId('banner')).toContainText("sort: 'luck' is not allowed");
+    await expect(page.getByTestId('banner')).toContainText(/sort must be .*, but is 'luck'/);
 
     await page.getByTestId('sort-symbol').press('Enter');
     await expect(page.getByTestId('banner')).toBeEmpty();

@@ -79,7 +79,7 @@ describe('a newcomer', () => {
     await expect(dialog.getByLabel('User name')).toBeFocused();
     await send(page, { user });
     await upload('empty.pdf', Buffer.alloc(0));
-    await expect(dialog.getByRole('alert')).toContainText('The file has 0 bytes');
+    await expect(dialog.getByRole('alert')).toContainText('but has 0 bytes');
     await expectUsable(page, 'dialog');
     await upload('blurred.pdf', Buffer.alloc(2_000_000));
     await expect(dialog.getByRole('status')).toContainText('being checked');

@@ -64,7 +64,7 @@ class Bourse:
                  ask_code: Callable[[], str] | None = None) -> None:
         self._url = urllib.parse.urlsplit(url)
         if self._url.scheme not in ("http", "https") or not self._url.hostname:
-            raise ValueError(f"url: {url!r} is not allowed, allowed is an address such as http://localhost:8080")
+            raise ValueError(f"url must be an address such as http://localhost:8080, but is {url!r}")
         self._user, self._password, self._key, self._secret = user, password, key, secret or ""
         self._timeout, self._ask_code = timeout, ask_code
         self._connections = threading.local()
@@ -594,7 +594,7 @@ def _plain(value: object) -> str | int:
         return value.isoformat()
     if isinstance(value, numbers.Integral):  # numpy's, from a table
         return int(value)
-    raise TypeError(f"{value!r} is not allowed, allowed are text, int, Decimal, date and datetime")
+    raise TypeError(f"a value must be a str, int, Decimal, date or datetime, but is {value!r}")
 
 
 def _parameter(value: object) -> object:

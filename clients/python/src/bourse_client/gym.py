@@ -42,7 +42,7 @@ class TradingEnv(gymnasium.Env[Observation, numpy.int64]):
     def __init__(self, symbol: str = "AERO01", files: tuple[str | Path, ...] = (), bars: str = "", window: int = 10,
                  quantity: float = 100, **options: Any) -> None:
         if window < 1 or quantity <= 0:
-            raise ValueError(f"window and quantity: {window} and {quantity} are not allowed, allowed is more than 0")
+            raise ValueError(f"window and quantity must be more than 0, but are {window} and {quantity}")
         self.action_space = gymnasium.spaces.Discrete(3)
         self.observation_space = gymnasium.spaces.Box(-100, 100, (window + 1,), numpy.float32)
         self._symbol, self._bars, self._window, self._quantity = symbol, bars, window, quantity
@@ -65,7 +65,7 @@ class TradingEnv(gymnasium.Env[Observation, numpy.int64]):
     def step(self, action: numpy.int64) -> tuple[Observation, float, bool, bool, dict[str, Any]]:
         """Trades at the market, and goes on to the end of the next bar."""
         if not self.action_space.contains(action):
-            raise ValueError(f"action: {action!r} is not allowed, allowed are 0, 1 and 2")
+            raise ValueError(f"action must be 0, 1 or 2, but is {action!r}")
         before = self._agent.equity
         self._agent.target(self._symbol, float((int(action) - 1) * self._quantity))
         running = self._run_to_bar(self._agent.seen + 1)

@@ -35,7 +35,7 @@ class _LiveMarket:
         self._instruments = {each["symbol"]: each for each in bourse.instruments()}
         for symbol in self._wanted["symbols"]:
             if symbol not in self._instruments:
-                raise ValueError(f"symbol: {symbol!r} is not allowed, allowed are {_some(self._instruments)}")
+                raise ValueError(f"symbol must be one of {_some(self._instruments)}, but is {symbol!r}")
         self._events: queue.Queue[Event | BaseException] = queue.Queue(_WAITING_EVENTS)
         self._refusals: list[Event] = []
         self._cancelled: set[str] = set()  # Their events are still to come.

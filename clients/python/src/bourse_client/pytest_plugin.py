@@ -26,7 +26,7 @@ def bourse_sandbox(request: pytest.FixtureRequest, _bourse_sandboxes: dict[str, 
     """A fresh exchange. Tests with the same options share one process, which is reset between them."""
     marker = request.node.get_closest_marker("bourse_sandbox")
     if marker and marker.args:
-        raise TypeError(f"bourse_sandbox: {marker.args} is not allowed, allowed are named options such as seed=7")
+        raise TypeError(f"bourse_sandbox takes only named options such as seed=7, but got {marker.args}")
     options = marker.kwargs if marker else {}
     name = repr(sorted(options.items()))
     if name in _bourse_sandboxes and _bourse_sandboxes[name].running:

@@ -66,7 +66,7 @@ class Sandbox:
         for trader in self._traders:
             if name in (None, trader.name):
                 return trader
-        raise ValueError(f"trader: {name!r} is not allowed, allowed are {[each.name for each in self._traders]}")
+        raise ValueError(f"trader must be one of {[each.name for each in self._traders]}, but is {name!r}")
 
     @property
     def time(self) -> datetime:

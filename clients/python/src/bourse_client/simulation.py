@@ -290,7 +290,7 @@ def backtest(strategy: Strategy | str | Path, *files: str | Path, **options: Any
             simulation.start(strategy)
             return simulation.finish()
     if not isinstance(strategy, (str, Path)):
-        raise ValueError(f"strategy: {strategy!r} is not allowed, allowed is a file or an object, such as Dip()")
+        raise ValueError(f"strategy must be a file or an object, such as Dip(), but is {strategy!r}")
     with tempfile.TemporaryDirectory(prefix="bourse") as folder:
         options = {**_with_results(options, folder), "strategy": strategy}
         done = subprocess.run(_command("backtest", options, files), stdout=subprocess.DEVNULL)
@@ -303,7 +303,7 @@ def _with_results(options: Json, folder: str) -> Json:
     """The DataFrames come from CSV, so other formats are only worth their time in a folder that stays."""
     options = _given(**options)
     if "csv" not in _text(options.get("format", "csv")).lower():
-        raise ValueError(f"format: {options['format']!r} is not allowed, allowed is a list with csv")
+        raise ValueError(f"format must be a list with csv, but is {options['format']!r}")
     return options if "out" in options else {"out": Path(folder, "result"), "format": "csv", **options}
 
 

@@ -305,7 +305,7 @@ class Desk:
     def steps(self, symbol: str) -> tuple[Decimal, Decimal]:
         """The tick and the lot of an instrument."""
         if symbol not in self._steps:
-            raise ValueError(f"symbol: {symbol!r} is not allowed, allowed are {_some(self._steps)}")
+            raise ValueError(f"symbol must be one of {_some(self._steps)}, but is {symbol!r}")
         return self._steps[symbol]
 
     def place(self, symbol: str, side: Side, fields: Json) -> str:
@@ -317,7 +317,7 @@ class Desk:
             raise ValueError("price: a stop that buys needs the highest price that it may pay")
         name = str(order["clientOrderId"])
         if name in self.orders:
-            raise ValueError(f"clientOrderId: {name!r} is not allowed, because an open order has it")
+            raise ValueError(f"clientOrderId must be unused, but an open order has {name!r}")
         quantity = _decimal("quantity", order.get("quantity", 0))
         if side == "sell":
             offered = sum(_decimal("quantity", each.quantity) for each in self.orders.values()
@@ -349,7 +349,7 @@ class Desk:
     def change(self, kind: str, name: str, fields: Json | None) -> None:
         """Sends a change, unless the strategy was told that the order has ended."""
         if not isinstance(name, str):
-            raise ValueError(f"order: {name!r} is not allowed, allowed is an id as buy and sell return it")
+            raise ValueError(f"order must be an id that buy or sell has returned, but is {name!r}")
         order = self.orders.get(name)
         if order:
             terms = [] if fields is None else [self._exact(order.symbol, order.side, fields)]
@@ -374,7 +374,7 @@ class Desk:
     def set_timer(self, name: str, seconds: float | None, repeats: bool) -> None:
         """Starts, replaces or ends a timer."""
         if seconds is not None and not _SHORTEST_TIMER <= seconds <= 1e10:
-            raise ValueError(f"seconds: {seconds!r} is not allowed, allowed is {_SHORTEST_TIMER} to 1e10")
+            raise ValueError(f"seconds must be from {_SHORTEST_TIMER} to 1e10, but is {seconds!r}")
         self._timers = [timer for timer in self._timers if timer[1] != name]
         if seconds is not None:
             micros = round(seconds * 1_000_000)
@@ -447,13 +447,13 @@ _new: Callable[..., Any] = tuple.__new__
 def subscription(strategy: Strategy) -> Json:
     """What a strategy wants to hear: only the events for which it has a method."""
     if strategy.bars and strategy.bars not in BAR_SECONDS:
-        raise ValueError(f"bars: {strategy.bars!r} is not allowed, allowed are {', '.join(BAR_SECONDS)}")
+        raise ValueError(f"bars must be one of {', '.join(BAR_SECONDS)}, but is {strategy.bars!r}")
     if not 1 <= strategy.depth <= 50:
-        raise ValueError(f"depth: {strategy.depth!r} is not allowed, allowed is 1 to 50")
+        raise ValueError(f"depth must be from 1 to 50, but is {strategy.depth!r}")
     known = [name for name in vars(Strategy) if name.startswith("on_")]
     for name in dir(type(strategy)):
         if name.startswith("on_") and name not in known and callable(getattr(type(strategy), name)):
-            raise ValueError(f"{name} would never be called, allowed are {', '.join(known)}")
+            raise ValueError(f"{name} would never be called, expected one of {', '.join(known)}")
     events = [kind for kind in ("bar", "trade", "book", "signal", "news")
               if getattr(type(strategy), "on_" + kind) is not getattr(Strategy, "on_" + kind)]
     symbols = [strategy.symbols] if isinstance(strategy.symbols, str) else list(strategy.symbols)
@@ -498,7 +498,7 @@ def _set_parameters(strategy: Strategy, given: Json) -> None:
     allowed = _parameters(strategy)
     for name, value in given.items():
         if name not in allowed and name != "symbols":
-            raise ValueError(f"parameter: {name!r} is not allowed, allowed are {', '.join(allowed)}")
+            raise ValueError(f"parameter must be one of {', '.join(allowed)}, but is {name!r}")
         setattr(strategy, name, value)
 
 
@@ -506,7 +506,7 @@ def _parsed(name: str, text: str, default: Any) -> Any:
     try:
         return {"true": True, "false": False}[text.lower()] if isinstance(default, bool) else type(default)(text)
     except (KeyError, ValueError, ArithmeticError):
-        raise ValueError(f"{name}: {text!r} is not allowed, allowed is a value like {default!r}") from None
+        raise ValueError(f"{name} must be a value like {default!r}, but is {text!r}") from None
 
 
 def _order_type(fields: Json) -> str:
@@ -529,7 +529,7 @@ def _decimal(name: str, value: Any) -> Decimal:
             return number
     except (ArithmeticError, TypeError, ValueError):
         pass
-    raise ValueError(f"{name}: {value!r} is not allowed, allowed is a number")
+    raise ValueError(f"{name} must be a number, but is {value!r}")
 
 
 def _rounded(number: Decimal, step: Decimal, rounding: str) -> Decimal:

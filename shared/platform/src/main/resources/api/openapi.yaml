@@ -4224,7 +4224,7 @@ components:
         application/json:
           schema: {type: object}
   schemas:
-    # The description of a text with a pattern also ends its error message: "... allowed is DESCRIPTION".
+    # The description of a text with a pattern also ends its error message: "... must be DESCRIPTION, but is ...".
     # It is therefore a noun phrase in lower case.
     # Each value has one type, because generators make a wrapper class of several. x-also names what the server accepts besides.
     Positive:
@@ -6581,7 +6581,7 @@ components:
         detail: {type: string, description: 'Sentence for people, which can change'}
         field: {type: string, description: 'Field, parameter or header with the error'}
         allowed: {type: string, description: Allowed values}
-      examples: [{type: 'about:blank', title: Bad Request, status: 400, code: invalid-field, detail: 'side is "up", allowed is one of [buy, sell]', field: side,
+      examples: [{type: 'about:blank', title: Bad Request, status: 400, code: invalid-field, detail: 'side must be one of [buy, sell], but is "up"', field: side,
           allowed: 'one of [buy, sell]'}]
     Instrument:
       description: Market data has the statistics of the day, but no fees and no matching policy. The analysis has only symbol, tickSize and lotSize

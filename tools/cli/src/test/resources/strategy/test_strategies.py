@@ -187,7 +187,7 @@ class DailyBars(Market):
     def test_a_method_with_a_wrong_name_and_an_unknown_symbol_are_refused(self):
         with self.assertRaisesRegex(ValueError, "on_bars would never be called"):
             self.play(type("Wrong", (Strategy,), {"on_bars": lambda self, bar: None})())
-        with self.assertRaisesRegex(SimulationError, "symbol: 'NONE' is not allowed"):
+        with self.assertRaisesRegex(SimulationError, "symbol must be .*, but is 'NONE'"):
             self.play(Script(symbols=["NONE"]))
 
 

@@ -72,7 +72,7 @@ public final class SandboxExtension implements BeforeAllCallback, BeforeEachCall
             }
         }
         throw new IllegalArgumentException(
-                "the trader is '" + name + "', allowed are " + traders.findValuesAsText("name"));
+                "the trader must be one of " + traders.findValuesAsText("name") + ", but is '" + name + "'");
     }
 
     /** The time of the market. */
@@ -83,7 +83,7 @@ public final class SandboxExtension implements BeforeAllCallback, BeforeEachCall
     /** Lets whole milliseconds of the market's time pass. */
     public void step(Duration duration) {
         if (!duration.truncatedTo(ChronoUnit.MILLIS).equals(duration)) {
-            throw new IllegalArgumentException("the duration is " + duration + ", allowed are whole milliseconds");
+            throw new IllegalArgumentException("the duration must be in whole milliseconds, but is " + duration);
         }
         call("step", Map.of("duration", duration.toMillis() + "ms"));
     }

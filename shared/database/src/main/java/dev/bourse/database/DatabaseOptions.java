@@ -20,7 +20,7 @@ public record DatabaseOptions(String url, int connections) {
     static final int CONNECT_SECONDS = 10;
 
     private static final String KEY = "database.url";
-    private static final String ALLOWED = "allowed is postgresql://user:password@host:port/database";
+    private static final String FORM = "postgresql://user:password@host:port/database";
 
     /**
      * Reads the options of a group. Its own login takes precedence, so that groups in one process can have different
@@ -29,7 +29,7 @@ public record DatabaseOptions(String url, int connections) {
     public static DatabaseOptions from(Settings settings, String group) {
         DatabaseOptions options = read(settings, group);
         if (options.url().isEmpty()) {
-            settings.fault(KEY, "is not set, nor is " + group + ".database-url, " + ALLOWED);
+            settings.fault(KEY, "is not set, nor is " + group + ".database-url. Expected " + FORM);
         }
         return options;
     }
@@ -49,7 +49,7 @@ public record DatabaseOptions(String url, int connections) {
             try {
                 PgConnectOptions.fromUri(url.get());
             } catch (IllegalArgumentException notAllowed) {
-                settings.fault(own.isPresent() ? ownKey : KEY, "is not valid, " + ALLOWED);
+                settings.fault(own.isPresent() ? ownKey : KEY, "must have the form " + FORM);
             }
         }
         return new DatabaseOptions(url.orElse(""), settings.integer("database.connections", 8, 1, 200));

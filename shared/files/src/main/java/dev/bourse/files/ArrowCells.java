@@ -144,7 +144,7 @@ interface ArrowCells {
 
     private static int textBytes(long length) throws IOException {
         if (length < 0 || length > MAX_TEXT_BYTES) {
-            throw new IOException("a text has " + length + " bytes, allowed are up to " + MAX_TEXT_BYTES);
+            throw new IOException("a text must have at most " + MAX_TEXT_BYTES + " bytes, but has " + length);
         }
         return (int) length;
     }

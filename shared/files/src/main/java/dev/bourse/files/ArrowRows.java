@@ -75,7 +75,7 @@ final class ArrowRows implements RowSource {
         Footer found = Footer.getRootAsFooter(metadata(channel, tail - length, length));
         Schema schema = found.schema();
         if (schema.endianness() != Endianness.Little || schema.fieldsLength() > MAX_COLUMNS) {
-            throw new IOException("allowed are little-endian files with up to " + MAX_COLUMNS + " columns");
+            throw new IOException("the file must be little-endian, with at most " + MAX_COLUMNS + " columns");
         }
         for (int column = 0; column < schema.fieldsLength(); column++) {
             Field field = schema.fields(column);
@@ -188,7 +188,7 @@ final class ArrowRows implements RowSource {
 
     private static ByteBuffer metadata(FileChannel channel, long from, long length) throws IOException {
         if (length > MAX_METADATA_BYTES) {
-            throw new IOException("the metadata has " + length + " bytes, allowed are " + MAX_METADATA_BYTES);
+            throw new IOException("the metadata must have at most " + MAX_METADATA_BYTES + " bytes, but has " + length);
         }
         return ByteBuffer.wrap(ArrowBatch.region(channel, from, length).bytes((int) length))
                 .order(ByteOrder.LITTLE_ENDIAN);

@@ -44,8 +44,8 @@ public enum Compression {
     }
 
     static String refusal(long limit, int maxRatio) {
-        return "the file unpacks to more than " + limit + " bytes, allowed is " + maxRatio + " times its size."
-                + " If you trust it, raise --max-ratio or " + FileOptions.MAX_RATIO;
+        return "the file unpacks to more than " + limit + " bytes, and the limit is " + maxRatio
+                + " times its size. If you trust it, raise --max-ratio or " + FileOptions.MAX_RATIO;
     }
 
     static Compression of(Path file) throws IOException {

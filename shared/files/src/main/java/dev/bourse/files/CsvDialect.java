@@ -48,7 +48,7 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names, b
                 : table(lines, rows, widths[widths.length / 2], separator, quote);
         return table.map(found -> new CsvDialect(separator, quote, found.skipped, found.names, aligned))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "the format is unknown, known are CSV, JSON, Parquet, Feather, DBN, LOBSTER and ITCH 5.0,"
+                        "the format is unknown, expected CSV, JSON, Parquet, Feather, DBN, LOBSTER or ITCH 5.0,"
                                 + " also in gz, zst, xz and zip"));
     }
 

@@ -47,7 +47,7 @@ final class DbnMetadata {
             throw new IOException("the file does not begin with DBN");
         }
         if (version < 1 || version > 3) {
-            throw new IOException("the file has version " + version + " of DBN, allowed are 1 to 3");
+            throw new IOException("the version of DBN must be from 1 to 3, but is " + version);
         }
         bytesLeft = Integer.toUnsignedLong(prelude.getInt(4));
         ByteBuffer fixed = read(input, FIXED_BYTES);
@@ -56,7 +56,7 @@ final class DbnMetadata {
                 + (schema < SCHEMAS.size() ? "schema " + SCHEMAS.get(schema) : "several schemas");
         symbolBytes = version == 1 ? 22 : Short.toUnsignedInt(fixed.getShort(45));
         if (symbolBytes == 0 || symbolBytes > MAX_SYMBOL_BYTES) {
-            throw damage("symbols have " + symbolBytes + " bytes, allowed are 1 to " + MAX_SYMBOL_BYTES);
+            throw damage("symbols must have 1 to " + MAX_SYMBOL_BYTES + " bytes, but have " + symbolBytes);
         }
         skip(input, whole(input));
         // The symbols that were asked for, found in part, and not found.

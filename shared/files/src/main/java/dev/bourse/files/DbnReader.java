@@ -163,7 +163,8 @@ public final class DbnReader implements Closeable {
 
     private void require(String field, char value, String allowed) throws IOException {
         if (allowed.indexOf(value) < 0) {
-            throw damage("the " + field + " has the code " + (int) value + ", allowed are the letters " + allowed);
+            throw damage(
+                    "the " + field + " must be one of the letters " + allowed + ", but has the code " + (int) value);
         }
     }
 

@@ -92,7 +92,7 @@ final class FileLoader implements AutoCloseable {
             return byTicker(feather, feather.names());
         }
         if (file.beginsWith("FEA1")) {
-            throw new IOException("the file has version 1 of Feather, allowed is 2. Write it again with pandas");
+            throw new IOException("the version of Feather must be 2, but is 1. Write the file again with pandas");
         }
         if (DbnReader.begins(file.head())) {
             return new DbnRows(file);

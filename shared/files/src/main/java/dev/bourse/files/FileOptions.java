@@ -83,7 +83,7 @@ public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalIn
         try {
             return text.map(parser);
         } catch (IllegalArgumentException | DateTimeException wrong) {
-            settings.fault(key, "'" + text.orElse("") + "' is not allowed, allowed is " + allowed);
+            settings.fault(key, "must be " + allowed + ", but is '" + text.orElse("") + "'");
             return Optional.empty();
         }
     }

@@ -126,7 +126,7 @@ public final class LobsterReader implements Closeable {
     private void readMessage() throws IOException {
         // A seventh value names the participant.
         if (messages.cells != 6 && messages.cells != 7) {
-            throw messages.damage("it has " + messages.cells + " values, allowed are the 6 of a message");
+            throw messages.damage("a message must have 6 values, but has " + messages.cells);
         }
         nanoOfDay = messages.nanos();
         type = TYPES.get((int) messages.whole(1, "type", 1, TYPES.size()) - 1);
@@ -135,7 +135,7 @@ public final class LobsterReader implements Closeable {
         price = messages.whole(4, "price", type == Type.HALT ? -1 : 0, EMPTY_LEVEL);
         long direction = messages.whole(5, "direction", -1, 1);
         if (direction == 0) {
-            throw messages.damage("the direction is '0', allowed are -1 and 1");
+            throw messages.damage("the direction must be -1 or 1, but is '0'");
         }
         buy = direction > 0;
     }
@@ -145,7 +145,7 @@ public final class LobsterReader implements Closeable {
             levels = new long[Math.max(4, line.cells / 4 * 4)];
         }
         if (line.cells != levels.length) {
-            throw line.damage("it has " + line.cells + " values, allowed are " + levels.length);
+            throw line.damage("it must have " + levels.length + " values, but has " + line.cells);
         }
         for (int cell = 0; cell < levels.length; cell += 2) {
             long level = line.whole(cell, "price", -EMPTY_LEVEL, EMPTY_LEVEL);
@@ -269,7 +269,7 @@ public final class LobsterReader implements Closeable {
         long whole(int cell, String field, long min, long max) throws IOException {
             long value = Digits.signed(bytes, from(cell), ends[cell], 0);
             if (Digits.isFault(value) || value < min || value > max) {
-                throw damage("the " + field + " is '" + cell(cell) + "', allowed are " + min + " to " + max);
+                throw damage("the " + field + " must be from " + min + " to " + max + ", but is '" + cell(cell) + "'");
             }
             return value;
         }
@@ -284,7 +284,7 @@ public final class LobsterReader implements Closeable {
                         .longValue();
             }
             if (nanos < 0 || nanos >= DAY_NANOS) {
-                throw damage("the time is '" + cell(0) + "', allowed are the seconds of a day");
+                throw damage("the time must be in seconds since midnight, but is '" + cell(0) + "'");
             }
             return nanos;
         }

@@ -56,7 +56,7 @@ class HostileFilesTest {
         Path file = Files.write(
                 folder.resolve("a.jsonl.zst"), Zstd.compress(bytes(TRADE + TRADE + " ".repeat(33 * MEGABYTE))));
 
-        assertThatThrownBy(() -> Reading.of("--max-ratio 1000000", file)).hasMessageContaining("a line is too long");
+        assertThatThrownBy(() -> Reading.of("--max-ratio 1000000", file)).hasMessageContaining("a line is longer");
     }
 
     @Test

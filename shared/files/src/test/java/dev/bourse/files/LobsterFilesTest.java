@@ -77,12 +77,12 @@ final class LobsterFilesTest {
 
     @Test
     void damageIsRefusedWithItsLineAndReason() {
-        assertRefused(MESSAGES.replace(",5,0,7,", ",9,0,7,"), BOOK, "line 3: the type is '9', allowed are 1 to 7");
-        assertRefused(MESSAGES + "34205,1,12", BOOK + BOOK, "line 6: it has 3 values");
-        assertRefused(MESSAGES.replace("34203", "86400"), BOOK, "line 4: the time is '86400'");
+        assertRefused(MESSAGES.replace(",5,0,7,", ",9,0,7,"), BOOK, "line 3: the type must be from 1 to 7, but is '9'");
+        assertRefused(MESSAGES + "34205,1,12", BOOK + BOOK, "line 6: a message must have 6 values, but has 3");
+        assertRefused(MESSAGES.replace("34203", "86400"), BOOK, "line 4: the time must be in seconds");
         assertRefused(MESSAGES, BOOK + BOOK, "line 6: the orderbook file has more lines");
         assertRefused(MESSAGES, BOOK.substring(0, 25), "line 2: the orderbook file has fewer lines");
-        assertRefused(MESSAGES, BOOK.replace(",60,", ",x,"), "the orderbook file, line 2: the size is 'x'");
+        assertRefused(MESSAGES, BOOK.replace(",60,", ",x,"), "the orderbook file, line 2: the size must be");
     }
 
     private void assertRefused(String messages, String book, String reason) {

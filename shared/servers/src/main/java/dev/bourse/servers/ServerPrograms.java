@@ -69,9 +69,9 @@ final class ServerPrograms {
         }
         Path program = Path.of(folder, "bin", "postgres").toAbsolutePath();
         if (!POSTGRES.check().test(program)) {
-            throw new StartFailure(VARIABLE + ": '" + folder + "' is not allowed, allowed is a folder with bin/postgres"
-                    + " of " + POSTGRES.title()
-                    + (Installer.isRoot() ? " that the user nobody can run, such as one in /opt" : ""));
+            throw new StartFailure(VARIABLE + " must be a folder with bin/postgres of " + POSTGRES.title()
+                    + (Installer.isRoot() ? " that the user nobody can run, such as one in /opt" : "") + ", but is '"
+                    + folder + "'");
         }
         return List.of(program);
     }

@@ -254,7 +254,7 @@ public final class ChaosCommand implements Callable<Integer> {
     private static void requireAll(List<String> names, List<String> allowed) {
         StartFailure.unlessEmpty(names.stream()
                 .filter(name -> !allowed.contains(name))
-                .map(name -> "--only: '" + name + "' is not allowed, allowed are " + String.join(", ", allowed))
+                .map(name -> "--only must be one of " + String.join(", ", allowed) + ", but is '" + name + "'")
                 .toList());
     }
 
@@ -266,7 +266,7 @@ public final class ChaosCommand implements Callable<Integer> {
                 "simulations");
         long count = Objects.requireNonNullElse(seeds, 1L);
         if (count < 1) {
-            throw new StartFailure("--seeds: '" + count + "' is not allowed, allowed is 1 or more");
+            throw new StartFailure("--seeds must be 1 or more, but is '" + count + "'");
         }
         boolean good = true;
         for (SeededSimulation simulation : SeedSuite.ALL) {

@@ -59,7 +59,7 @@ final class ReceivedReports {
         Stream<String> differences = expected.entrySet().stream()
                 .filter(order -> !order.getValue().equals(received.get(order.getKey())))
                 .map(order -> "order " + order.getKey() + " has the reports "
-                        + received.getOrDefault(order.getKey(), List.of()) + ", expected are " + order.getValue());
+                        + received.getOrDefault(order.getKey(), List.of()) + ", expected " + order.getValue());
         return Stream.concat(faults.stream(), differences).limit(FAULTS_SHOWN).toList();
     }
 

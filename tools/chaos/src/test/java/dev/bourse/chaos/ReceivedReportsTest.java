@@ -17,7 +17,7 @@ class ReceivedReportsTest {
 
     @Test
     void aLostRepeatedOrLateReportIsAFault() {
-        assertThat(faults(NEW)).containsExactly("order A has the reports [0 0], expected are [0 0, F 1]");
+        assertThat(faults(NEW)).containsExactly("order A has the reports [0 0], expected [0 0, F 1]");
         assertThat(faults(NEW, FILL, FILL)).containsExactly("unexpected after ExecID 2: " + FILL);
         assertThat(faults(FILL, NEW)).contains("unexpected after ExecID 2: " + NEW);
     }

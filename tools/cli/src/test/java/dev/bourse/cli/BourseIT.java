@@ -103,11 +103,11 @@ class BourseIT {
         statsu                  | 1 | 'statsu' is not a command, did you mean status?
         launch                  | 1 | 'launch' is not a command, './bourse --help' lists them
         start                   | 1 | start needs a group after it: all, demo, data, state,
-        start dta               | 1 | GROUP: 'dta' is not allowed, allowed are data, state,
+        start dta               | 1 | GROUP must be one of data, state,
         start exchange --node=3 | 1 | '3' is not a node, there are 0, 1 and 2
         start web --node=1      | 1 | --node is not allowed for web, only the exchange has nodes
         start --web.port=1 all  | 1 | '--web.port=1' is not allowed before all, give it after it
-        start all --history=2   | 1 | --history: 2 is not allowed, allowed are 0 to 1 processes
+        start all --history=2   | 1 | --history: must be 0 to 1 processes, but is 2
         start all --state.bar=x | 1 | --state.bar is not known, did you mean --state.bars?
         run --feed              | 1 | --feed needs FILE after it, './bourse run --help' shows how
         run --feed=/no/x        | 1 | the feed '/no/x' is no file that can be read, check its name
@@ -116,12 +116,12 @@ class BourseIT {
         config get --redis.x=1  | 1 | --redis.x is not known
         engine put id           | 1 | put needs FILE after it
         status --partitons      | 1 | '--partitons' is not an option of status, did you mean --partitions?
-        status now              | 1 | 'now' is one word too many, './bourse status --help' shows what is allowed
+        status now              | 1 | unexpected argument 'now', see './bourse status --help'
         restore archive         | 1 | archive has no complete backup, name a folder that './bourse backup' has written
         restore /no/x /no/y     | 1 | /no/x
         analyse                 | 2 | analyse needs FILE after it, './bourse analyse --help' shows how
         backtest x              | 2 | backtest needs --strategy with a .py file, or one --engine
-        sql x --format=xml      | 2 | --format: 'xml' is not allowed, allowed are table, csv, json, parquet
+        sql x --format=xml      | 2 | --format must be one of table, csv, json, parquet, but is 'xml'
         sql x --folder=/no/x    | 1 | there is no history in '/no/x'
         match /no/x             | 1 | /no/x: No such file or directory
         replay /no/x            | 1 | /no/x: No such file or directory

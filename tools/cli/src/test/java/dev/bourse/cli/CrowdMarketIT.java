@@ -121,9 +121,9 @@ class CrowdMarketIT {
         await().until(
                 () -> change(CALLER_RATE, "none")
                         .getString("detail")
-                        .startsWith("gateway.caller-rate: 'none' (configuration in Redis) is not allowed"));
+                        .matches("gateway.caller-rate: must be .*, but is 'none' \\(configuration in Redis\\).*"));
         assertThat(change("data.rejects.file", "/etc/cron.d/x").getString("detail"))
-                .startsWith("data.rejects.file cannot be changed from afar");
+                .startsWith("data.rejects.file cannot be changed remotely");
         assertThat(operator.get("configuration")).isEqualTo(JsonObject.of("version", 0, "values", JsonArray.of()));
 
         assertThat(change(CALLER_RATE, "1")).isEqualTo(JsonObject.of("version", 1, "notes", JsonArray.of()));

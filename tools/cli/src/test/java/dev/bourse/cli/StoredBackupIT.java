@@ -134,7 +134,7 @@ class StoredBackupIT {
 
         assertThat(restore(0, backup, "first", 3)).contains("on timeline 3", "there is no archive in");
         assertThat(restore(0, backup, "second", 3)).contains("on timeline 3");
-        assertThat(restore(1, backup, "third", 2)).contains("2 is not allowed, allowed is 3 or more");
+        assertThat(restore(1, backup, "third", 2)).contains("must be 3 or more, but is 2");
     }
 
     @ParameterizedTest

@@ -44,7 +44,8 @@ final class TrialRun {
         trader = sandbox.traders().getFirst();
         if (!trader.faults().equals(FaultScript.NONE)) {
             throw new IllegalArgumentException(
-                    "the scenario has faults for " + trader.name() + ", allowed are those of the seeds or of --faults");
+                    "the scenario must not have faults for " + trader.name()
+                            + ", because they come from the seeds or from --faults");
         }
         referee = new Referee(rules, baseline);
         recorder = new AccountRecorder(trader.account(), clock::micros, BinanceIds::orderId);

@@ -73,7 +73,7 @@ class SandboxExtensionIT {
                 .withMessageContaining("NONE");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> SANDBOX.trader("eve"))
-                .withMessage("the trader is 'eve', allowed are [alice, bob]");
+                .withMessage("the trader must be one of [alice, bob], but is 'eve'");
     }
 
     @Test

@@ -88,7 +88,7 @@ public record ClassificationOptions(
     private static Optional<String> checksum(Settings settings, String key) {
         Optional<String> given = settings.text(key);
         if (given.isPresent() && !given.get().matches("[0-9a-fA-F]{64}")) {
-            settings.fault(key, "'" + given.get() + "' is not allowed, allowed are 64 hexadecimal digits");
+            settings.fault(key, "must be 64 hexadecimal digits, but is '" + given.get() + "'");
             return Optional.empty();
         }
         return given;

@@ -59,6 +59,6 @@ record RecentQuery(
 
     private static IllegalArgumentException rejection(JsonObject query, String field, String allowed) {
         return new IllegalArgumentException(
-                field + ": '" + query.getValue(field) + "' is not allowed, allowed is " + allowed);
+                field + " must be " + allowed + ", but is '" + query.getValue(field) + "'");
     }
 }

@@ -118,16 +118,14 @@ class ClassificationGroupIT {
                         stage.rejection(recent().put("instrument", -1)),
                         stage.rejection(recent().put("engine", 7))))
                 .containsExactly(
-                        "400 op: 'null' is not allowed, allowed is recent, explain or engines",
-                        "400 op: 'guess' is not allowed, allowed is recent, explain or engines",
-                        "400 limit: '0' is not allowed, allowed is 1 to 10000",
-                        "400 limit: '10001' is not allowed, allowed is 1 to 10000",
-                        "400 limit: 'many' is not allowed, allowed is 1 to 10000",
-                        "400 instrument: 'ACME' is not allowed, allowed is the id of an instrument, a whole number"
-                                + " from 0",
-                        "400 instrument: '-1' is not allowed, allowed is the id of an instrument, a whole number"
-                                + " from 0",
-                        "400 engine: '7' is not allowed, allowed is the id of an engine, a text");
+                        "400 op must be recent, explain or engines, but is 'null'",
+                        "400 op must be recent, explain or engines, but is 'guess'",
+                        "400 limit must be 1 to 10000, but is '0'",
+                        "400 limit must be 1 to 10000, but is '10001'",
+                        "400 limit must be 1 to 10000, but is 'many'",
+                        "400 instrument must be the id of an instrument, a whole number from 0, but is 'ACME'",
+                        "400 instrument must be the id of an instrument, a whole number from 0, but is '-1'",
+                        "400 engine must be the id of an engine, a text, but is '7'");
     }
 
     @Test

@@ -218,7 +218,7 @@ class EveryDoorIT {
         }
 
         for (boolean asBatch : List.of(false, true)) {
-            assertThatThrownBy(() -> sendBinary(thief, asBatch)).hasMessageEndingWith("allowed is at most 50.00");
+            assertThatThrownBy(() -> sendBinary(thief, asBatch)).hasMessageEndingWith("expected at most 50.00");
         }
     }
 

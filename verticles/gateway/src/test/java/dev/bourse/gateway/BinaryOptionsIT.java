@@ -183,7 +183,7 @@ class BinaryOptionsIT extends BinaryVenue {
         member.client.cancelAll(orders -> {});
         tooMany.client.batch(21);
 
-        assertThat(member.end()).startsWith("MALFORMED: templateId 6 is not allowed in a batch");
+        assertThat(member.end()).startsWith("MALFORMED: templateId must be from 3 to 5 in a batch, but is 6");
         assertThat(tooMany.end()).startsWith("MALFORMED: requests 21");
         assertThat(place(loggedOn(logon -> {}), order -> buy(order, "a"))).isEqualTo("confirmed");
     }

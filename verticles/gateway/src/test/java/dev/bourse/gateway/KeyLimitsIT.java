@@ -60,7 +60,7 @@ class KeyLimitsIT {
                 .getJsonArray("results");
 
         assertThat(results.getJsonObject(0).getInteger("status")).isEqualTo(201);
-        assertThat(results.getJsonObject(1).encode()).contains("key-max-day-value", "allowed is at most 40.00");
+        assertThat(results.getJsonObject(1).encode()).contains("key-max-day-value", "expected at most 40.00");
         String own = expect(201, gateway.call("POST", "/v1/order", trader, order("sell", "40.00", "10")))
                 .json()
                 .getString("id");
@@ -76,8 +76,8 @@ class KeyLimitsIT {
                 JsonObject.of("symbols", JsonArray.of("ACMEUSD"), "maxOrderValue", "100.000", "collarBps", 100);
         ApiKey key = gateway.key(trader, limits);
 
-        assertThat(detail(place(key, order("buy", "30.35", "1")))).endsWith("allowed is at most 30.30");
-        assertThat(detail(place(key, order("buy", "30.00", "4")))).endsWith("allowed is at most 100.000");
+        assertThat(detail(place(key, order("buy", "30.35", "1")))).endsWith("expected at most 30.30");
+        assertThat(detail(place(key, order("buy", "30.00", "4")))).endsWith("expected at most 100.000");
         assertThat(detail(place(key, order("buy", "30.00", "1").put("symbol", "ACMEEUR"))))
                 .isEqualTo("The API key may not trade ACMEEUR, only [ACMEUSD]");
         assertThat(gateway.signed(key, "GET", "/v1/keys", null)

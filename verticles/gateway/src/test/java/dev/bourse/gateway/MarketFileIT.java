@@ -112,8 +112,8 @@ class MarketFileIT {
 
         assertThatThrownBy(() -> apply(changed))
                 .hasMessageContainingAll(
-                        "market.yaml:3: asset EUR: decimals is 3, allowed is 2",
-                        "market.yaml:6: instrument FIXED: lotSize is 5, allowed is 1");
+                        "market.yaml:3: asset EUR: decimals must be 2, but is 3",
+                        "market.yaml:6: instrument FIXED: lotSize must be 1, but is 5");
         assertThat(audited()).isEqualTo(audited);
     }
 

@@ -61,10 +61,10 @@ class RiskIT {
                 .isEqualTo(changed.getJsonObject("after"));
 
         assertThat(place(ann, order("buy", "1.00", "4")).json().getString("detail"))
-                .endsWith("minOrderValue, allowed is at least 5.000");
+                .endsWith("minOrderValue, expected at least 5.000");
         Answer iceberg = place(ann, order("buy", "1.00", "40").put("displayQuantity", "9"));
         assertThat(iceberg.code()).isEqualTo("min-display-quantity");
-        assertThat(iceberg.json().getString("detail")).endsWith("allowed is at least 10.0");
+        assertThat(iceberg.json().getString("detail")).endsWith("expected at least 10.0");
 
         assertThat(gateway.call("PUT", path, operator, new JsonObject("{\"maxTrades\":null}"))
                         .status())
@@ -97,7 +97,7 @@ class RiskIT {
         assertThat(first.getJsonObject("after").getString("maxOrderQuantity")).isEqualTo("10.0");
         Answer refused = place(ann, order("buy", "1.00", "11"));
         assertThat(refused.code()).isEqualTo("max-order-quantity");
-        assertThat(refused.json().getString("detail")).endsWith("allowed is at most 10.0");
+        assertThat(refused.json().getString("detail")).endsWith("expected at most 10.0");
 
         JsonObject second = set(path, "{\"maxOrderQuantity\":null}");
         assertThat(second.getJsonObject("before").getString("maxOrderQuantity")).isEqualTo("10.0");
@@ -141,7 +141,7 @@ class RiskIT {
         Answer refused = place(ann, order("buy", "900.00", "1"));
         assertThat(refused.code()).isEqualTo("price-collar");
         assertThat(refused.field()).isEqualTo("price");
-        assertThat(refused.json().getString("detail")).endsWith("allowed is at most 24.20");
+        assertThat(refused.json().getString("detail")).endsWith("expected at most 24.20");
         expect(201, place(bob, order("sell", "900.00", "1")));
         JsonObject market = order("buy", "1.00", "2").put("orderType", "market");
         market.remove("price");
@@ -169,7 +169,7 @@ class RiskIT {
         JsonObject continuous = new JsonObject("{\"phase\":\"continuous\"}");
         expect(200, gateway.call("PUT", "/v1/instruments/OTHER/phase", operator, continuous));
         Answer refused = place(ann, order("buy", "55.05", "1").put("symbol", "OTHER"));
-        assertThat(refused.json().getString("detail")).endsWith("allowed is at most 55.00");
+        assertThat(refused.json().getString("detail")).endsWith("expected at most 55.00");
     }
 
     @Test

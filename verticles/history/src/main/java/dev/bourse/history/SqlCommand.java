@@ -53,7 +53,7 @@ public final class SqlCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (rows < 0) {
-            throw new IllegalArgumentException("--rows: " + rows + " is not allowed, allowed is 0 or more");
+            throw new IllegalArgumentException("--rows must be 0 or more, but is " + rows);
         }
         if (!Files.isDirectory(folder)) {
             throw new IllegalArgumentException("there is no history in '" + folder

@@ -65,7 +65,7 @@ record ReportingOptions(
         if (maxDailyRows > 0 && !settings.flag(MarketOptions.SIMULATED, false)) {
             settings.fault(
                     "reporting.max-daily-rows",
-                    "'" + maxDailyRows + "' is not allowed, allowed is 0, because a real market keeps all records");
+                    "must be 0 because a real market keeps all records, but is " + maxDailyRows);
         }
         return new ReportRetention(
                 settings.duration("reporting.retention", SEVEN_YEARS, SHORTEST, LONGEST), maxDailyRows);

@@ -192,7 +192,7 @@ public final class Sandbox implements SandboxControl {
             if (saves.size() == MAX_SAVES && !saves.containsKey(name)) {
                 throw Problem.of(
                                 ErrorCode.CONFLICT,
-                                "There are " + MAX_SAVES + " saves, allowed is the name of one of them: " + saves())
+                                "There are already " + MAX_SAVES + " saves, so the name must be one of " + saves())
                         .field("name");
             }
             return present()
@@ -211,7 +211,7 @@ public final class Sandbox implements SandboxControl {
         return inTurn(() -> replace(Optional.ofNullable(saves.get(name))
                 .orElseThrow(() -> Problem.of(
                                 ErrorCode.INVALID_FIELD,
-                                "name is '" + name + "', allowed is one of the saves " + saves())
+                                "name must be one of the saves " + saves() + ", but is '" + name + "'")
                         .field("name"))));
     }
 

@@ -44,7 +44,7 @@ public record SandboxOptions(
     /** Refuses a port that is out of range. */
     public SandboxOptions {
         if (port < 0 || port > MAX_PORT) {
-            throw new IllegalArgumentException("port is " + port + ", allowed is 0 to " + MAX_PORT);
+            throw new IllegalArgumentException("port must be from 0 to " + MAX_PORT + ", but is " + port);
         }
     }
 

@@ -215,7 +215,7 @@ class SandboxIT {
     @Test
     void aScenarioNamesAllItsFaultsButNoSecret() {
         assertThatThrownBy(() -> SandboxScenario.parse("s.yaml", "start: soon\ntraders: [{name: eve, secret: hush}]"))
-                .hasMessageContainingAll("s.yaml:1: start is 'soon'", "s.yaml:2: secret is not allowed")
+                .hasMessageContainingAll("s.yaml:1: start must be", "but is 'soon'", "s.yaml:2: secret must be")
                 .hasMessageNotContaining("hush");
     }
 

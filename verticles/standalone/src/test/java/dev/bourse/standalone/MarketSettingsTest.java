@@ -63,7 +63,7 @@ class MarketSettingsTest {
         --participants.seed=7     | participants.seed: is not allowed, because a recording is played
         --participants.stocks=7   | participants.stocks: is not allowed, because a recording is played
         --participants.symbols=NO | participants.replay:
-        --calendar=us-equities    | calendar: allowed with a recording is continuous
+        --calendar=us-equities    | calendar: must be continuous with a recording
         --trading.enabled=false   | participants.replay: is not allowed, because trading.enabled is false
         --market.simulated=false  | participants.replay: is not allowed, because a real market runs no simulators
         """)
@@ -114,7 +114,7 @@ class MarketSettingsTest {
         assertThat(withFile("assets: []\ncalendar: moon").faults())
                 .singleElement()
                 .asString()
-                .contains("market.yaml:2: 'moon' is not allowed");
+                .contains("market.yaml:2: the calendar must be", "but is 'moon'");
     }
 
     private String zone(String file) throws IOException {

@@ -79,9 +79,8 @@ final class StateQueries {
                 default ->
                     message.fail(
                             400,
-                            "op: '" + query.getString("op")
-                                    + "' is not allowed, allowed are latest, bars, state, check, closes, closed and"
-                                    + " request");
+                            "op must be latest, bars, state, check, closes, closed or request, but is '"
+                                    + query.getString("op") + "'");
             }
         } catch (Rejection rejection) {
             message.fail(rejection.code(), rejection.getMessage());
@@ -124,14 +123,14 @@ final class StateQueries {
         if (names.size() > BarInput.MAX_REQUESTED) {
             throw new Rejection(
                     400,
-                    "inputs: the engines name " + names.size() + " indicators and windows of bars, allowed are "
+                    "inputs: the engines name " + names.size() + " indicators and windows of bars, but the limit is "
                             + BarInput.MAX_REQUESTED);
         }
         return names.stream()
                 .map(name -> BarInput.named(String.valueOf(name))
                         .orElseThrow(() -> new Rejection(
                                 400,
-                                "inputs: '" + name + "' is not allowed, allowed is one like rsi_14_5m or bars_20_5m")))
+                                "an input must be a name such as rsi_14_5m or bars_20_5m, but is '" + name + "'")))
                 .distinct()
                 .toList();
     }
@@ -142,7 +141,7 @@ final class StateQueries {
         BarSize size = size(query.getString("period", ""));
         int limit = query.getInteger("limit", 300);
         if (limit < 1 || limit > MAX_BARS) {
-            throw new Rejection(400, "limit: '" + limit + "' is not allowed, allowed is 1 to " + MAX_BARS);
+            throw new Rejection(400, "limit must be from 1 to " + MAX_BARS + ", but is '" + limit + "'");
         }
         List<Bar> bars = state.bars()
                 .newest(size, limit)
@@ -223,7 +222,7 @@ final class StateQueries {
     private InstrumentState state(JsonObject query) {
         Integer id = query.getInteger("instrument");
         if (id == null) {
-            throw new Rejection(400, "instrument is missing, allowed is the id of an instrument");
+            throw new Rejection(400, "instrument must be the id of an instrument, but is missing");
         }
         return partition
                 .find(id)

@@ -257,7 +257,7 @@ class StateGroupIT {
         assertThat(SETTINGS.live().apply(Map.of("state.derived", "^TWICE = 2 ACME")))
                 .singleElement()
                 .asString()
-                .contains("state.derived", "'ACME' is not allowed here");
+                .contains("state.derived", "but found 'ACME'");
 
         assertThat(SETTINGS.live().apply(Map.of())).isEmpty();
         await().until(() -> !node.instruments().universe().bySymbol("^TWICE").isPresent());

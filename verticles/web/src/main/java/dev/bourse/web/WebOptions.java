@@ -83,8 +83,8 @@ public record WebOptions(
                             origin -> upstreams.put(upstream, origin),
                             () -> text.ifPresent(wrong -> settings.fault(
                                     upstream.setting(),
-                                    "'" + wrong + "' is not allowed, allowed is scheme, host and port, such as"
-                                            + " http://127.0.0.1:8090")));
+                                    "must be scheme, host and port, such as http://127.0.0.1:8090, but is '" + wrong
+                                            + "'")));
         }
         return upstreams;
     }

@@ -168,22 +168,22 @@ class BridgeIT {
         JsonObject rows = JsonObject.of("id", 1, "sort", "symbol", "offset", 0, "limit", 201);
         browser.request("view", new JsonObject().put("windows", JsonArray.of(rows)), "a");
         assertThat(browser.reply("a").getString("message"))
-                .isEqualTo("limit: '201' is not allowed, allowed is a whole number from 0 to 200");
+                .isEqualTo("limit must be a whole number from 0 to 200, but is '201'");
         browser.request(
                 "view",
                 new JsonObject()
                         .put("windows", JsonArray.of(rows.put("limit", 1).put("sort", "luck"))),
                 "b");
         assertThat(browser.reply("b").getString("message"))
-                .isEqualTo("sort: 'luck' is not allowed, allowed is one of symbol, last, change, volume, time");
+                .isEqualTo("sort must be one of symbol, last, change, volume, time, but is 'luck'");
         browser.request("jump", new JsonObject(), "c");
         JsonObject refusal = browser.reply("c");
         assertThat(refusal.getString("message"))
-                .isEqualTo("op: 'jump' is not allowed, allowed is one of view, acknowledge");
+                .isEqualTo("op must be one of view, acknowledge, but is 'jump'");
         assertThat(refusal.getInteger("failureCode")).isEqualTo(400);
         JsonObject chart = JsonObject.of("id", 1, "symbol", "S00001", "period", "often");
         browser.request("view", JsonObject.of("charts", JsonArray.of(chart, chart)), "d");
-        assertThat(browser.reply("d").getString("message")).startsWith("charts.id: '1' is not allowed twice");
+        assertThat(browser.reply("d").getString("message")).startsWith("charts.id must be unique, but '1'");
         browser.request("view", JsonObject.of("charts", JsonArray.of(chart)), null);
         assertThat(browser.frame(frame -> true).getJsonArray("charts").encode())
                 .startsWith("[{\"id\":1,\"error\":\"period: ");

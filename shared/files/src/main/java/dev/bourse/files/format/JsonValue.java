@@ -92,6 +92,6 @@ public final class JsonValue {
 
     private IllegalArgumentException expected(String allowed) {
         return new IllegalArgumentException(
-                "%s: '%.60s' is not allowed, allowed is %s".formatted(name, text(), allowed));
+                "%s must be %s, but is '%.60s'".formatted(name, allowed, text()));
     }
 }

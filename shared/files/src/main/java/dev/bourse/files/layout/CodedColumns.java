@@ -88,7 +88,7 @@ final class CodedColumns {
     }
 
     private int unknownKind(Row row) {
-        throw unknown(row, ColumnRole.KIND, "trade, quote, bid, ask, cancel and split");
+        throw unknown(row, ColumnRole.KIND, "trade, quote, bid, ask, cancel or split");
     }
 
     /** The {@link TickFlags} of the aggressor and of the sale conditions. */
@@ -115,7 +115,7 @@ final class CodedColumns {
         try {
             return Integer.parseInt(word(row, ColumnRole.CHANGE_MASK));
         } catch (NumberFormatException invalid) {
-            throw unknown(row, ColumnRole.CHANGE_MASK, "whole numbers");
+            throw unknown(row, ColumnRole.CHANGE_MASK, "a whole number");
         }
     }
 
@@ -128,7 +128,7 @@ final class CodedColumns {
         return switch (word(row, ColumnRole.CORRECTION)) {
             case "", "0", "00", "1", "01" -> false;
             case "7", "07", "8", "08", "10", "11", "12" -> true;
-            default -> throw unknown(row, ColumnRole.CORRECTION, "0, 1, 7, 8, 10, 11 and 12");
+            default -> throw unknown(row, ColumnRole.CORRECTION, "0, 1, 7, 8, 10, 11 or 12");
         };
     }
 
@@ -140,7 +140,7 @@ final class CodedColumns {
         return switch (word(row, role)) {
             case "", "0", "false", "f", "no", "n" -> false;
             case "1", "true", "t", "yes", "y" -> true;
-            default -> throw unknown(row, role, "true and false");
+            default -> throw unknown(row, role, "true or false");
         };
     }
 
@@ -199,7 +199,7 @@ final class CodedColumns {
                 notes.accept("a side of 0 is unknown, and 1 is a buy. If 0 is a buy, name the column as maker-side");
                 yield 0;
             }
-            default -> throw unknown(row, role, "buy and sell");
+            default -> throw unknown(row, role, "buy or sell");
         };
     }
 
@@ -208,7 +208,7 @@ final class CodedColumns {
             try {
                 return SaleConditions.ofMask(Integer.parseUnsignedInt(word(row, ColumnRole.CONDITION_MASK), 16));
             } catch (NumberFormatException invalid) {
-                throw unknown(row, ColumnRole.CONDITION_MASK, "hexadecimal numbers");
+                throw unknown(row, ColumnRole.CONDITION_MASK, "a hexadecimal number");
             }
         }
         int column = layout.column(ColumnRole.CONDITIONS);
@@ -257,7 +257,7 @@ final class CodedColumns {
     private InvalidRow unknown(Row row, ColumnRole role, String allowed) {
         return new InvalidRow(
                 RecordVerdict.UNKNOWN_MESSAGE,
-                role + ": '" + row.text(layout.column(role)) + "' is not allowed, allowed are " + allowed
-                        + ". Ignore the column with --columns " + role + "=");
+                role + " must be " + allowed + ", but is '" + row.text(layout.column(role))
+                        + "'. Ignore the column with --columns " + role + "=");
     }
 }

@@ -188,9 +188,8 @@ public final class RowReader {
         if (instrument == null) {
             throw new InvalidRow(
                     RecordVerdict.SYMBOL,
-                    "symbol: '" + new String(bytes, from, to - from, StandardCharsets.UTF_8)
-                            + "' is not allowed, allowed are 1 to 64 characters of ASCII without comma, quote and"
-                            + " backslash");
+                    "symbol must be 1 to 64 ASCII characters without a comma, quote or backslash, but is '"
+                            + new String(bytes, from, to - from, StandardCharsets.UTF_8) + "'");
         }
         return instrument.id();
     }

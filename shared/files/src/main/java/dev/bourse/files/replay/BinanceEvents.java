@@ -230,7 +230,7 @@ final class BinanceEvents {
         }
         feed.lastTrade = id;
         if (!data.get("m").is(true) && !data.get("m").is(false)) {
-            throw new IllegalArgumentException("the field m is '%.40s', allowed are true and false"
+            throw new IllegalArgumentException("the field m must be true or false, but is '%.40s'"
                     .formatted(data.get("m").text()));
         }
         if (feed.book == null || feed.gap != null) {

@@ -143,7 +143,7 @@ final class BitstampEvents {
     private static String[] cells(String line, int count) {
         String[] cells = line.strip().replace("\"", "").split(",", -1);
         if (cells.length != count) {
-            throw new IllegalArgumentException("it has " + cells.length + " values, allowed are " + count);
+            throw new IllegalArgumentException("it must have " + count + " values, but has " + cells.length);
         }
         return cells;
     }
@@ -151,7 +151,7 @@ final class BitstampEvents {
     private static int oneOf(String field, String value, List<String> allowed) {
         if (!allowed.contains(value)) {
             throw new IllegalArgumentException(
-                    "the %s is '%.40s', allowed are %s".formatted(field, value, String.join(", ", allowed)));
+                    "the %s must be one of %s, but is '%.40s'".formatted(field, String.join(", ", allowed), value));
         }
         return allowed.indexOf(value);
     }

@@ -60,7 +60,7 @@ final class DbnEvents {
             }
         }
         if (!hasBook) {
-            throw new IOException("it is " + dbn + ", and has no book. Allowed are mbo, mbp-1, mbp-10 and tbbo");
+            throw new IOException("it is " + dbn + ", and has no book. Expected mbo, mbp-1, mbp-10 or tbbo");
         }
         tradings.values().forEach(this::endTrade);
     }
@@ -134,7 +134,7 @@ final class DbnEvents {
 
     private void set(ShadowBook book, Trading trading) {
         if (dbn.side() == 'N') {
-            throw new IllegalArgumentException("the side of the order is N, allowed are A and B");
+            throw new IllegalArgumentException("the side of the order must be A or B, but is N");
         }
         trading.filled.remove(dbn.orderId());
         trading.unconfirmed.remove(dbn.orderId());

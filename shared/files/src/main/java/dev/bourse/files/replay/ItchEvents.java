@@ -105,7 +105,7 @@ final class ItchEvents {
         }
         byte side = message.get(19);
         if (side != 'B' && side != 'S') {
-            throw new IllegalArgumentException("the side has the code " + (side & 0xff) + ", allowed are B and S");
+            throw new IllegalArgumentException("the side must be B or S, but has the code " + (side & 0xff));
         }
         setTime();
         chosenLocates.set(locate());
@@ -153,7 +153,7 @@ final class ItchEvents {
     private void setTime() {
         long nanos = message.getLong(3) & 0xffff_ffff_ffffL;
         if (nanos >= DAY_NANOS) {
-            throw new IllegalArgumentException("the time is " + nanos + " ns, allowed are those of one day");
+            throw new IllegalArgumentException("the time must be within one day, but is " + nanos + " ns");
         }
         market.at(midnight + nanos / 1_000, 0);
     }

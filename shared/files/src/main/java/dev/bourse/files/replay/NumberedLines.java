@@ -53,8 +53,8 @@ final class NumberedLines {
         long value = Digits.decimal(bytes, 0, bytes.length, decimals);
         if (value < 0) {
             throw new IllegalArgumentException(
-                    "the %s is '%.40s', allowed is a number of 0 or more with at most %d digits and %d decimals"
-                            .formatted(field, text, 18 - decimals, decimals));
+                    "the %s must be a number of 0 or more with at most %d digits and %d decimals, but is '%.40s'"
+                            .formatted(field, 18 - decimals, decimals, text));
         }
         return value;
     }

@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
  */
 public final class ReplayFiles {
     private static final String FORMATS =
-            "ITCH 5.0, LOBSTER, DBN, the order events of Bitstamp, and the messages of Binance";
+            "ITCH 5.0, LOBSTER, DBN, the order events of Bitstamp, or the messages of Binance";
 
     /** NASDAQ names its files as 01302019.NASDAQ_ITCH50. */
     private static final Pattern MONTH_FIRST =
@@ -157,7 +157,7 @@ public final class ReplayFiles {
             throw new IOException("it has levels of LOBSTER, and " + messages.get() + " is not beside it");
         }
         throw new IOException(
-                head.isEmpty() ? "the file is empty" : "it is no recording of an order book. Allowed are " + FORMATS);
+                head.isEmpty() ? "the file is empty" : "it is not a recording of an order book. Expected " + FORMATS);
     }
 
     private String readBitstamp(SourceFile file, InputStream content) throws IOException {

@@ -356,7 +356,7 @@ final class ShadowBook {
 
     private void enter(Order order, long price, long size) {
         if (size <= 0) {
-            throw new IllegalArgumentException("the size of the order is " + size + ", allowed is more than 0");
+            throw new IllegalArgumentException("the size of the order must be more than 0, but is " + size);
         }
         order.price = price;
         order.size = size;
@@ -383,7 +383,7 @@ final class ShadowBook {
     private void subtract(Order order, long size) {
         if (size <= 0 || size > order.size) {
             throw new IllegalArgumentException(
-                    "the size is " + size + ", allowed are 1 to the " + order.size + " that the order has left");
+                    "the size must be from 1 to the " + order.size + " that the order has left, but is " + size);
         }
         order.size -= size;
         if (order.level != null) {

@@ -65,7 +65,7 @@ final class ShadowMarket {
         if (book == null) {
             if (!Instrument.isSymbol(symbol)) {
                 throw new IllegalArgumentException(
-                        "the symbol is '%.70s', allowed are %s".formatted(symbol, Instrument.SYMBOL_FORM));
+                        "the symbol must be %s, but is '%.70s'".formatted(Instrument.SYMBOL_FORM, symbol));
             }
             if (books.size() == MAX_INSTRUMENTS) {
                 throw new IllegalArgumentException(

@@ -134,7 +134,7 @@ public final class TableWriter implements AutoCloseable {
         for (int index = 0; index < columns.size(); index++) {
             if (csv.precision(index) > TypedRows.PRECISION && columns.get(index).type() == Column.Type.DECIMAL) {
                 throw new IOException("the column " + columns.get(index).name() + " needs " + csv.precision(index)
-                        + " digits for its largest and its finest value, allowed are " + TypedRows.PRECISION
+                        + " digits for its largest and its finest value, but the limit is " + TypedRows.PRECISION
                         + ". The format csv has no such limit");
             }
         }

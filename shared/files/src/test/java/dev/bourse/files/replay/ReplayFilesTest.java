@@ -119,12 +119,12 @@ class ReplayFilesTest {
     void damageIsRefusedWithItsLineAndReason() throws IOException {
         String begin = BITSTAMP + "1,0,5000,100,2,created,ask\n";
 
-        assertRefused(file("a", begin + "2,0,5000,1x0,2,created,ask"), ", line 3: the price is '1x0', allowed is");
-        assertRefused(file("b", begin + "2,0,5000,100,2,made,ask"), ", line 3: the action is 'made', allowed are");
-        assertRefused(file("c", begin + "2,0,5000,10"), ", line 3: it has 4 values, allowed are 7");
+        assertRefused(file("a", begin + "2,0,5000,1x0,2,created,ask"), ", line 3: the price must be a number");
+        assertRefused(file("b", begin + "2,0,5000,100,2,made,ask"), ", line 3: the action must be one of");
+        assertRefused(file("c", begin + "2,0,5000,10"), ", line 3: it must have 7 values, but has 4");
         assertRefused(file("d", begin + "2,0,1000,100,2,created,ask"), ", line 3: the time goes back from");
-        assertRefused(file("e", begin + "2,0,5000,100,-2,created,ask"), ", line 3: the volume is '-2'");
-        assertRefused(file("f", "time,price\n1,2\n"), ": it is no recording of an order book. Allowed are ITCH");
+        assertRefused(file("e", begin + "2,0,5000,100,-2,created,ask"), ", line 3: the volume must be a number");
+        assertRefused(file("f", "time,price\n1,2\n"), ": it is not a recording of an order book. Expected ITCH");
         assertRefused(file("g", ""), ": the file is empty");
     }
 
@@ -260,7 +260,7 @@ class ReplayFilesTest {
                         "buy 30 to 101: 30 of #1");
         assertRefused(
                 itchFile(itch('E', 31, 7).putInt(71).array()),
-                ", message 6: the size is 71, allowed are 1 to the 70 that the order has left");
+                ", message 6: the size must be from 1 to the 70 that the order has left, but is 71");
         assertRefused(itchFile(offer(6, "BOLT", 1, 100)), ", message 6: the order 6 is in the book already");
         assertRefused(itchFile(new byte[] {0, 36, 'A', 0}), ", message 6: the file is damaged or cut off");
     }

@@ -93,8 +93,8 @@ public record BarSize(BigDecimal amount, Unit unit) implements Comparable<BarSiz
                 }
             }
         }
-        throw new IllegalArgumentException("'" + text + "' is not allowed, allowed are a time (250ms, 10s, 5m, 4h, 1d,"
-                + " 1w, 3mo, session), ticks (500t), a volume (2.5v) or a value (1000000val)");
+        throw new IllegalArgumentException("a bar size must be a time (250ms, 10s, 5m, 4h, 1d, 1w, 3mo, session),"
+                + " ticks (500t), a volume (2.5v) or a value (1000000val), but is '" + text + "'");
     }
 
     private static BarSize ofClock(long millis) {

@@ -69,8 +69,8 @@ final class CalendarFile {
                     file.set(parts[0], parts.length == 1 ? "" : parts[1]);
                 } catch (DateTimeException | IllegalArgumentException notAllowed) {
                     throw new IllegalArgumentException(
-                            "the calendar " + name + ", line " + number + ": '" + content + "' is not allowed, "
-                                    + allowed(parts[0]),
+                            "the calendar " + name + ", line " + number + ": '" + content + "' is invalid, expected "
+                                    + expected(parts[0]),
                             notAllowed);
                 }
                 file.lines.add(String.join(" ", parts));
@@ -111,21 +111,20 @@ final class CalendarFile {
         }
     }
 
-    private static String allowed(String word) {
-        return "allowed is "
-                + switch (word) {
-                    case "zone" -> "a zone such as America/New_York";
-                    case "days" -> "weekdays such as monday-friday or monday,wednesday";
-                    case "day-end", "pre-open" -> "a time such as 17:00";
-                    case "opening-auction", "closing-auction" -> "whole minutes from 0m to 999m";
-                    case "session" -> "two times such as 09:30-16:00";
-                    case "holidays" -> "nyse";
-                    case "holiday" -> "a date and a name such as 2026-12-25 Christmas Day";
-                    case "early-close" -> "a date, a time and a name such as 2026-12-24 13:00 Christmas Eve";
-                    default ->
-                        "zone, days, day-end, pre-open, opening-auction, session, closing-auction, holidays, holiday"
-                                + " or early-close";
-                };
+    private static String expected(String word) {
+        return switch (word) {
+            case "zone" -> "a zone such as America/New_York";
+            case "days" -> "weekdays such as monday-friday or monday,wednesday";
+            case "day-end", "pre-open" -> "a time such as 17:00";
+            case "opening-auction", "closing-auction" -> "whole minutes from 0m to 999m";
+            case "session" -> "two times such as 09:30-16:00";
+            case "holidays" -> "nyse";
+            case "holiday" -> "a date and a name such as 2026-12-25 Christmas Day";
+            case "early-close" -> "a date, a time and a name such as 2026-12-24 13:00 Christmas Eve";
+            default ->
+                "zone, days, day-end, pre-open, opening-auction, session, closing-auction, holidays, holiday"
+                        + " or early-close";
+        };
     }
 
     private void addDays(String value) {
@@ -165,7 +164,7 @@ final class CalendarFile {
             }
         }
         if (!fault.isEmpty()) {
-            throw new IllegalArgumentException("the calendar " + name + " is not allowed: " + fault);
+            throw new IllegalArgumentException("the calendar " + name + " is invalid: " + fault);
         }
         return new TradingCalendar(name, String.join("; ", lines), inZone, days, hours, nyse, specialDays);
     }

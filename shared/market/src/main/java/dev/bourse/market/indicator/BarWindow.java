@@ -20,7 +20,7 @@ public record BarWindow(int count, BarSize size) implements BarInput {
     public BarWindow {
         if (count < 1 || count > MAX_BARS) {
             throw new IllegalArgumentException(
-                    "'" + count + "' is not allowed, allowed are 1 to " + MAX_BARS + " bars");
+                    "a window must have 1 to " + MAX_BARS + " bars, but has " + count);
         }
     }
 

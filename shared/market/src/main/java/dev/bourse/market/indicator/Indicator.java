@@ -35,7 +35,7 @@ public record Indicator(IndicatorKind kind, List<Double> parameters) {
         IndicatorKind kind = Arrays.stream(IndicatorKind.values())
                 .filter(each -> each.word().equals(words[0]))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not allowed, allowed are "
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' must start with one of "
                         + Arrays.stream(IndicatorKind.values())
                                 .map(IndicatorKind::word)
                                 .collect(Collectors.joining(", "))));
@@ -45,8 +45,8 @@ public record Indicator(IndicatorKind kind, List<Double> parameters) {
         List<Double> values = new ArrayList<>(standard);
         for (int i = 0; i < words.length - 1; i++) {
             if (i == expected.size() || !allows(expected.get(i), words[i + 1])) {
-                throw new IllegalArgumentException("'" + text + "' is not allowed, allowed is the form "
-                        + new Indicator(kind, standard) + ", with numbers above 0 and up to " + LARGEST_PARAMETER);
+                throw new IllegalArgumentException("the indicator must have the form " + new Indicator(kind, standard)
+                        + ", with numbers above 0 and up to " + LARGEST_PARAMETER + ", but is '" + text + "'");
             }
             values.set(i, Double.valueOf(words[i + 1]));
         }
@@ -62,7 +62,7 @@ public record Indicator(IndicatorKind kind, List<Double> parameters) {
         List<String> words = text.isEmpty() ? List.of() : List.of(text.split(",", -1));
         if (words.size() > MAX_REQUESTED) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not allowed, allowed are up to " + MAX_REQUESTED + " indicators");
+                    "'" + text + "' names too many indicators, the limit is " + MAX_REQUESTED);
         }
         return words.stream().map(Indicator::parse).distinct().toList();
     }

@@ -98,7 +98,7 @@ public record Instrument(
 
     private static void check(boolean valid, String field, Object value, String allowed) {
         if (!valid) {
-            throw new IllegalArgumentException(field + ": '" + value + "' is not allowed, allowed is " + allowed);
+            throw new IllegalArgumentException(field + " must be " + allowed + ", but is '" + value + "'");
         }
     }
 }

@@ -12,8 +12,8 @@ public record SymbolPattern(String text) {
     /** @throws IllegalArgumentException if the text is empty or too long */
     public SymbolPattern {
         if (text.isEmpty() || text.length() > MAX_LENGTH) {
-            throw new IllegalArgumentException("pattern: '" + text + "' is not allowed, allowed are 1 to " + MAX_LENGTH
-                    + " characters, such as BANK*");
+            throw new IllegalArgumentException(
+                    "pattern must have 1 to " + MAX_LENGTH + " characters, such as BANK*, but is '" + text + "'");
         }
     }
 

@@ -112,7 +112,7 @@ public final class BarValues {
     private static int below(int number, int limit) {
         if (number < 0 || number >= limit) {
             throw new IllegalArgumentException(
-                    "the inputs from bars have the number " + number + ", allowed is 0 to " + (limit - 1));
+                    "the number of an input from bars must be from 0 to " + (limit - 1) + ", but is " + number);
         }
         return number;
     }

@@ -56,7 +56,7 @@ public final class BatchCodec {
                 case STATES -> decodeStates(in, header, size, version);
                 case SIGNALS -> decodeSignals(in, header, size, version);
                 default ->
-                    throw new IllegalArgumentException("batch kind " + kind + " is not known, known are 1, 2, 3");
+                    throw new IllegalArgumentException("the batch kind must be 1, 2 or 3, but is " + kind);
             };
         } catch (BufferUnderflowException truncated) {
             throw new IllegalArgumentException("a batch of " + size + " is cut short", truncated);
@@ -245,7 +245,7 @@ public final class BatchCodec {
     private static byte[] utf8(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > 0xffff) {
-            throw new IllegalArgumentException("a text of " + bytes.length + " bytes is too long, allowed are 65535");
+            throw new IllegalArgumentException("a text must have at most 65535 bytes, but has " + bytes.length);
         }
         return bytes;
     }

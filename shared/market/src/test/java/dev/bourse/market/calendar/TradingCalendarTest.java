@@ -108,9 +108,9 @@ class TradingCalendarTest {
     @ParameterizedTest(name = "{0}")
     @ValueSource(
             strings = {
-                "zone Mars|line 1: 'zone Mars' is not allowed, allowed is a zone such as America/New_York",
-                "zone UTC\\ndays monday|the calendar x is not allowed: there is no session",
-                "zone UTC\\nsession 09:00|line 2: 'session 09:00' is not allowed, allowed is two times",
+                "zone Mars|line 1: 'zone Mars' is invalid, expected a zone such as America/New_York",
+                "zone UTC\\ndays monday|the calendar x is invalid: there is no session",
+                "zone UTC\\nsession 09:00|line 2: 'session 09:00' is invalid, expected two times",
                 "zone UTC\\n"
                         + "days monday\\n"
                         + "day-end 24:00\\n"

@@ -130,7 +130,7 @@ class IndicatorCalculatorTest {
     @ValueSource(strings = {"", "rsx", "rsi:", "rsi:0", "rsi:1.5", "rsi:1001", "rsi:14:2", "bollinger:20:NaN"})
     void anInvalidIndicatorIsRejectedWithWhatIsAllowed(String text) {
         assertThatThrownBy(() -> Indicator.parse(text))
-                .hasMessageStartingWith("'" + text + "' is not allowed, allowed");
+                .hasMessageContainingAll("'" + text + "'", "must");
     }
 
     private static void assertSettled(String column, IntFunction<Num> expected) {

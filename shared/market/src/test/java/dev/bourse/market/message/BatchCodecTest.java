@@ -59,7 +59,7 @@ class BatchCodecTest {
         assertThatThrownBy(() -> BatchCodec.decode(ByteBuffer.wrap(version)))
                 .hasMessageContaining("A newer release wrote it");
         assertThatThrownBy(() -> BatchCodec.decode(ByteBuffer.wrap(kind)))
-                .hasMessage("batch kind 9 is not known, known are 1, 2, 3");
+                .hasMessage("the batch kind must be 1, 2 or 3, but is 9");
     }
 
     private static BatchHeader header(Random random) {

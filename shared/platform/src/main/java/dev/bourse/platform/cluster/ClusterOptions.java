@@ -108,7 +108,7 @@ public record ClusterOptions(
         if (most != 0 && most < DataVersion.OLDEST) {
             settings.fault(
                     "cluster.max-version",
-                    "is " + most + ", allowed is 0 for any, or " + DataVersion.OLDEST + " and more");
+                    "must be 0 for any version, or at least " + DataVersion.OLDEST + ", but is " + most);
         }
         return most < DataVersion.OLDEST ? DataVersion.NEWEST : Math.min(most, DataVersion.NEWEST);
     }
@@ -121,7 +121,7 @@ public record ClusterOptions(
         if (minimum < half) {
             settings.fault(
                     "cluster.minimum",
-                    "'" + minimum + "' is not allowed with cluster.size=" + size + ", allowed is " + half + " or more");
+                    "must be at least " + half + " with cluster.size=" + size + ", but is " + minimum);
         }
         return joins ? new QuorumOptions(minimum, size) : new QuorumOptions(1, 0);
     }

@@ -119,7 +119,7 @@ public final class ConditionChecks {
     }
 
     private static void missing(JsonObject result, String field, String fault, Collection<String> allowed) {
-        String choice = allowed.isEmpty() ? "" : ", allowed are " + String.join(", ", new TreeSet<>(allowed));
+        String choice = allowed.isEmpty() ? "" : ", expected one of " + String.join(", ", new TreeSet<>(allowed));
         result.put("status", "unknown").put("missing", field).put("detail", fault + choice);
     }
 

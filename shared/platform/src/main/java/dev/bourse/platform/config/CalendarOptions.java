@@ -35,7 +35,7 @@ public record CalendarOptions(TradingCalendar calendar) {
             return of(text, Path.of(file.name()), faults);
         }
         faults.accept(
-                "calendar is not a text, allowed is the name of a calendar, a file, or | and the lines of a file");
+                "calendar must be text: the name of a calendar, a file, or | and the lines of a file");
         return TradingCalendar.of(TradingCalendar.CONTINUOUS);
     }
 
@@ -57,8 +57,8 @@ public record CalendarOptions(TradingCalendar calendar) {
                 }
             };
         } catch (IOException unreadable) {
-            faults.accept("'" + text
-                    + "' is not allowed, allowed are continuous, us-equities, us-futures or a readable file");
+            faults.accept("the calendar must be continuous, us-equities, us-futures or a readable file, but is '" + text
+                    + "'");
         } catch (IllegalArgumentException notAllowed) {
             faults.accept(String.valueOf(notAllowed.getMessage()));
         }

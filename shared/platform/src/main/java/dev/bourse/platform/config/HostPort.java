@@ -10,10 +10,10 @@ public record HostPort(String host, int port) {
     /** @throws IllegalArgumentException if the host is empty or the port out of range */
     public HostPort {
         if (host.isBlank()) {
-            throw new IllegalArgumentException("host: '' is not allowed, allowed is a name or an address");
+            throw new IllegalArgumentException("host must be a name or an address, but is empty");
         }
         if (port < 0 || port > 65535) {
-            throw new IllegalArgumentException("port: '" + port + "' is not allowed, allowed is 0 to 65535");
+            throw new IllegalArgumentException("port must be from 0 to 65535, but is '" + port + "'");
         }
     }
 

@@ -25,7 +25,7 @@ public record LayoutOptions(StateLayout layout) {
         } catch (IllegalArgumentException notAllowed) {
             settings.fault(
                     "state.lookbacks",
-                    "'" + words + "' is not allowed, allowed are up to 8 ascending numbers from 2 to 10000");
+                    "must be up to 8 ascending numbers from 2 to 10000, but is '" + words + "'");
             return List.of(DEFAULT_LOOKBACK);
         }
     }

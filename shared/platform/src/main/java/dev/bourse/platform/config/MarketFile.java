@@ -96,7 +96,7 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
         MarketFile file = new MarketFile(name, sha256(text), new LinkedHashMap<>());
         try {
             if (!(new Yaml(options).compose(new StringReader(text)) instanceof MappingNode root)) {
-                faults.accept(file.at(1) + "the file has no sections, allowed are " + allowed);
+                faults.accept(file.at(1) + "the file has no sections, expected any of " + allowed);
                 return Optional.empty();
             }
             requireBounded(root, 0, new int[] {FREE_VALUES + 4 * text.length()});
@@ -105,7 +105,7 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
                     file.sections.put(section, entry);
                 } else {
                     faults.accept(
-                            file.at(entry.line()) + "The field " + section + " is unknown, allowed are " + allowed);
+                            file.at(entry.line()) + "The field " + section + " is unknown, expected one of " + allowed);
                 }
             });
             return Optional.of(file);

@@ -19,11 +19,11 @@ public final class SharedSettings {
     /** Why Redis must not have this value, as a sentence that begins with the key. It never repeats the value. */
     public static Optional<String> refusal(String key, String value) {
         if (!Setting.isShared(key)) {
-            return Optional.of(key + " cannot be changed from afar, " + LOCALLY
-                    + ", allowed are the settings that docs/reference/settings.md marks as shared");
+            return Optional.of(key + " cannot be changed remotely, " + LOCALLY
+                    + ". See docs/reference/settings.md for the shared settings");
         }
         if (key.equals("data.feed") && !namesFeeds(value)) {
-            return Optional.of(key + " cannot name a file from afar, " + LOCALLY + ", allowed are names of feeds");
+            return Optional.of(key + " can only be set to names of feeds remotely. To name a file, " + LOCALLY);
         }
         // The name of a logger can look like a password with its value.
         boolean secret = !key.equals("log.levels") && !SecretMask.text(value).equals(value);

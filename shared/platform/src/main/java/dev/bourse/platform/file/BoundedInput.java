@@ -48,7 +48,7 @@ public final class BoundedInput extends InputStream {
 
     /** Fails at a line of more than {@code limit} bytes, which a reader of lines would keep in memory. */
     public static InputStream ofLines(InputStream content, int limit) {
-        return new BoundedInput(content, limit, true, "a line is too long, allowed are " + limit + " bytes");
+        return new BoundedInput(content, limit, true, "a line is longer than the limit of " + limit + " bytes");
     }
 
     @Override

@@ -36,7 +36,7 @@ public final class OutboundWindow<B extends Batch> {
      */
     public OutboundWindow(long epoch, long after, int capacity) {
         if (capacity < 1) {
-            throw new IllegalArgumentException("capacity: '" + capacity + "' is not allowed, allowed is 1 or more");
+            throw new IllegalArgumentException("capacity must be 1 or more, but is '" + capacity + "'");
         }
         this.epoch = epoch;
         this.lastSequence = after;
@@ -149,7 +149,7 @@ public final class OutboundWindow<B extends Batch> {
     public void skipTo(long sequence) {
         if (sequence < nextSequence()) {
             throw new IllegalArgumentException(
-                    "sequence: '" + sequence + "' is not allowed, allowed is " + nextSequence() + " or more");
+                    "sequence must be " + nextSequence() + " or more, but is '" + sequence + "'");
         }
         if (sequence > nextSequence()) {
             // Otherwise the held batches would end before the gap, and the receiver would request the others forever.

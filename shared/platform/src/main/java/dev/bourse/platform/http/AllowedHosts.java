@@ -31,8 +31,8 @@ public record AllowedHosts(List<String> names) {
             if (!name.matches("\\*|[A-Za-z0-9._-]+") && !isAddress(name)) {
                 settings.fault(
                         SETTING,
-                        "'" + name + "' is not allowed, allowed is * or a host name without scheme and port, such as"
-                                + " bourse.example.org");
+                        "must be * or a host name without scheme and port, such as bourse.example.org, but is '" + name
+                                + "'");
             }
         }
         return new AllowedHosts(names);
@@ -54,8 +54,8 @@ public record AllowedHosts(List<String> names) {
         if (!host.equalsIgnoreCase(listening) && !allows(host)) {
             throw Problem.of(
                             ErrorCode.WRONG_HOST,
-                            "The host name '" + host + "' is not allowed, allowed are IP addresses, localhost and the"
-                                    + " names in the setting " + SETTING)
+                            "The host name must be an IP address, localhost or a name in the setting " + SETTING
+                                    + ", but is '" + host + "'")
                     .field("Host");
         }
     }

@@ -244,7 +244,7 @@ public final class Contract {
                 String shown = Schema.brief(name);
                 throw Problem.of(
                                 ErrorCode.UNKNOWN_PARAMETER,
-                                "%s has no parameter %s, allowed are [%s]".formatted(operation.id(), shown, known))
+                                "%s has no parameter %s, expected one of [%s]".formatted(operation.id(), shown, known))
                         .field(shown)
                         .allowed(known);
             }

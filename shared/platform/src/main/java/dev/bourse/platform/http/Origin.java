@@ -44,8 +44,8 @@ public record Origin(String text) {
      * @throws IllegalArgumentException with the text and what is allowed
      */
     public static Origin parse(String text) {
-        return of(text).orElseThrow(() -> new IllegalArgumentException("'" + text
-                + "' is not an origin, allowed is scheme, host and port, such as https://bourse.example.org:8443"));
+        return of(text).orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not an origin, expected"
+                + " scheme, host and port, such as https://bourse.example.org:8443"));
     }
 
     /** Reads a list of origins. An invalid entry becomes a fault of the settings. */

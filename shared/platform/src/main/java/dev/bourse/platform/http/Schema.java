@@ -254,7 +254,7 @@ public final class Schema {
         return invalid(
                 field.isEmpty() ? "The body" : field,
                 shown(field, value),
-                number && !types.contains("string") ? range() : String.join(" or ", types));
+                number && !types.contains("string") ? range() : "of type " + String.join(" or ", types));
     }
 
     private @Nullable Problem fieldFault(String path, Map<?, ?> object) {
@@ -263,7 +263,7 @@ public final class Schema {
             if (closed && !properties.containsKey(String.valueOf(name))) {
                 return Problem.of(
                                 ErrorCode.UNKNOWN_FIELD,
-                                "The field %s is unknown, allowed are %s"
+                                "The field %s is unknown, expected one of %s"
                                         .formatted(before + brief(name), properties.keySet()))
                         .field(before + brief(name));
             }
@@ -272,7 +272,7 @@ public final class Schema {
             if (!object.containsKey(name)) {
                 return Problem.of(
                                 ErrorCode.MISSING_FIELD,
-                                "%s is missing, required are %s".formatted(before + name, required))
+                                "%s is missing, the required fields are %s".formatted(before + name, required))
                         .field(before + name);
             }
         }
@@ -312,7 +312,7 @@ public final class Schema {
 
     /** The error for a value that is not allowed. */
     static Problem invalid(String field, String value, String allowed) {
-        return Problem.of(ErrorCode.INVALID_FIELD, field + " is " + value + ", allowed is " + allowed)
+        return Problem.of(ErrorCode.INVALID_FIELD, field + " must be " + allowed + ", but is " + value)
                 .field(field)
                 .allowed(allowed);
     }

@@ -46,8 +46,8 @@ public interface SessionSource {
             if (gateway.isEmpty() && !address.equals("none")) {
                 settings.fault(
                         "sessions.gateway",
-                        "'" + address + "' is not the address of a gateway, allowed is none or an address such as "
-                                + DEFAULT_ADDRESS);
+                        "must be none or the address of a gateway, such as " + DEFAULT_ADDRESS + ", but is '" + address
+                                + "'");
             }
             return new Options(gateway, keyOf(settings));
         }

@@ -87,7 +87,7 @@ public final class CommandLines {
             String given = option ? word.split("=", 2)[0] : word;
             String kind = option ? "an option of " + command.name() : "a command";
             return known.isEmpty()
-                    ? "'" + word + "' is one word too many, " + help + " shows what is allowed"
+                    ? "unexpected argument '" + word + "', see " + help
                     : "'" + given + "' is not " + kind + ", "
                             + Spelling.nearest(given, known)
                                     .map(nearest -> "did you mean " + nearest + "?")
@@ -101,10 +101,9 @@ public final class CommandLines {
         }
         ArgSpec argument = fault.getArgSpec();
         if (argument != null && fault.getValue() != null && argument.auxiliaryTypes()[0].isEnum()) {
-            return name(argument) + ": '" + fault.getValue() + "' is not allowed, allowed are "
-                    + String.join(", ", argument.completionCandidates())
-                            .toLowerCase(Locale.ROOT)
-                            .replace('_', '-');
+            return name(argument) + " must be one of "
+                    + String.join(", ", argument.completionCandidates()).toLowerCase(Locale.ROOT).replace('_', '-')
+                    + ", but is '" + fault.getValue() + "'";
         }
         return String.valueOf(fault.getMessage());
     }

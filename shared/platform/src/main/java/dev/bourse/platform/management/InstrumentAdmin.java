@@ -98,8 +98,8 @@ final class InstrumentAdmin {
         } catch (ArithmeticException unfit) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "%s %s is not allowed, allowed are 18 digits with %d decimals"
-                                    .formatted(field, value, decimals))
+                            "%s must have at most 18 digits with %d decimals, but is %s"
+                                    .formatted(field, decimals, value))
                     .field(field);
         }
     }

@@ -20,7 +20,7 @@ public record ManagementOptions(HostPort address, Optional<String> token, HttpOp
     public static ManagementOptions from(Settings settings, String process) {
         Optional<String> token = settings.secret("management.token");
         if (token.isPresent() && token.get().length() < SHORTEST_TOKEN) {
-            settings.fault("management.token", "is too short, allowed are " + SHORTEST_TOKEN + " characters or more");
+            settings.fault("management.token", "must have at least " + SHORTEST_TOKEN + " characters");
         }
         return new ManagementOptions(
                 settings.listener("management.host", "management.port", defaultPort(process)),

@@ -13,7 +13,7 @@ public record Partitions(int count) {
     /** @throws IllegalArgumentException if the count is out of range */
     public Partitions {
         if (count < 1 || count > 4096) {
-            throw new IllegalArgumentException("partitions: '" + count + "' is not allowed, allowed is 1 to 4096");
+            throw new IllegalArgumentException("partitions must be from 1 to 4096, but is '" + count + "'");
         }
     }
 

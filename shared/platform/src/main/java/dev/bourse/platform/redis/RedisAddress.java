@@ -36,8 +36,8 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
     private static final int MAX_COMMANDS = 1 << 14;
 
     private static final String KEY = "redis.url";
-    private static final String ALLOWED =
-            "allowed is redis://:password@host:port or sentinel://:password@host:port,host:port/master";
+    private static final String SYNTAX =
+            "redis://:password@host:port or sentinel://:password@host:port,host:port/master";
     private static final Pattern FORM =
             Pattern.compile("(redis|sentinel)://(?:(?<user>[^:@/]*):(?<password>[^@/]*)@)?(?<servers>[^/@]+)"
                     + "(?:/(?<master>[\\w.-]+))?");
@@ -52,7 +52,7 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
             try {
                 return Optional.of(parse(url));
             } catch (IllegalArgumentException notAllowed) {
-                settings.fault(KEY, "is not valid, " + ALLOWED);
+                settings.fault(KEY, "must have the form " + SYNTAX);
                 return Optional.empty();
             }
         });
@@ -78,7 +78,7 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
     public static RedisAddress parse(String url) {
         Matcher matcher = FORM.matcher(url);
         if (!matcher.matches() || url.startsWith("sentinel") == (matcher.group("master") == null)) {
-            throw new IllegalArgumentException(ALLOWED);
+            throw new IllegalArgumentException("the address must have the form " + SYNTAX);
         }
         List<HostPort> servers = Arrays.stream(matcher.group("servers").split(","))
                 .map(HostPort::parse)

@@ -36,8 +36,8 @@ public record LatencyThresholds(Duration general, Map<FlowHop, Duration> own) {
             } else {
                 settings.fault(
                         "latency.thresholds",
-                        "'" + entry + "' is not allowed, allowed is a hop and a time, such as match:500us or"
-                                + " state:5ms. The hops are " + FlowHop.words());
+                        "must be a hop and a time, such as match:500us or state:5ms, but is '" + entry
+                                + "'. The hops are " + FlowHop.words());
             }
         }
         return new LatencyThresholds(

@@ -33,7 +33,7 @@ public record LogLevels(Level all, Map<String, Level> single) {
             if (level == null) {
                 settings.fault(
                         "log.levels",
-                        "'" + pair + "' is not allowed, allowed is logger=level, such as dev.bourse.state=DEBUG");
+                        "must be logger=level, such as dev.bourse.state=DEBUG, but is '" + pair + "'");
             } else {
                 levels.put(pair.substring(0, equals), level);
             }

@@ -111,7 +111,7 @@ class HazelcastConfigurationTest {
         Settings settings = Settings.of(Map.of("cluster.size", "6", "cluster.minimum", "2"));
         ClusterOptions.from(settings, true);
         assertThat(settings.faults())
-                .containsExactly("cluster.minimum: '2' is not allowed with cluster.size=6, allowed is 3 or more");
+                .containsExactly("cluster.minimum: must be at least 3 with cluster.size=6, but is 2");
     }
 
     @Test

@@ -36,7 +36,7 @@ class InstrumentRegistryIT {
                             draft("C", 300).withId(2));
             assertThatThrownBy(() -> registry.add(draft("A", 5)).await())
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageStartingWith("symbol: 'A'");
+                    .hasMessage("symbol must be unique, but another instrument has 'A'");
         }
     }
 

@@ -25,8 +25,8 @@ class CalendarOptionsTest {
         Settings settings = Settings.of(Map.of("calendar", "us-stocks"));
         assertThat(CalendarOptions.from(settings).calendar()).isEqualTo(TradingCalendar.of("continuous"));
         assertThat(settings.faults())
-                .containsExactly("calendar: 'us-stocks' is not allowed, allowed are continuous, us-equities,"
-                        + " us-futures or a readable file");
+                .containsExactly("calendar: the calendar must be continuous, us-equities,"
+                        + " us-futures or a readable file, but is 'us-stocks'");
     }
 
     private static CalendarOptions read(String text) {

@@ -47,8 +47,8 @@ class LiveSettingsTest {
         settings.follow(read -> read.text("log.level", "info"), levels::add);
 
         assertThat(settings.live().apply(Map.of(RATE, "-1", "log.level", "debug")))
-                .containsExactly("participants.rate: '-1' (configuration in Redis) is not allowed, allowed is a whole"
-                        + " number from 0 to 1000");
+                .containsExactly("participants.rate: must be a whole number from 0 to 1000,"
+                        + " but is '-1' (configuration in Redis)");
         assertThat(rates).isEmpty();
         assertThat(levels).isEmpty();
     }
@@ -81,7 +81,7 @@ class LiveSettingsTest {
 
         assertThat(settings.text(key)).isEmpty();
         assertThat(SharedSettings.refusal(key, "1"))
-                .hasValueSatisfying(reason -> assertThat(reason).startsWith(key + " cannot be changed from afar"));
+                .hasValueSatisfying(reason -> assertThat(reason).startsWith(key + " cannot be changed remotely"));
     }
 
     @Test

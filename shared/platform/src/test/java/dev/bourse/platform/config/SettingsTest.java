@@ -86,16 +86,16 @@ class SettingsTest {
 
         assertThat(settings.faults())
                 .containsExactly(
-                        "a.int: '11' (--a.int) is not allowed, allowed is a whole number from 1 to 10",
-                        "a.text: 'ten' (--a.text) is not allowed, allowed is a whole number from 1 to 10",
-                        "a.wait: '5' (--a.wait) is not allowed, allowed is a time from 0ms to 2m with its unit (ms, s,"
-                                + " m, h, d)",
-                        "a.colour: 'green' (--a.colour) is not allowed, allowed is one of dark-red, blue",
-                        "a.address: 'nowhere' (--a.address) is not allowed, allowed is host:port with a port from 0 to"
-                                + " 65535",
-                        "a.flag: 'yes' (--a.flag) is not allowed, allowed is true or false",
-                        "a.file: '" + folder.resolve("absent")
-                                + "' (--a.file) is not allowed, allowed is a file that exists and can be read",
+                        "a.int: must be a whole number from 1 to 10, but is '11' (--a.int)",
+                        "a.text: must be a whole number from 1 to 10, but is 'ten' (--a.text)",
+                        "a.wait: must be a time from 0ms to 2m with its unit (ms, s, m, h, d),"
+                                + " but is '5' (--a.wait)",
+                        "a.colour: must be one of dark-red, blue, but is 'green' (--a.colour)",
+                        "a.address: must be host:port with a port from 0 to 65535,"
+                                + " but is 'nowhere' (--a.address)",
+                        "a.flag: must be true or false, but is 'yes' (--a.flag)",
+                        "a.file: must be a file that exists and can be read, but is '" + folder.resolve("absent")
+                                + "' (--a.file)",
                         "a.int: does not go with a.text");
     }
 
@@ -186,7 +186,7 @@ class SettingsTest {
 
             assertThat(settings.effective()).contains("data.url = " + masked + "  (--data.url)");
             assertThat(settings.faults())
-                    .anyMatch(fault -> fault.startsWith("data.rate: '" + masked + "' "))
+                    .anyMatch(fault -> fault.startsWith("data.rate: ") && fault.contains("is '" + masked + "' "))
                     .contains("data.url: '" + masked + "' is not allowed");
         });
     }

@@ -31,8 +31,8 @@ class ApplicationTest {
         assertThat(lines(err))
                 .containsExactly(
                         "bourse: 'extra' is not an option, options look like --web.port=8080",
-                        "bourse: cluster.partitions: '0' (--cluster.partitions) is not allowed, allowed is a whole"
-                                + " number from 1 to 4096",
+                        "bourse: cluster.partitions: must be a whole number from 1 to 4096,"
+                                + " but is '0' (--cluster.partitions)",
                         "bourse: --state.sise is not known, did you mean --state.size?");
     }
 

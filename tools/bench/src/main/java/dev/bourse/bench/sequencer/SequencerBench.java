@@ -81,7 +81,7 @@ public final class SequencerBench implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!List.of(1, 3).containsAll(sizes)) {
-            throw new IllegalArgumentException("--nodes: " + sizes + " is not allowed, allowed are 1 and 3");
+            throw new IllegalArgumentException("--nodes must be 1 or 3, but is " + sizes);
         }
         System.out.printf(
                 Locale.ROOT, "%d accounts, %d instruments, %d orders open%n", accounts, instruments, 64 * accounts);

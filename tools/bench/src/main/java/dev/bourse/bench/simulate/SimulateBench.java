@@ -21,10 +21,10 @@ public final class SimulateBench implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (minutes < 1 || minutes > MAX_MINUTES) {
-            throw new IllegalArgumentException("--minutes is " + minutes + ", allowed is 1 to " + MAX_MINUTES);
+            throw new IllegalArgumentException("--minutes must be from 1 to " + MAX_MINUTES + ", but is " + minutes);
         }
         if (runs < 1) {
-            throw new IllegalArgumentException("--runs is " + runs + ", allowed is 1 or more");
+            throw new IllegalArgumentException("--runs must be 1 or more, but is " + runs);
         }
         new CrowdAgainstCore(minutes).print(runs);
         new StrategyAgainstSocket().print(runs);

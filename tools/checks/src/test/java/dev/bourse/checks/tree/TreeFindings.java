@@ -3,6 +3,7 @@ package dev.bourse.checks.tree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Finds text that no file of the repository may contain. */
 final class TreeFindings {
@@ -16,7 +17,20 @@ final class TreeFindings {
     private static final Pattern PERSONAL_PATH = Pattern.compile(
             "(^|[\\s\"'(=:`])(/ho" + "me/|/Us" + "ers/|/ro" + "ot/|/wo" + "rk/|[A-Z]:\\\\\\\\?Us" + "ers)");
 
+    /** The inverted word order with which a message can list valid values, which is not English. */
+    private static final Pattern INVERTED_PHRASE = Pattern.compile(
+            "(?i)(^|[,.;:] |[\"'`] ?)(allowed|expected|known|needed|permitted|required|supported|wanted) (is|are)\\b");
+
     private TreeFindings() {}
+
+    /** Returns a finding for each line that lists valid values in inverted word order. */
+    static List<String> invertedPhrases(String name, String text) {
+        List<String> lines = text.lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(index -> INVERTED_PHRASE.matcher(lines.get(index).strip()).find())
+                .mapToObj(index -> name + ":" + (index + 1) + " should say 'must be' or 'expected'")
+                .toList();
+    }
 
     /** Returns a line for each download host and each folder of one machine in a text. */
     static List<String> in(String name, String text) {

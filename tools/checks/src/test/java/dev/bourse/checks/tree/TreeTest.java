@@ -29,6 +29,7 @@ class TreeTest {
             "yml",
             "json",
             "ts",
+            "py",
             "js",
             "mjs",
             "css",
@@ -77,6 +78,24 @@ class TreeTest {
     void ordinaryPathsAndAddressesAreAllowed() {
         String text = "GET /v1/home/x, https://checkstyle.org, /etc/bourse, worker/root/work";
         assertThat(TreeFindings.in("a.txt", text)).isEmpty();
+    }
+
+    @Test
+    void messagesSayWhatAValueMustBe() throws IOException {
+        List<String> found = new ArrayList<>();
+        for (Path file : texts()) {
+            found.addAll(TreeFindings.invertedPhrases(relative(file), text(file)));
+        }
+        assertThat(found).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"side is 'up', allo" + "wed are buy, sell", "No book. Allo" + "wed is mbo"})
+    void anInvertedPhraseIsFound(String line) {
+        assertThat(TreeFindings.invertedPhrases("a.txt", "side must be buy or sell, but is 'up'\n" + line))
+                .singleElement()
+                .asString()
+                .startsWith("a.txt:2 ");
     }
 
     @Test

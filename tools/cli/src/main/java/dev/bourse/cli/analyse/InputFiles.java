@@ -138,7 +138,7 @@ public final class InputFiles {
      */
     public void checkOutput(Path directory) {
         if (Files.isRegularFile(directory)) {
-            throw new IllegalArgumentException("--out: '" + directory + "' is not allowed, allowed is a folder");
+            throw new IllegalArgumentException("--out must be a folder, but is '" + directory + "'");
         }
         Path output = directory.toAbsolutePath().normalize();
         for (Path path : paths) {
@@ -148,7 +148,7 @@ public final class InputFiles {
                             .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet|arrow)");
             if (replaced || output.startsWith(input)) {
                 throw new IllegalArgumentException(
-                        "--out: '" + directory + "' is not allowed, allowed is a folder apart from " + path);
+                        "--out must be a folder other than " + path + ", but is '" + directory + "'");
             }
         }
     }

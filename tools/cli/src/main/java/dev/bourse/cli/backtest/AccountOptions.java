@@ -239,7 +239,7 @@ final class AccountOptions {
     }
 
     static IllegalArgumentException refused(String field, Object value, String allowed) {
-        return new IllegalArgumentException(field + ": '" + value + "' is not allowed, allowed is " + allowed);
+        return new IllegalArgumentException(field + " must be " + allowed + ", but is '" + value + "'");
     }
 
     private static String some(List<String> texts) {

@@ -69,7 +69,7 @@ final class InstrumentFile {
         }
         String symbol = row.getOrDefault("symbol", "");
         if (symbol.isEmpty() || rows.put(symbol, row) != null) {
-            throw AccountOptions.refused(place + ", symbol", symbol, "each symbol once");
+            throw AccountOptions.refused(place + ", symbol", symbol, "unique");
         }
     }
 

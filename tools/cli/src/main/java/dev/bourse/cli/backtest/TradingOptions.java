@@ -120,13 +120,13 @@ final class TradingOptions {
                 .flatMap(Set::stream)
                 .toList()) {
             if (!free.remove(name)) {
-                throw new IllegalArgumentException("--long, --short, --hold: '" + name
-                        + "' is not allowed, allowed is each of " + classes + " once");
+                throw new IllegalArgumentException("--long, --short and --hold must name classes of " + classes
+                        + ", each only once, but name '" + name + "'");
             }
         }
         BigDecimal fixed = quantity;
         if (fixed != null && fixed.signum() <= 0) {
-            throw new IllegalArgumentException("--quantity: '" + fixed + "' is not allowed, allowed is more than 0");
+            throw new IllegalArgumentException("--quantity must be more than 0, but is '" + fixed + "'");
         }
         boolean byName = longClasses.isEmpty() && shortClasses.isEmpty();
         FollowSignals strategy = new FollowSignals(
@@ -178,8 +178,8 @@ final class TradingOptions {
         return ServiceLoader.load(TradingStrategy.class, loader)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "--strategy: '" + jar + "' is not allowed, allowed is a jar with META-INF/services/"
-                                + TradingStrategy.class.getName()));
+                        "--strategy must be a jar with META-INF/services/" + TradingStrategy.class.getName()
+                                + ", but is '" + jar + "'"));
     }
 
     static Duration duration(String option, String text) {
@@ -187,7 +187,7 @@ final class TradingOptions {
             return Durations.parse(text);
         } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException(
-                    option + ": '" + text + "' is not allowed, allowed is a time such as 0ms, 5s or 1d", invalid);
+                    option + " must be a time such as 0ms, 5s or 1d, but is '" + text + "'", invalid);
         }
     }
 }

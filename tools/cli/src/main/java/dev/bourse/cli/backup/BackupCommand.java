@@ -79,7 +79,7 @@ public final class BackupCommand implements Callable<Integer> {
         Settings own = Settings.of(Map.of("wait", wait));
         Duration patience = own.duration("wait", "3m", "0s", "1d");
         if (keep < 1) {
-            own.fault("--keep", keep + " is not allowed, allowed is 1 or more");
+            own.fault("--keep", "must be 1 or more, but is " + keep);
         }
         if (Backup.isOne(folder) || ArchiveContents.exists(folder)) {
             own.fault("FOLDER", "'" + folder + "' is a file, a backup or a journal, name a folder for backups");

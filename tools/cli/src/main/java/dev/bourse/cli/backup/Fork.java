@@ -56,8 +56,8 @@ record Fork(ArchiveContents journal, JournalPoint point, int timeline, boolean i
             return new Fork(all, ArchiveReplay.end(all), timeline, true);
         }
         if (timeline <= known) {
-            throw new IOException("--timeline: " + timeline + " is not allowed, allowed is " + (known + 1)
-                    + " or more. A node of a running exchange needs no restore: start it with an empty directory");
+            throw new IOException("--timeline must be " + (known + 1) + " or more, but is " + timeline
+                    + ". A node of a running exchange needs no restore: start it with an empty directory");
         }
         return new Fork(all, point(all, request), timeline, false);
     }

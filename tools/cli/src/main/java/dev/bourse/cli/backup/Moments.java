@@ -23,8 +23,8 @@ public final class Moments {
         } catch (DateTimeException invalid) {
             own.fault(
                     "at",
-                    "'" + text + "' is not allowed, allowed is a time with its zone, such as"
-                            + " 2026-12-22T14:30:05.123456Z, or the microseconds since 1970 UTC");
+                    "must be a time with its zone, such as 2026-12-22T14:30:05.123456Z, or the microseconds since 1970"
+                            + " UTC, but is '" + text + "'");
             return now;
         }
     }

@@ -108,10 +108,10 @@ public final class RestoreCommand implements Callable<Integer> {
         Optional<Instant> time = Optional.ofNullable(at)
                 .map(text -> Moments.time(own, text, Instant.ofEpochMilli(Clock.SYSTEM.millis())));
         if (before != null && (at != null || before < 2)) {
-            own.fault("before", before + " is not allowed, allowed is 2 or more, and not together with --at");
+            own.fault("before", "must be 2 or more and cannot be combined with --at, but is " + before);
         }
         if (timeline != null && (timeline < 2 || timeline > Timeline.MAX_NUMBER)) {
-            own.fault("timeline", timeline + " is not allowed, allowed is 2 to " + Timeline.MAX_NUMBER);
+            own.fault("timeline", "must be from 2 to " + Timeline.MAX_NUMBER + ", but is " + timeline);
         }
         StartFailure.unlessEmpty(own.faults());
         boolean isArchive = !Backup.exists(folder) && ArchiveContents.exists(folder);

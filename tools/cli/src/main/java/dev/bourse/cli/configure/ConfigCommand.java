@@ -153,7 +153,7 @@ public final class ConfigCommand implements Runnable {
             @Option(names = "--count", paramLabel = "N", defaultValue = "20", description = "Changes (default: 20).")
                     int count) {
         if (count < 1 || count > MAX_CHANGES) {
-            throw new StartFailure("--count: " + count + " is not allowed, allowed is 1 to " + MAX_CHANGES);
+            throw new StartFailure("--count must be from 1 to " + MAX_CHANGES + ", but is " + count);
         }
         call(configuration -> configuration.history(0, count)).forEach(this::show);
     }

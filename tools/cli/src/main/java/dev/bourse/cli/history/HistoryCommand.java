@@ -11,6 +11,6 @@ import picocli.CommandLine.Command;
 public final class HistoryCommand implements Runnable {
     @Override
     public void run() {
-        throw new IllegalArgumentException("history needs a command, allowed is import");
+        throw new IllegalArgumentException("history needs the command import");
     }
 }

@@ -141,7 +141,7 @@ public final class InspectCommand implements Callable<Integer>, RunsGroups {
         }
         long number = Objects.requireNonNullElse(sequence, Objects.requireNonNullElse(order, 1L));
         if (number < 1) {
-            own.fault(sequence == null ? "order" : "sequence", number + " is not allowed, allowed is 1 or more");
+            own.fault(sequence == null ? "order" : "sequence", "must be 1 or more, but is " + number);
         }
         if (to != null && Files.exists(to)) {
             own.fault("to", "'" + to + "' exists already, name a new folder");

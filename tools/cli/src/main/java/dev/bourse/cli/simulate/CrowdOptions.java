@@ -99,7 +99,7 @@ public final class CrowdOptions {
     /** The number of trading days. */
     public int days() {
         if (days != null && (days < 1 || days > MAX_DAYS)) {
-            throw new IllegalArgumentException("--days is " + days + ", allowed is 1 to " + MAX_DAYS);
+            throw new IllegalArgumentException("--days must be from 1 to " + MAX_DAYS + ", but is " + days);
         }
         return days == null ? 1 : days;
     }
@@ -126,8 +126,8 @@ public final class CrowdOptions {
     }
 
     private LocalDate firstDate() {
-        String refusal = "--start is '" + start + "', allowed is a date of the years " + FIRST_YEAR + " to " + LAST_YEAR
-                + ", such as " + USUAL_START;
+        String refusal = "--start must be a date in the years " + FIRST_YEAR + " to " + LAST_YEAR + ", such as "
+                + USUAL_START + ", but is '" + start + "'";
         try {
             LocalDate date = LocalDate.parse(start == null ? USUAL_START : start);
             if (date.getYear() < FIRST_YEAR || date.getYear() > LAST_YEAR) {

@@ -100,7 +100,7 @@ public final class RunCommand implements Callable<Integer>, RunsGroups {
             if (speed.signum() < 0
                     || speed.compareTo(MAX_SPEED) > 0
                     || speed.stripTrailingZeros().scale() > 2) {
-                throw new StartFailure("--speed: " + speed + " is not allowed, allowed is 0 to 1000 in steps of 0.01");
+                throw new StartFailure("--speed must be 0 to 1000 in steps of 0.01, but is " + speed);
             }
             add(ParticipantsOptions.RATE, speed.movePointRight(2).intValue());
         }

@@ -216,7 +216,7 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
         counts.replaceAll((group, count) -> {
             int max = group.equals(ClusterPlan.HISTORY) ? 1 : MAX_PROCESSES;
             if (count < 0 || count > max) {
-                settings.fault("--" + group, count + " is not allowed, allowed are 0 to " + max + " processes");
+                settings.fault("--" + group, "must be 0 to " + max + " processes, but is " + count);
             }
             return chosen.contains(group) ? Math.clamp(count, 0, max) : 0;
         });
@@ -224,7 +224,7 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
                 .filter(group -> !counts.containsKey(group))
                 .forEach(group -> settings.fault(
                         "--groups",
-                        "'" + group + "' is not allowed, allowed are " + String.join(", ", ClusterPlan.GROUPS)));
+                        "must be one of " + String.join(", ", ClusterPlan.GROUPS) + ", but is '" + group + "'"));
         if (counts.values().stream().allMatch(count -> count == 0)) {
             settings.fault("--groups", "have no process, at least one is required");
         }

@@ -30,15 +30,15 @@ class AccountOptionsTest {
         A          | --quantity 10 --from 2025-02-01 --to 2025-02-05            | Net profit 40.00
         A          | --quantity 10 --from 2025-02-01 --to 2025-02-05            | Days 5
         A          | --from 2026-01-01                                          | no prices between --from and --to
-        A          | --from 2025-02-01 --to 2025-01-01                          | --to: '2025-01-01' is not allowed
-        A          | --from yesterday                                           | --from: 'yesterday' is not allowed
+        A          | --from 2025-02-01 --to 2025-01-01                          | --to must be a time after --from
+        A          | --from yesterday                                           | --from must be a date or time
         A          | --quantity 10000 --cash 1210                               | Net profit 180.00
         A          | --quantity 10000 --cash 1210                               | the equity was not enough: 1
         A          | --cash 1210 --leverage 2                                   | Net profit 360.00
-        A          | --leverage 0                                               | --leverage: '0' is not allowed
+        A          | --leverage 0                                               | --leverage must be
         A B        | --quantity 10 --benchmark B                                | Net profit 180.00
         A B        | --benchmark B                                              | Benchmark return 39.00 %
-        A          | --benchmark B                                              | --benchmark: 'B' is not allowed
+        A          | --benchmark B                                              | --benchmark must be one of
         NQH25      | --quantity 1                                               | Net profit 360.00
         NQH25      | --quantity 1 --multiplier 3                                | Net profit 54.00
         FDAXH5     | --quantity 1                                               | FDAXH5 at 1 a point, see --multiplier
@@ -46,7 +46,7 @@ class AccountOptionsTest {
         A 7203.T   | --quantity 1 --currency USD                                | Add --rate JPY=RATE
         A 7203.T   | --quantity 1 --rate JPY=1/100                              | Net profit 18.18
         SAP.DE FX  | --quantity 1 --currency USD --rate EUR=FX                  | Net profit 2,502.00
-        A          | --rate EUR=2                                               | --rate: 'EUR' is not allowed
+        A          | --rate EUR=2                                               | --rate must be a currency
         A B        | --quantity 1 --instruments @ --currency USD --rate EUR=2   | Net profit 918.00
         """)
     void anOptionIsObeyedOrRefused(String symbols, String options, String printed) throws IOException {

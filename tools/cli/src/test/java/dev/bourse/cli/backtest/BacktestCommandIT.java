@@ -200,7 +200,7 @@ class BacktestCommandIT {
         "--out @/out --quantity 1e30, a number does not fit",
         "--out @/out --quantity 0.5, without an order: 2",
         "--out @/out --strategy @, cannot be loaded",
-        "--out @/ticks.csv, allowed is a folder"
+        "--out @/ticks.csv, must be a folder"
     })
     void anOptionThatCannotWorkIsExplained(String options, String explanation) throws IOException {
         Path services = Files.createDirectories(folder.resolve("META-INF/services"));

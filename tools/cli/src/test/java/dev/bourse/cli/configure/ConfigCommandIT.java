@@ -37,9 +37,9 @@ class ConfigCommandIT {
                     .isEqualTo(1);
             assertThat(err.lines())
                     .hasSize(3)
-                    .anyMatch(line -> line.startsWith("bourse: participants.rate: '-1'"))
-                    .anyMatch(line -> line.startsWith("bourse: gateway.caller-rate: 'none'"))
-                    .anyMatch(line -> line.startsWith("bourse: data.generator.period: '1'"));
+                    .anyMatch(line -> line.matches("bourse: participants.rate: .*'-1'.*"))
+                    .anyMatch(line -> line.matches("bourse: gateway.caller-rate: .*'none'.*"))
+                    .anyMatch(line -> line.matches("bourse: data.generator.period: .*'1'.*"));
 
             assertThat(config("set", "participants.rate=200", "log.level=debug"))
                     .isZero();

@@ -82,7 +82,7 @@ class CrashTestCommandIT {
     @ValueSource(strings = {"--seeds=0", "--jobs=99", "--grace=0s", "--duration=5", "--faults={", "--faults=[1]"})
     void aWrongOptionIsNamed(String option) {
         assertThat(crashtest(option, "--", "true")).isEqualTo(2);
-        assertThat(output.toString()).contains(option.substring(0, option.indexOf('=')), "allowed");
+        assertThat(output.toString()).contains(option.substring(0, option.indexOf('=')), "must be");
     }
 
     private int crashtest(String... options) {

@@ -39,15 +39,14 @@ class InspectCommandTest {
     @CsvSource(
             quoteCharacter = '"',
             value = {
-                "at, 2026-12-22T14:30:05, \"at: '2026-12-22T14:30:05' is not allowed, allowed is a time with its"
-                        + " zone\"",
-                "at, yesterday, \"at: 'yesterday' is not allowed, allowed is a time with its zone\"",
+                "at, 2026-12-22T14:30:05, \"at: must be a time with its zone\"",
+                "at, yesterday, \"at: must be a time with its zone\"",
                 "at, 2026-12-22T15:00:01Z, \"at: '2026-12-22T15:00:01Z' is in the future, it is now"
                         + " 2026-12-22T15:00:00Z\"",
-                "sequence, -3, \"sequence: -3 is not allowed, allowed is 1 or more\"",
+                "sequence, -3, \"sequence: must be 1 or more, but is -3\"",
                 "web.gateway, http://127.0.0.1:8090, \"web.gateway: is not allowed, because\"",
                 "archive, missing, \"archive: 'missing' is not a folder, name the folder of a node's archive\"",
-                "history, long, \"history: 'long' (--history) is not allowed, allowed is a time from 0ms to 3650d\"",
+                "history, long, \"history: must be a time from 0ms to 3650d\"",
                 "to, /, \"to: '/' exists already, name a new folder\"",
             })
     void rejectsInvalidOptions(String option, String value, String fault) {

@@ -101,9 +101,9 @@ class ReportCommandTest {
         assertThat(run(Map.of(), "trade")).isEqualTo(1);
         assertThat(run(Map.of(), "trades", "AERO01")).isEqualTo(1);
         assertThat(err.toString()).isEqualTo("""
-            bourse: NAME: 'trade' is not allowed, allowed are trades, orders, tax, journal, settlement, customers, \
-            execution, compliance, reconciliation
-            bourse: 'AERO01' is one word too many, './report --help' shows what is allowed
+            bourse: NAME must be one of trades, orders, tax, journal, settlement, customers, \
+            execution, compliance, reconciliation, but is 'trade'
+            bourse: unexpected argument 'AERO01', see './report --help'
             """);
         assertThat(calls).isEmpty();
     }

@@ -103,10 +103,10 @@ class SimulateCrowdTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        --days 0           | --days is 0, allowed is 1 to 10000
-        --start 6.1.2025   | --start is '6.1.2025', allowed is a date
+        --days 0           | --days must be from 1 to 10000, but is 0
+        --start 6.1.2025   | --start must be a date
         --symbols ACME     | --symbols: the market has no stock ACME, it has AERO01
-        --calendar moon    | 'moon' is not allowed
+        --calendar moon    | a readable file, but is 'moon'
         --scenario no.yaml | the scenario no.yaml does not exist
         """)
     void aWrongOptionIsRefusedBeforeAnythingIsWritten(String option, String message) {

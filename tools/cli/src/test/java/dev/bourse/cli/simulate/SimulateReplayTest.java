@@ -51,7 +51,8 @@ class SimulateReplayTest {
 
     @Test
     void aDamagedRecordingLeavesNoResult() {
-        assertThatThrownBy(() -> simulate(ORDERS + "3,0,17776")).hasMessageContaining("etheur.csv, line 6: it has 3");
+        assertThatThrownBy(() -> simulate(ORDERS + "3,0,17776"))
+                .hasMessageContaining("etheur.csv, line 6: it must have 7 values, but has 3");
         assertThat(folder.resolve("result")).doesNotExist();
     }
 

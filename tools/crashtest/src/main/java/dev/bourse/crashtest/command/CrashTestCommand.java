@@ -207,14 +207,14 @@ public final class CrashTestCommand implements Callable<Integer> {
             return FaultScript.read(new JsonArray(json).getList());
         } catch (DecodeException malformed) {
             throw new IllegalArgumentException(
-                    "--faults is '" + json + "', allowed is a list such as [{\"fault\":\"lost-answer\"}]", malformed);
+                    "--faults must be a list such as [{\"fault\":\"lost-answer\"}], but is '" + json + "'", malformed);
         } catch (Problem refused) {
             throw new IllegalArgumentException("--faults: " + refused.detail(), refused);
         }
     }
 
     private static Duration time(String option, @Nullable String text, Duration usual) {
-        String refusal = option + " is '" + text + "', allowed is a time above 0 such as 500ms, 10s or 2m";
+        String refusal = option + " must be a time above 0 such as 500ms, 10s or 2m, but is '" + text + "'";
         try {
             return Optional.of(text == null ? usual : Durations.parse(text))
                     .filter(Duration::isPositive)
@@ -227,7 +227,7 @@ public final class CrashTestCommand implements Callable<Integer> {
     private static void requireUpTo(String option, int value, int max) {
         if (value < 1 || value > max) {
             throw new IllegalArgumentException(
-                    option + " is " + value + ", allowed is 1" + (max > 1 ? " to " + max : ""));
+                    option + " must be 1" + (max > 1 ? " to " + max : "") + ", but is " + value);
         }
     }
 

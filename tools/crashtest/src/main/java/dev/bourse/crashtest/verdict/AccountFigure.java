@@ -83,7 +83,8 @@ record AccountFigure(Kind kind, String symbol) {
     void requireListed(Set<String> symbols, String source) {
         if (!symbol.isEmpty() && !symbols.contains(symbol)) {
             throw new IllegalArgumentException(
-                    "'" + source + "' names the symbol " + symbol + ", allowed are " + String.join(", ", symbols));
+                    "'" + source + "' names the symbol " + symbol + ", but must name one of "
+                            + String.join(", ", symbols));
         }
     }
 }

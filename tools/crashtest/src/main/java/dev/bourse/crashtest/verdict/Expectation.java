@@ -33,15 +33,15 @@ public final class Expectation {
     public static Expectation parse(String text) {
         Matcher match = FORM.matcher(text.strip());
         if (!match.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no expectation, allowed is "
-                    + "'[final] position|open-orders|loss [SYMBOL] <|<=|==|>=|> NUMBER'");
+            throw new IllegalArgumentException("an expectation must have the form '[final] position|open-orders|loss"
+                    + " [SYMBOL] <|<=|==|>=|> NUMBER', but is '" + text + "'");
         }
         Expectation expectation = new Expectation(match);
         boolean limitsAGain =
                 expectation.figure.kind() == AccountFigure.Kind.LOSS && !expectation.relation.startsWith("<");
         if (!expectation.onlyAtTheEnd && (limitsAGain || !expectation.allows(BigDecimal.ZERO))) {
             throw new IllegalArgumentException(
-                    "'" + text + "' cannot be expected from the start on, allowed is 'final " + text + "'");
+                    "'" + text + "' cannot hold from the start, so it must be 'final " + text + "'");
         }
         return expectation;
     }

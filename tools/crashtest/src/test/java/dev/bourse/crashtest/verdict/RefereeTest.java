@@ -39,7 +39,7 @@ class RefereeTest {
     @ParameterizedTest
     @ValueSource(strings = {"profit > 1", "position <=", "position == 10", "position ACNE <= 1", "loss < 1e999999"})
     void anExpectationThatMakesNoSenseIsRefused(String text) {
-        assertThatThrownBy(() -> run.ends(0, text)).hasMessageContainingAll(text, "allowed");
+        assertThatThrownBy(() -> run.ends(0, text)).hasMessageContainingAll(text, "must");
     }
 
     @Test

@@ -95,7 +95,7 @@ public record BacktestTerms(
 
     private static void check(List<String> faults, boolean valid, String field, Object value, String allowed) {
         if (!valid) {
-            faults.add(field + ": '" + value + "' is not allowed, allowed is " + allowed);
+            faults.add(field + " must be " + allowed + ", but is '" + value + "'");
         }
     }
 

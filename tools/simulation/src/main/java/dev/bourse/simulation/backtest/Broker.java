@@ -104,8 +104,8 @@ public final class Broker {
         Integer id = ids.get(symbol);
         if (id == null) {
             throw new IllegalArgumentException(
-                    "symbol: '" + symbol + "' is not allowed, allowed are those of the market," + " such as "
-                            + ids.keySet().stream().sorted().limit(5).toList());
+                    "symbol must be one of the market's symbols, such as "
+                            + ids.keySet().stream().sorted().limit(5).toList() + ", but is '" + symbol + "'");
         }
         return id;
     }
@@ -264,7 +264,7 @@ public final class Broker {
     private void check(int instrumentId) {
         if (instrumentId < 1 || instrumentId > ids.size()) {
             throw new IllegalArgumentException(
-                    "instrument: '" + instrumentId + "' is not allowed, allowed is 1 to " + ids.size());
+                    "instrument must be from 1 to " + ids.size() + ", but is '" + instrumentId + "'");
         }
     }
 

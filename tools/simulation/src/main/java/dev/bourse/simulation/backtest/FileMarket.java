@@ -87,7 +87,7 @@ public final class FileMarket {
     public FileMarket(List<RecordedInstrument> instruments, BacktestTerms terms, BacktestListener listener) {
         if (instruments.size() > MAX_INSTRUMENTS) {
             throw new IllegalArgumentException(
-                    "instruments: '" + instruments.size() + "' is not allowed, allowed is up to " + MAX_INSTRUMENTS);
+                    "a market must have at most " + MAX_INSTRUMENTS + " instruments, but has " + instruments.size());
         }
         RecordedOffers offers = new RecordedOffers();
         List<FileBook.Grid> grids = new ArrayList<>();
@@ -182,7 +182,7 @@ public final class FileMarket {
      */
     public void advance(long time) {
         if (time < now) {
-            throw new IllegalArgumentException("time: '" + time + "' is not allowed, allowed is " + now + " or later");
+            throw new IllegalArgumentException("time must be " + now + " or later, but is '" + time + "'");
         }
         if (!openings.isEmpty()) {
             openBars();

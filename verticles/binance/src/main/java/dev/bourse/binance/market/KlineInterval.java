@@ -29,7 +29,8 @@ record KlineInterval(String word, ZoneOffset zone) {
 
     static KlineInterval of(String word, String timeZone) {
         if (!WORDS.contains(word)) {
-            throw BinanceError.of(-1120, "Invalid interval.").because("allowed are " + String.join(", ", WORDS));
+            throw BinanceError.of(-1120, "Invalid interval.").because(
+                    "interval must be one of " + String.join(", ", WORDS));
         }
         Matcher parts = ZONE.matcher(timeZone);
         if (parts.matches()) {
@@ -40,7 +41,7 @@ record KlineInterval(String word, ZoneOffset zone) {
                 return new KlineInterval(word, ZoneOffset.ofTotalSeconds((west ? -60 : 60) * minutes));
             }
         }
-        throw BinanceError.invalid("timeZone").because("allowed is -12:00 to +14:00");
+        throw BinanceError.invalid("timeZone").because("timeZone must be from -12:00 to +14:00");
     }
 
     /** The length of a number with a unit up to a week, such as {@code 4h}. */

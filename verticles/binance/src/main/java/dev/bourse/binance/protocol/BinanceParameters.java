@@ -122,7 +122,7 @@ public final class BinanceParameters {
     public int limit(int fallback, int max) {
         long limit = whole("limit", fallback);
         if (limit == 0) {
-            throw BinanceError.invalid("limit").because("limit is 0, allowed is 1 to " + max);
+            throw BinanceError.invalid("limit").because("limit must be from 1 to " + max + ", but is 0");
         }
         return (int) Math.min(limit, max);
     }
@@ -142,7 +142,7 @@ public final class BinanceParameters {
         return switch (text(name, String.valueOf(fallback)).toLowerCase(Locale.ROOT)) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw BinanceError.invalid(name).because("allowed are true and false");
+            default -> throw BinanceError.invalid(name).because(name + " must be true or false");
         };
     }
 
@@ -150,7 +150,7 @@ public final class BinanceParameters {
     public String choice(String name, BinanceError otherwise, String... allowed) {
         String value = text(name);
         if (!List.of(allowed).contains(value)) {
-            throw otherwise.because(name + " is " + value + ", allowed are " + String.join(", ", allowed));
+            throw otherwise.because(name + " must be one of " + String.join(", ", allowed) + ", but is " + value);
         }
         return value;
     }
@@ -198,7 +198,7 @@ public final class BinanceParameters {
     public static void requireMillis(@Nullable String unit) {
         if (unit != null && !unit.equalsIgnoreCase("MILLISECOND")) {
             throw unit.equalsIgnoreCase("MICROSECOND")
-                    ? BinanceError.unsupported("The time unit is MICROSECOND, allowed is MILLISECOND")
+                    ? BinanceError.unsupported("The time unit must be MILLISECOND, but is MICROSECOND")
                     : BinanceError.of(
                             -1194, "Invalid value for time unit; expected either MICROSECOND or MILLISECOND.");
         }

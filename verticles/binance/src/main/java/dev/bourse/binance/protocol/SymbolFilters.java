@@ -90,8 +90,8 @@ public record SymbolFilters(ListedInstrument instrument) {
     public void checkValue(BigDecimal value) {
         if (value.signum() == 0 || value.compareTo(minValue()) < 0 || value.compareTo(maxValue()) > 0) {
             throw BinanceError.filter("NOTIONAL")
-                    .because("The value is %s, allowed is %s to %s, and not 0"
-                            .formatted(decimal(value), decimal(minValue()), decimal(maxValue())));
+                    .because("The value must be from %s to %s and not 0, but is %s"
+                            .formatted(decimal(minValue()), decimal(maxValue()), decimal(value)));
         }
     }
 
@@ -105,8 +105,8 @@ public record SymbolFilters(ListedInstrument instrument) {
         BinanceError error = tooFine
                 ? BinanceError.of(-1111, "Parameter '" + name + "' has too much precision.")
                 : BinanceError.filter(filter);
-        throw error.because("%s is %s, allowed are positive multiples of %s up to %s"
-                .formatted(name, value.toPlainString(), step.toPlainString(), max.toPlainString()));
+        throw error.because("%s must be a positive multiple of %s up to %s, but is %s"
+                .formatted(name, step.toPlainString(), max.toPlainString(), value.toPlainString()));
     }
 
     private JsonObject lotSize(String type) {

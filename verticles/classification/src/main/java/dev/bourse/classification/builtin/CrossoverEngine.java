@@ -65,7 +65,7 @@ public final class CrossoverEngine extends ConfiguredEngine<CrossoverEngine.Sett
         StateField shorter = average("short", texts.of("short", "exponential-short"));
         StateField longer = average("long", texts.of("long", "exponential-long"));
         if (shorter == longer) {
-            throw new IllegalArgumentException("long: it is the same average as short, allowed is another one");
+            throw new IllegalArgumentException("long and short must be different averages");
         }
         return new Setting(shorter, longer);
     }
@@ -74,7 +74,7 @@ public final class CrossoverEngine extends ConfiguredEngine<CrossoverEngine.Sett
         StateField field = AVERAGES.get(word);
         if (field == null) {
             throw new IllegalArgumentException(
-                    name + ": '" + word + "' is not allowed, allowed are " + String.join(", ", AVERAGES.keySet()));
+                    name + " must be one of " + String.join(", ", AVERAGES.keySet()) + ", but is '" + word + "'");
         }
         return field;
     }

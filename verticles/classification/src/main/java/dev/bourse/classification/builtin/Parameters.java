@@ -17,7 +17,7 @@ final class Parameters {
             // Falls through to the exception below.
         }
         throw new IllegalArgumentException(
-                name + ": '" + text + "' is not allowed, allowed is a whole number from " + least + " to " + most);
+                name + " must be a whole number from " + least + " to " + most + ", but is '" + text + "'");
     }
 
     /** A decimal number in 1/10,000. */
@@ -30,8 +30,8 @@ final class Parameters {
         } catch (NumberFormatException notANumber) {
             // Falls through to the exception below.
         }
-        throw new IllegalArgumentException(name + ": '" + text + "' is not allowed, allowed is a number from "
-                + Decimals.format(least, 4) + " to " + Decimals.format(most, 4));
+        throw new IllegalArgumentException(name + " must be a number from " + Decimals.format(least, 4) + " to "
+                + Decimals.format(most, 4) + ", but is '" + text + "'");
     }
 
     /**

@@ -53,7 +53,8 @@ public final class ModelEvaluator implements BatchEngine {
                 .toList();
         if (!restingClass().isEmpty() && !classes().contains(restingClass())) {
             throw new IllegalArgumentException(
-                    "the property 'resting' is '" + restingClass() + "', allowed are " + String.join(", ", classes()));
+                    "the property 'resting' must be one of " + String.join(", ", classes()) + ", but is '"
+                            + restingClass() + "'");
         }
         model.properties().forEach((property, text) -> {
             if (property.startsWith(REASON)) {
@@ -68,11 +69,13 @@ public final class ModelEvaluator implements BatchEngine {
     private void checkReason(String signalClass, String template) {
         String reason = "the reason of '" + signalClass + "' ";
         if (!classes().contains(signalClass)) {
-            throw new IllegalArgumentException(reason + "has no class, allowed are " + String.join(", ", classes()));
+            throw new IllegalArgumentException(
+                    reason + "belongs to no class, expected one of " + String.join(", ", classes()));
         }
         if (template.length() > SignalReason.MAX_TEMPLATE) {
             throw new IllegalArgumentException(
-                    reason + "has " + template.length() + " characters, allowed are " + SignalReason.MAX_TEMPLATE);
+                    reason + "must have at most " + SignalReason.MAX_TEMPLATE + " characters, but has "
+                            + template.length());
         }
         List<String> named = IntStream.range(0, inputs.size())
                 .filter(input -> !inputs.get(input).isWindow())
@@ -82,7 +85,7 @@ public final class ModelEvaluator implements BatchEngine {
         for (String input : SignalReason.inputsOf(template)) {
             if (!named.contains(input)) {
                 throw new IllegalArgumentException(
-                        reason + "names {" + input + "}, allowed are " + String.join(", ", named));
+                        reason + "names {" + input + "}, expected one of " + String.join(", ", named));
             }
         }
     }
@@ -129,8 +132,8 @@ public final class ModelEvaluator implements BatchEngine {
         }
         int requested = barInputs(layout).size();
         if (requested > BarInput.MAX_REQUESTED) {
-            throw new IllegalArgumentException("the inputs name " + requested
-                    + " indicators and windows of bars, allowed are " + BarInput.MAX_REQUESTED);
+            throw new IllegalArgumentException("the inputs must name at most " + BarInput.MAX_REQUESTED
+                    + " indicators and windows of bars, but name " + requested);
         }
     }
 

@@ -113,13 +113,13 @@ record ModelInput(String name, Optional<String> symbol, String column, Optional<
 
     private String refusal(StateLayout layout) {
         if (isWindow()) {
-            return "is not allowed, allowed are the bars of the instrument that is evaluated, " + column;
+            return "must be the bars of the instrument that is evaluated, " + column;
         }
         StateLayout needed = layout.withColumns(List.of(column));
         if (needed.equals(layout)) {
-            return "is not allowed, allowed are " + PHASE + ", an indicator with all parameters and the size of its"
-                    + " bars such as rsi_14_5m, 1 to " + BarWindow.MAX_BARS + " bars such as bars_20_5m,"
-                    + " and the columns of the states, " + names(new StateColumns(layout));
+            return "must be " + PHASE + ", an indicator with all parameters and the size of its bars such as"
+                    + " rsi_14_5m, 1 to " + BarWindow.MAX_BARS + " bars such as bars_20_5m, or one of the columns of"
+                    + " the states, " + names(new StateColumns(layout));
         }
         List<?> values = bars.isPresent() ? needed.indicators() : needed.lookbacks();
         return "needs the setting state." + (bars.isPresent() ? "indicators=" : "lookbacks=")

@@ -45,21 +45,21 @@ final class OnnxModel implements Model {
         OnnxModel model = new OnnxModel(environment, session);
         for (NodeInfo input : session.getInputInfo().values()) {
             if (!isTensor(input, OnnxJavaType.FLOAT)) {
-                throw new IllegalArgumentException("the input '" + input.getName() + "' is " + input.getInfo()
-                        + ", allowed are tensors of 32-bit floats");
+                throw new IllegalArgumentException("the input '" + input.getName()
+                        + "' must be a tensor of 32-bit floats, but is " + input.getInfo());
             }
         }
         if (model.tensors.size() > 1 && model.properties.containsKey("inputs")) {
-            throw new IllegalArgumentException("the model has " + model.tensors.size()
-                    + " inputs and the property 'inputs', allowed is the property with a single input");
+            throw new IllegalArgumentException(
+                    "a model with the property 'inputs' must have a single input, but has " + model.tensors.size());
         }
         if (model.classes.size() < 2) {
             throw new IllegalArgumentException(
-                    "the property 'classes' is missing, allowed are two or more names with commas between them");
+                    "the property 'classes' is missing, expected two or more names with commas between them");
         }
         if (model.labels.isEmpty() && model.scores.isEmpty()) {
             throw new IllegalArgumentException(
-                    "no output has classes or scores, allowed are tensors of whole numbers, texts or 32-bit floats");
+                    "no output has classes or scores, expected a tensor of whole numbers, texts or 32-bit floats");
         }
         return model;
     }
@@ -158,7 +158,7 @@ final class OnnxModel implements Model {
     private void readHighest(float[] all, int[] found) {
         if (all.length != found.length * classes.size()) {
             throw new IllegalStateException("the output has " + all.length + " scores for " + found.length
-                    + " rows, needed is one for each of the " + classes.size() + " classes");
+                    + " rows, expected one for each of the " + classes.size() + " classes");
         }
         for (int row = 0; row < found.length; row++) {
             int first = row * classes.size();

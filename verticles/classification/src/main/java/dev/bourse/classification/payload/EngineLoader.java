@@ -85,7 +85,7 @@ public final class EngineLoader {
         EngineFactory factory = factories.get(id);
         if (factory == null) {
             throw new IllegalArgumentException(
-                    "engines: '" + id + "' is not allowed, allowed are " + String.join(", ", factories.keySet()));
+                    "an engine must be one of " + String.join(", ", factories.keySet()) + ", but is '" + id + "'");
         }
         return factory;
     }
@@ -111,7 +111,7 @@ public final class EngineLoader {
         if (payload.sha256().isPresent()
                 && !checksum.equals(payload.sha256().get().toLowerCase(Locale.ROOT))) {
             throw new IllegalArgumentException("engine '" + id + "': " + payload.origin() + " has the sha-256 "
-                    + checksum + ", expected is " + payload.sha256().get());
+                    + checksum + ", expected " + payload.sha256().get());
         }
         return new Loaded(engine, checksum);
     }

@@ -46,7 +46,7 @@ public final class TextPayload {
                     payload.line(text, length);
                     length = 0;
                 } else if (length == LONGEST_LINE) {
-                    throw payload.fault("is longer than the " + LONGEST_LINE + " bytes that are allowed");
+                    throw payload.fault("is longer than the limit of " + LONGEST_LINE + " bytes");
                 } else {
                     text[length++] = buffer[i];
                 }
@@ -81,7 +81,7 @@ public final class TextPayload {
         }
         int space = indexOf(text, ' ', 0, length);
         if (space == length) {
-            throw fault("has no value, allowed is 'name value'");
+            throw fault("has no value, expected 'name value'");
         }
         if (space == 6 && text[0] == 's' && "symbol".equals(string(text, 0, space))) {
             symbol(text, space + 1, length);
@@ -122,7 +122,7 @@ public final class TextPayload {
         for (String setting : own.strip().split(" +")) {
             int equals = setting.indexOf('=');
             if (equals < 1) {
-                throw fault("has '" + setting + "', allowed is name=value");
+                throw fault("has '" + setting + "', expected name=value");
             }
             String name = setting.substring(0, equals);
             check(name, false);
@@ -133,7 +133,7 @@ public final class TextPayload {
 
     private void check(String name, boolean alwaysAllowed) {
         if (!alwaysAllowed && !known.contains(name)) {
-            throw fault("names '" + name + "', allowed are " + String.join(", ", known));
+            throw fault("names '" + name + "', expected one of " + String.join(", ", known));
         }
     }
 

@@ -79,7 +79,7 @@ public final class PythonModel implements Model {
         try {
             if (Files.size(file) > MAX_SOURCE_BYTES) {
                 throw new IllegalArgumentException(
-                        "the program has " + Files.size(file) + " bytes, allowed are " + MAX_SOURCE_BYTES);
+                        "the program must have at most " + MAX_SOURCE_BYTES + " bytes, but has " + Files.size(file));
             }
             JsonObject load = JsonObject.of("protocol", PROTOCOL, "engine", engine, "source", Files.readString(file));
             if (isSourceFile(file)) {

@@ -101,14 +101,14 @@ public final class EngineCommand implements Runnable {
             @Parameters(paramLabel = "FILE", description = "Its payload.") Path file)
             throws IOException {
         if (!ID.matcher(id).matches()) {
-            throw new IllegalArgumentException("the id '" + id
-                    + "' is not allowed, allowed are up to 32 small letters, digits and hyphens, a letter first");
+            throw new IllegalArgumentException("the id must be up to 32 lowercase letters, digits and hyphens,"
+                    + " starting with a letter, but is '" + id + "'");
         }
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(file + " is no file with a payload, check its name");
         }
         if (Files.size(file) == 0) {
-            throw new IllegalArgumentException(file + " is empty, allowed is a file with a payload");
+            throw new IllegalArgumentException(file + " must contain a payload, but is empty");
         }
         try (Connection connection = connect()) {
             if (PythonModel.isSourceFile(file)) {

@@ -124,7 +124,7 @@ public final class PayloadFolder {
         String found = sha256(part);
         if (!found.equals(version.sha256())) {
             throw new IllegalArgumentException("the payload of " + version + " is damaged in Redis: it has the sha-256 "
-                    + found + ", expected is " + version.sha256() + ", store it again");
+                    + found + ", expected " + version.sha256() + ", store it again");
         }
         return AtomicFiles.rename(part, file(version));
     }

@@ -95,7 +95,7 @@ class Bars:
 
     def __getitem__(self, name):
         if name not in self.__slots__:
-            raise KeyError(f"{name!r} is no array of bars, allowed are {self.__slots__}")
+            raise KeyError(f"{name!r} is not an array of bars, expected one of {self.__slots__}")
         return getattr(self, name)
 
     def keys(self):
@@ -234,15 +234,15 @@ class Engine:
         if not callable(self.classify):
             raise ValueError("the function classify(state) is missing")
         if len(set(self.classes)) < max(2, len(self.classes)):
-            raise ValueError(f"CLASSES is {self.classes}, allowed are two or more different names")
+            raise ValueError(f"CLASSES must be two or more different names, but is {self.classes}")
         if self.resting and self.resting not in self.classes:
-            raise ValueError(f"RESTING is {self.resting!r}, allowed are {self.classes}")
+            raise ValueError(f"RESTING must be one of {self.classes}, but is {self.resting!r}")
         if not isinstance(self.reasons, dict) or not all(
                 isinstance(each, str) for pair in self.reasons.items() for each in pair):
-            raise ValueError(f"REASONS is {self.reasons!r}, allowed is a dict from classes to texts")
+            raise ValueError(f"REASONS must be a dict from classes to texts, but is {self.reasons!r}")
         for name in [*self.classes, self.version]:
             if not NAME.fullmatch(name):
-                raise ValueError(f"{name!r} is no class or version, allowed is {NAME.pattern}")
+                raise ValueError(f"a class or version must match {NAME.pattern}, but is {name!r}")
 
     def description(self):
         names = "inputs", "classes", "resting", "version", "reasons"
@@ -282,16 +282,16 @@ class Engine:
             return NO_RESULT
         name, strength = result if isinstance(result, tuple) else (result, 0)
         if name not in self.classes:
-            raise ValueError(f"classify returned {name!r}, allowed are None and {self.classes}")
+            raise ValueError(f"classify returned {name!r}, expected None or one of {self.classes}")
         if not abs(strength) <= 10**14:
-            raise ValueError(f"the strength is {strength}, allowed is -10^14 to 10^14")
+            raise ValueError(f"the strength must be from -10^14 to 10^14, but is {strength}")
         return self.classes.index(name), int(round(strength * FULL_STRENGTH))
 
 
 def texts(module, name):
     value = getattr(module, name, [])
     if not isinstance(value, (list, tuple)) or not all(isinstance(each, str) for each in value):
-        raise ValueError(f"{name} is {value!r}, allowed is a list of texts")
+        raise ValueError(f"{name} must be a list of texts, but is {value!r}")
     return list(value)
 
 

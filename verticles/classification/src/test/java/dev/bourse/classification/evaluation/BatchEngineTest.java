@@ -84,7 +84,7 @@ class BatchEngineTest {
                 new ModelEvaluator("sum", new SumModel(List.of("last", "lastt")), () -> INSTRUMENTS, NEW_YORK);
         assertThatThrownBy(() -> engine.evaluate(request(engine)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("the input 'lastt' is not allowed, allowed are phase, an indicator")
+                .hasMessageStartingWith("the input 'lastt' must be phase, an indicator")
                 .hasMessageContaining("the columns of the states, sequence, time, last,");
     }
 

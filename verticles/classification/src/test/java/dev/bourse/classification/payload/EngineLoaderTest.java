@@ -47,13 +47,13 @@ class EngineLoaderTest {
         assertThatThrownBy(() -> LOADER.load(List.of("range"), source))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("has the sha-256 ")
-                .hasMessageContaining("expected is " + EMPTY_SHA256);
+                .hasMessageContaining("expected " + EMPTY_SHA256);
     }
 
     @Test
     void anUnknownEngineIsRejectedWithTheKnownOnes() {
         assertThatThrownBy(() -> LOADER.load(List.of("oracle"), ConfiguredPayloads.BUILT_IN))
-                .hasMessage("engines: 'oracle' is not allowed, allowed are crossover, range, reversion");
+                .hasMessage("an engine must be one of crossover, range, reversion, but is 'oracle'");
     }
 
     @Test
@@ -68,11 +68,11 @@ class EngineLoaderTest {
             delimiter = '|',
             value = {
                 "lookback|line 1 has no value",
-                "lookback 1|lookback: '1' is not allowed, allowed is a whole number from 2 to 10000",
-                "depth 5|line 1 names 'depth', allowed are",
-                "symbol AAPL lookback|line 1 has 'lookback', allowed is name=value",
+                "lookback 1|lookback must be a whole number from 2 to 10000, but is '1'",
+                "depth 5|line 1 names 'depth', expected one of",
+                "symbol AAPL lookback|line 1 has 'lookback', expected name=value",
                 "symbol AAPL|line 1 is not 'symbol NAME name=value ...'",
-                "symbol AAPL lookback=x|lookback: 'x' is not allowed"
+                "symbol AAPL lookback=x|lookback must be a whole number from 2 to 10000, but is 'x'"
             })
     void anInvalidLineIsRejectedWithItsNumberAndWhatIsAllowed(String line, String message) {
         assertThatThrownBy(() -> LOADER.load(List.of("range"), text(line, Optional.empty())))
@@ -86,7 +86,7 @@ class EngineLoaderTest {
         assertThatThrownBy(() -> LOADER.load(List.of("range"), text(twice, Optional.empty())))
                 .hasMessageContaining("line 2 names the symbol 'A' again");
         assertThatThrownBy(() -> LOADER.load(List.of("range"), text("x".repeat(5_000), Optional.empty())))
-                .hasMessageContaining("is longer than the 4096 bytes that are allowed");
+                .hasMessageContaining("is longer than the limit of 4096 bytes");
     }
 
     @Test

@@ -67,7 +67,7 @@ class PythonModelIT {
 
             assertThat(model.properties()).containsEntry("reason.UP", "Above {limit}");
             assertThatThrownBy(() -> new ModelEvaluator("trend", model, () -> Universe.EMPTY, calendar))
-                    .hasMessage("the reason of 'UP' names {limit}, allowed are last");
+                    .hasMessage("the reason of 'UP' names {limit}, expected one of last");
         }
     }
 
@@ -175,9 +175,9 @@ class PythonModelIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         def classify(state): 1 / 0                     | line 3: ZeroDivisionError: division by zero, at symbol=ACME
-        def classify(state): return "LEFT"             | classify returned 'LEFT', allowed are None and ['UP',
+        def classify(state): return "LEFT"             | classify returned 'LEFT', expected None or one of ['UP',
         def classify(state): return CLASSES.pop()      | the same state gave two results
-        def classify(state): return "UP", float("nan") | the strength is nan
+        def classify(state): return "UP", float("nan") | the strength must be from -10^14 to 10^14, but is nan
         def classify(state): raise SystemExit(3)       | line 3: SystemExit: 3, at symbol=ACME
         def classify(state): state.bid                 | the state has no 'bid', add it to INPUTS
         raise KeyboardInterrupt                        | test.py", line 3, in <module>

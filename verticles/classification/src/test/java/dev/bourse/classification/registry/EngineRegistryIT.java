@@ -183,7 +183,7 @@ class EngineRegistryIT {
                         () -> other.get(payload.version, registry, done -> {}).await())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("is damaged in Redis: it has the sha-256 ")
-                .hasMessageEndingWith("expected is " + payload.version.sha256() + ", store it again");
+                .hasMessageEndingWith("expected " + payload.version.sha256() + ", store it again");
 
         payload.put().await();
         assertThat(Files.readAllBytes(

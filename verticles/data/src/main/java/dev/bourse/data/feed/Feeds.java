@@ -42,7 +42,7 @@ public final class Feeds {
             if (feed == null) {
                 settings.fault(
                         SETTING,
-                        "'" + name + "' is not allowed, allowed are " + known.keySet() + " or the path of a file");
+                        "must be one of " + known.keySet() + " or the path of a file, but is '" + name + "'");
             } else if (real && feed.name().equals(DEFAULT)) {
                 settings.fault(
                         SETTING,

@@ -56,7 +56,7 @@ final class HttpTickRequest {
         }
         if (!HttpMethod.POST.equals(request.method())) {
             request.response().putHeader("allow", "POST");
-            refuse(ErrorCode.METHOD_NOT_ALLOWED, "'" + request.method() + "' is not allowed, allowed is POST");
+            refuse(ErrorCode.METHOD_NOT_ALLOWED, "The method must be POST, but is '" + request.method() + "'");
             return;
         }
         String name = Optional.ofNullable(request.getHeader(VENDOR)).orElse(ANONYMOUS);

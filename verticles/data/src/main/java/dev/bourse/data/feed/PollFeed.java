@@ -59,7 +59,7 @@ public final class PollFeed extends LiveFeed {
     public void configure(Settings settings) {
         url = settings.text("data.poll.url", "");
         if (!isHttp(url)) {
-            settings.fault("data.poll.url", "'" + url + "' is not allowed, allowed is an http or https URL");
+            settings.fault("data.poll.url", "must be an http or https URL, but is '" + url + "'");
         }
         interval = settings.duration(
                 "data.poll.interval", Duration.ofSeconds(1), Duration.ofMillis(10), Duration.ofHours(24));

@@ -15,7 +15,7 @@ public final class ReplayPace {
     /** @param speed 1 for the original speed, N for N times as fast, {@link #MAXIMUM} for no delays */
     public ReplayPace(double speed) {
         if (!(speed > 0)) {
-            throw new IllegalArgumentException("speed: '" + speed + "' is not allowed, allowed is above 0");
+            throw new IllegalArgumentException("speed must be above 0, but is '" + speed + "'");
         }
         this.speed = speed;
     }
@@ -55,6 +55,6 @@ public final class ReplayPace {
         } catch (NumberFormatException noNumber) {
             // Reported below, like a number out of range.
         }
-        throw new IllegalArgumentException("'" + text + "' is not allowed, allowed is max, or 0.001x to 1000000x");
+        throw new IllegalArgumentException("the speed must be max, or 0.001x to 1000000x, but is '" + text + "'");
     }
 }

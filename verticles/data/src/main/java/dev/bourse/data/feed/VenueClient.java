@@ -63,7 +63,7 @@ final class VenueClient {
         private static String url(Settings settings, String key, String fallback, String scheme) {
             String url = settings.text(key, fallback);
             if (!url.matches(scheme + "s?://[A-Za-z0-9.-]+(:\\d{1,5})?(/[\\w.-]+)*")) {
-                settings.fault(key, "'" + url + "' is not allowed, allowed is a URL such as " + fallback);
+                settings.fault(key, "must be a URL such as " + fallback + ", but is '" + url + "'");
             }
             return url;
         }

@@ -71,13 +71,13 @@ final class VenueFeed implements Feed {
         if (symbols.size() > MAX_MARKETS || !symbols.stream().allMatch(SYMBOL.asMatchPredicate())) {
             settings.fault(
                     Feeds.SETTING,
-                    "'%s:%s' is not allowed, allowed are 1 to %s symbols with + between them, such as %s:%s"
+                    "must name 1 to %s symbols with + between them, such as %s:%s, but is '%s:%s'"
                             .formatted(
-                                    name(),
-                                    String.join("+", symbols),
                                     MAX_MARKETS,
                                     name(),
-                                    venue.profile().example()));
+                                    venue.profile().example(),
+                                    name(),
+                                    String.join("+", symbols)));
         }
     }
 

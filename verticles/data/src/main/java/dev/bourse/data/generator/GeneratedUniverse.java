@@ -24,7 +24,7 @@ public final class GeneratedUniverse {
      */
     public static List<InstrumentDraft> instruments(int count) {
         if (count < 0 || count > MAX) {
-            throw new IllegalArgumentException("instruments: '" + count + "' is not allowed, allowed is 0 to " + MAX);
+            throw new IllegalArgumentException("instruments must be from 0 to " + MAX + ", but is '" + count + "'");
         }
         List<InstrumentDraft> made = new ArrayList<>(count);
         Set<String> taken = HashSet.newHashSet(count);

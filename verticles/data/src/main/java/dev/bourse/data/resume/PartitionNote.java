@@ -84,7 +84,7 @@ public record PartitionNote(long watermark, Map<String, FeedPosition> positions)
     private static void text(ByteBuffer out, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > 0xffff) {
-            throw new IllegalArgumentException("a name of " + bytes.length + " bytes is too long, allowed are 65535");
+            throw new IllegalArgumentException("a name must have at most 65535 bytes, but has " + bytes.length);
         }
         out.putShort((short) bytes.length).put(bytes);
     }

@@ -230,7 +230,7 @@ final class VenueMarketTest {
         assertThatThrownBy(() -> read(new Coinbase(), Dialect.json("{'type':'error','message':'A','reason':'B'}")))
                 .hasMessage("A: B");
         assertThatThrownBy(() -> read(new Binance(), Dialect.json("{'data':{'e':'trade','t':1e999999999}}")))
-                .hasMessageStartingWith("t: '1E+999999999' is not allowed");
+                .hasMessageMatching("t must be .*, but is '1E\\+999999999'");
     }
 
     @Test

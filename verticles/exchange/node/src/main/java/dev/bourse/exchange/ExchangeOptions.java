@@ -29,7 +29,8 @@ public final class ExchangeOptions {
         if (node >= members) {
             settings.fault(
                     "exchange.node",
-                    "is " + node + ", allowed is 0 to " + (members - 1) + " because exchange.members is " + members);
+                    "must be from 0 to " + (members - 1) + " because exchange.members is " + members + ", but is "
+                            + node);
         }
         NodeOptions defaults =
                 NodeOptions.local(Path.of("data", "exchange", "node-" + node), node, members, NodePorts.DEFAULT_BASE);
@@ -90,7 +91,7 @@ public final class ExchangeOptions {
     private static int powerOfTwo(Settings settings, String key, int fallback) {
         int value = settings.integer(key, fallback, MIN_TERM, MAX_TERM);
         if (Integer.bitCount(value) != 1) {
-            settings.fault(key, "is " + value + ", allowed is a power of two from " + MIN_TERM + " to " + MAX_TERM);
+            settings.fault(key, "must be a power of two from " + MIN_TERM + " to " + MAX_TERM + ", but is " + value);
         }
         return value;
     }

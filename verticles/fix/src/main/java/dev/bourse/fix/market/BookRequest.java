@@ -29,11 +29,11 @@ record BookRequest(String id, int depth, Set<Character> types, boolean increment
         if (depth < 0 || depth > BookSnapshot.MAX_DEPTH) {
             throw new MarketRequestException(
                     MDReqRejReason.UNSUPPORTED_MARKETDEPTH,
-                    "MarketDepth(264) is " + depth + ", allowed is 0 to " + BookSnapshot.MAX_DEPTH);
+                    "MarketDepth(264) must be from 0 to " + BookSnapshot.MAX_DEPTH + ", but is " + depth);
         }
         if (request.isSetField(AggregatedBook.FIELD) && !request.getBoolean(AggregatedBook.FIELD)) {
             throw new MarketRequestException(
-                    MDReqRejReason.UNSUPPORTED_AGGREGATEDBOOK, "AggregatedBook(266) is N, allowed is Y");
+                    MDReqRejReason.UNSUPPORTED_AGGREGATEDBOOK, "AggregatedBook(266) must be Y, but is N");
         }
         return new BookRequest(
                 request.getString(MDReqID.FIELD),
@@ -55,7 +55,7 @@ record BookRequest(String id, int depth, Set<Character> types, boolean increment
         if (types.isEmpty() || types.stream().anyMatch(type -> TYPES.indexOf(type) < 0)) {
             throw new MarketRequestException(
                     MDReqRejReason.UNSUPPORTED_MDENTRYTYPE,
-                    "MDEntryType(269) is " + types + ", allowed are " + String.join(", ", TYPES.split("")));
+                    "MDEntryType(269) must be one of " + String.join(", ", TYPES.split("")) + ", but is " + types);
         }
         return types;
     }

@@ -99,7 +99,7 @@ public final class MarketSubscriptions {
     private void accept(MarketRequestType type, Message request, MarketModel market) throws FieldNotFound {
         String id = type.id(request);
         if (id.length() > MAX_ID_LENGTH) {
-            throw unsupported("the id has " + id.length() + " characters, allowed are " + MAX_ID_LENGTH);
+            throw unsupported("the id must have at most " + MAX_ID_LENGTH + " characters, but has " + id.length());
         }
         char action = request.isSetField(SubscriptionRequestType.FIELD)
                 ? request.getChar(SubscriptionRequestType.FIELD)
@@ -125,7 +125,7 @@ public final class MarketSubscriptions {
         if (total > MAX_STREAMS) {
             throw new MarketRequestException(
                     MDReqRejReason.INSUFFICIENT_BANDWIDTH,
-                    "the session would have " + total + " subscriptions, allowed are " + MAX_STREAMS);
+                    "the session would have " + total + " subscriptions, but the limit is " + MAX_STREAMS);
         }
         streams.forEach(stream -> turns.addLast(new Turn(type, id, stream, subscribed)));
     }
@@ -138,7 +138,7 @@ public final class MarketSubscriptions {
         }
         if (instruments.isEmpty()) {
             throw new MarketRequestException(
-                    MDReqRejReason.UNKNOWN_SYMBOL, "NoRelatedSym(146) is 0, allowed is 1 or more");
+                    MDReqRejReason.UNKNOWN_SYMBOL, "NoRelatedSym(146) must be 1 or more, but is 0");
         }
         return instruments.stream()
                 .<MarketStream>map(id -> new RefreshStream(selection, id, subscriber))
@@ -148,7 +148,7 @@ public final class MarketSubscriptions {
     private static List<InstrumentDefinition> securities(Message request, boolean subscribed, MarketModel market)
             throws FieldNotFound {
         if (subscribed) {
-            throw unsupported("SubscriptionRequestType(263) is 1, allowed is 0");
+            throw unsupported("SubscriptionRequestType(263) must be 0, but is 1");
         }
         if (market.instruments().isEmpty()) {
             throw new MarketRequestException(MDReqRejReason.UNKNOWN_SYMBOL, "the exchange has no instruments");
@@ -158,14 +158,14 @@ public final class MarketSubscriptions {
             case SecurityListRequestType.SYMBOL -> List.of(instrument(request, market));
             case SecurityListRequestType.ALL_SECURITIES ->
                 market.instruments().stream().map(InstrumentMarket::definition).toList();
-            default -> throw unsupported("SecurityListRequestType(559) is " + selection + ", allowed are 0 and 4");
+            default -> throw unsupported("SecurityListRequestType(559) must be 0 or 4, but is " + selection);
         };
     }
 
     private static MarketStream sessionStatus(String id, Message request) {
         String session = request.getOptionalString(TradingSessionID.FIELD).orElse(StatusStream.DAY);
         if (!session.equals(StatusStream.DAY)) {
-            throw unsupported("TradingSessionID(336) is " + session + ", allowed is " + StatusStream.DAY);
+            throw unsupported("TradingSessionID(336) must be " + StatusStream.DAY + ", but is " + session);
         }
         return StatusStream.ofMarket(id);
     }
@@ -175,7 +175,7 @@ public final class MarketSubscriptions {
         return market.instrument(symbol)
                 .orElseThrow(() -> new MarketRequestException(
                         MDReqRejReason.UNKNOWN_SYMBOL,
-                        "Symbol(55) is " + symbol + ", allowed are those of the SecurityList"))
+                        "Symbol(55) must be in the SecurityList, but is " + symbol))
                 .definition();
     }
 

@@ -30,7 +30,7 @@ record EchoedFields(String accountName, String parties) {
     static EchoedFields of(OrderFields request, int account) {
         String parties = partiesOf(request.message());
         if (parties.length() > MAX_PARTIES_LENGTH) {
-            throw request.invalid("NoPartyIDs", NoPartyIDs.FIELD, "parties of " + MAX_PARTIES_LENGTH + " bytes in all");
+            throw request.invalid("NoPartyIDs", NoPartyIDs.FIELD, "within " + MAX_PARTIES_LENGTH + " bytes in total");
         }
         String name = request.text(OrderCodes.ACCOUNT);
         return new EchoedFields(name.equals(String.valueOf(account)) ? "" : name, parties);

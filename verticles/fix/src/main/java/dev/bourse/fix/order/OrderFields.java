@@ -247,10 +247,10 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     void refuseOthers(String type) {
         RequestTags.refuseOthers(header, message, obeyedIn(type));
         if (has(SecurityIDSource.FIELD) ? !is(SecurityIDSource.FIELD, '8') : has(SecurityID.FIELD)) {
-            throw invalid("SecurityIDSource", SecurityIDSource.FIELD, "only exchange symbols (8)");
+            throw invalid("SecurityIDSource", SecurityIDSource.FIELD, "8 (exchange symbol)");
         }
         if (has(SecurityID.FIELD) && !text(SecurityID.FIELD).equals(text(Symbol.FIELD))) {
-            throw invalid("SecurityID", SecurityID.FIELD, "only the values of Symbol(55)");
+            throw invalid("SecurityID", SecurityID.FIELD, "equal to Symbol(55)");
         }
         requireThisExchange("SecurityExchange", SecurityExchange.FIELD);
         requireThisExchange("ExDestination", ExDestination.FIELD);
@@ -262,7 +262,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
                 ? header.getOptionalString(TargetCompID.FIELD).orElse("").replaceFirst("-DROP$", "")
                 : "";
         if (!text(tag).equals(exchange)) {
-            throw invalid(name, tag, exchange + " and none");
+            throw invalid(name, tag, exchange + " or absent");
         }
     }
 
@@ -332,7 +332,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     private void requireCurrencyOf(ListedInstrument instrument) {
         String quote = instrument.quote().symbol();
         if (has(Currency.FIELD) && !text(Currency.FIELD).equals(quote)) {
-            throw invalid("Currency", Currency.FIELD, quote + " and none");
+            throw invalid("Currency", Currency.FIELD, quote + " or absent");
         }
     }
 
@@ -369,7 +369,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     private Tag sentTag(OrderField field) {
         if (field == OrderField.EXPIRE_TIME && has(ExpireDate.FIELD)) {
             if (has(ExpireTime.FIELD)) {
-                throw invalid("ExpireDate", ExpireDate.FIELD, "ExpireDate or ExpireTime(126), but not both");
+                throw invalid("ExpireDate", ExpireDate.FIELD, "absent if ExpireTime(126) is given");
             }
             return new Tag("ExpireDate", ExpireDate.FIELD);
         }
@@ -377,7 +377,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
             return tag(field);
         }
         if (has(MaxFloor.FIELD) && !text(MaxFloor.FIELD).equals(text(DisplayQty.FIELD))) {
-            throw invalid("MaxFloor", MaxFloor.FIELD, "only the values of DisplayQty");
+            throw invalid("MaxFloor", MaxFloor.FIELD, "equal to DisplayQty");
         }
         return new Tag("DisplayQty", DisplayQty.FIELD);
     }
@@ -386,7 +386,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     private long required(Tag tag, Step step) {
         long count = steps(tag.name(), tag.number(), step);
         if (count <= 0) {
-            throw invalid(tag.name(), tag.number(), "multiples of " + step + " above 0");
+            throw invalid(tag.name(), tag.number(), "a multiple of " + step + " above 0");
         }
         return count;
     }
@@ -394,13 +394,13 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     private long time(Tag tag) throws FieldNotFound {
         long micros = micros(message.getUtcTimeStamp(tag.number()).toInstant(ZoneOffset.UTC));
         if (micros <= 0) {
-            throw invalid(tag.name(), tag.number(), "times after 1970");
+            throw invalid(tag.name(), tag.number(), "a time after 1970");
         }
         return micros;
     }
 
     private long endOfDate(Tag tag) {
-        String allowed = "dates as YYYYMMDD from 2000 on";
+        String allowed = "a date as YYYYMMDD from 2000 on";
         if (!text(tag.number()).matches("[2-9]\\d{7}")) {
             throw invalid(tag.name(), tag.number(), allowed);
         }
@@ -418,7 +418,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
 
     private boolean isPostOnly() {
         if (has(ExecInst.FIELD) && !is(ExecInst.FIELD, '6') && !is(ExecInst.FIELD, 'a')) {
-            throw invalid("ExecInst", ExecInst.FIELD, "6, a and none");
+            throw invalid("ExecInst", ExecInst.FIELD, "6, a or absent");
         }
         return is(ExecInst.FIELD, '6');
     }
@@ -426,7 +426,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     /** Whether the order is a trailing stop whose distance has a PegOffsetType. */
     private boolean trailsBy(int offsetType) {
         if (has(PegOffsetType.FIELD) && !is(PegOffsetType.FIELD, '0') && !is(PegOffsetType.FIELD, '1')) {
-            throw invalid("PegOffsetType", PegOffsetType.FIELD, "0 and 1");
+            throw invalid("PegOffsetType", PegOffsetType.FIELD, "0 or 1");
         }
         boolean trails = has(PegOffsetValue.FIELD) || has(PegOffsetType.FIELD) || is(ExecInst.FIELD, 'a');
         return trails && number(PegOffsetType.FIELD) == offsetType;
@@ -438,7 +438,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
             case "1" -> SelfTradePrevention.CANCEL_INCOMING;
             case "2", "" -> SelfTradePrevention.CANCEL_RESTING;
             case "3" -> SelfTradePrevention.CANCEL_BOTH;
-            default -> throw invalid("SelfMatchPrevention", SELF_MATCH_PREVENTION, "1, 2 and 3");
+            default -> throw invalid("SelfMatchPrevention", SELF_MATCH_PREVENTION, "1, 2 or 3");
         };
     }
 
@@ -446,7 +446,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         return switch (text(SELF_MATCH_SCOPE)) {
             case "A", "" -> SelfTradeScope.ACCOUNT;
             case "F" -> SelfTradeScope.FIRM;
-            default -> throw invalid("SelfMatchScope", SELF_MATCH_SCOPE, "A and F");
+            default -> throw invalid("SelfMatchScope", SELF_MATCH_SCOPE, "A or F");
         };
     }
 
@@ -504,11 +504,11 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
                         .map(Account::id)
                         .orElse(numbered);
         if (account == 0) {
-            throw invalid("Account", OrderCodes.ACCOUNT, "numbers of accounts, and their names in a firm")
+            throw invalid("Account", OrderCodes.ACCOUNT, "the number of an account, or its name in a firm")
                     .code(ErrorCode.UNKNOWN_ACCOUNT);
         }
         if (account != numbered && firms.firmOf(numbered) == firm) {
-            throw invalid("Account", OrderCodes.ACCOUNT, "no names that are the number of another account of the firm")
+            throw invalid("Account", OrderCodes.ACCOUNT, "a name that is not the number of another account of the firm")
                     .code(ErrorCode.UNKNOWN_ACCOUNT);
         }
         return account;
@@ -528,7 +528,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         if (!buy && !sellsShort() && !is(OrderCodes.SIDE, OrderCodes.side(false))) {
             boolean exempt = is(OrderCodes.SIDE, quickfix.field.Side.SELL_SHORT_EXEMPT);
             throw invalid(
-                    "Side", OrderCodes.SIDE, "1, 2 and 5" + (exempt ? ". No short sale is exempt from a rule" : ""));
+                    "Side", OrderCodes.SIDE, "1, 2 or 5" + (exempt ? " (no short sale is exempt from a rule)" : ""));
         }
         return buy;
     }
@@ -543,7 +543,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
                 return type;
             }
         }
-        throw invalid("OrdType", OrdType.FIELD, "1, 2, 3 and 4");
+        throw invalid("OrdType", OrdType.FIELD, "1, 2, 3 or 4");
     }
 
     /** FIX's default is the day. For a market order, that means at once or in the running auction. */
@@ -555,7 +555,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         }
         if (time.value() >= TimeInForce.OPG.value() && client.model().version() < 3) {
             throw invalid(
-                    "TimeInForce", OrderCodes.TIME_IN_FORCE, "no orders for auctions until the exchange has version 3");
+                    "TimeInForce", OrderCodes.TIME_IN_FORCE, "no auction value until the exchange has version 3");
         }
         return time;
     }
@@ -564,17 +564,17 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     private void requireAnyAuction() {
         List<Group> sessions = message.getGroups(NoTradingSessions.FIELD);
         if (sessions.size() != 1) {
-            throw invalid("NoTradingSessions", NoTradingSessions.FIELD, "1 and none");
+            throw invalid("NoTradingSessions", NoTradingSessions.FIELD, "1 or absent");
         }
         OrderFields session = new OrderFields(client, header, sessions.getFirst());
         if (!session.is(TradingSessionID.FIELD, '1')) {
-            throw session.invalid("TradingSessionID", TradingSessionID.FIELD, "only days, with 1");
+            throw session.invalid("TradingSessionID", TradingSessionID.FIELD, "1 (day)");
         }
         if (!session.text(TradingSessionSubID.FIELD).equals(OrderCodes.ANY_AUCTION)) {
-            throw session.invalid("TradingSessionSubID", TradingSessionSubID.FIELD, "only auctions, with 8");
+            throw session.invalid("TradingSessionSubID", TradingSessionSubID.FIELD, "8 (auction)");
         }
         if (has(OrderCodes.TIME_IN_FORCE) && !is(OrderCodes.TIME_IN_FORCE, OrderCodes.of(TimeInForce.DAY))) {
-            throw invalid("TimeInForce", OrderCodes.TIME_IN_FORCE, "0 and none with a trading session");
+            throw invalid("TimeInForce", OrderCodes.TIME_IN_FORCE, "0 or absent with a trading session");
         }
     }
 
@@ -590,7 +590,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
                 return immediate && (time == TimeInForce.DAY || time == TimeInForce.GTC) ? TimeInForce.IOC : time;
             }
         }
-        throw invalid("TimeInForce", OrderCodes.TIME_IN_FORCE, "0, 1, 2, 3, 4, 6, 7 and 9");
+        throw invalid("TimeInForce", OrderCodes.TIME_IN_FORCE, "0, 1, 2, 3, 4, 6, 7 or 9");
     }
 
     /** Ticks or lots, or the null value of a replace command if the field is missing. */
@@ -601,20 +601,20 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         try {
             return has(tag) ? step.count(name, new BigDecimal(text(tag))) : ReplaceOrderEncoder.priceNullValue();
         } catch (NumberFormatException | Problem other) {
-            throw invalid(name, tag, "multiples of " + step);
+            throw invalid(name, tag, "a multiple of " + step);
         }
     }
 
     /** Rejects a request that would change a field of an order. */
     void requireUnchanged(String name, int tag, boolean unchanged) {
         if (has(tag) && !unchanged) {
-            throw invalid(name, tag, "only the values of the order");
+            throw invalid(name, tag, "the same as in the order");
         }
     }
 
     Problem invalid(String name, int tag, String allowed) {
         return Problem.of(
-                ErrorCode.INVALID_FIELD, name + "(" + tag + ") is '" + text(tag) + "', allowed are " + allowed);
+                ErrorCode.INVALID_FIELD, name + "(" + tag + ") must be " + allowed + ", but is '" + text(tag) + "'");
     }
 
     boolean is(int tag, char code) {
@@ -634,7 +634,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     /** A client that asks for a dry run must never get the real thing. */
     void refuseDryRun() {
         if (isDryRun()) {
-            throw invalid("DryRun", DRY_RUN, "only dry runs of single orders, also in a list");
+            throw invalid("DryRun", DRY_RUN, "N except for a single order, alone or in a list");
         }
     }
 
@@ -652,7 +652,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
 
     private boolean flag(String name, int tag) {
         if (has(tag) && !is(tag, 'Y') && !is(tag, 'N')) {
-            throw invalid(name, tag, "Y and N");
+            throw invalid(name, tag, "Y or N");
         }
         return is(tag, 'Y');
     }

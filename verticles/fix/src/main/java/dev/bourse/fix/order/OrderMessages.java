@@ -88,10 +88,10 @@ public final class OrderMessages {
             throw list.invalid("NoOrders", NoOrders.FIELD, "1 to " + RequestQueue.MAX_LIST);
         }
         if (list.number(TotNoOrders.FIELD) != entries.size()) {
-            throw list.invalid("TotNoOrders", TotNoOrders.FIELD, "only lists in one message");
+            throw list.invalid("TotNoOrders", TotNoOrders.FIELD, "equal to NoOrders (a list is one message)");
         }
         if (list.has(ContingencyType.FIELD)) {
-            throw list.invalid("ContingencyType", ContingencyType.FIELD, "only lists of independent orders");
+            throw list.invalid("ContingencyType", ContingencyType.FIELD, "absent in a list of independent orders");
         }
         list.refuseOthers(MsgType.ORDER_LIST);
         client.admit(Call.ORDER_BATCH, entries.size());
@@ -222,7 +222,7 @@ public final class OrderMessages {
         SessionOrder order = orders.findByAnyId(named);
         long id = fields.number(OrderID.FIELD);
         if (id <= 0 || (order == null ? orders.requests.findNewOrder(named) != null : order.id != id)) {
-            throw fields.invalid("OrderID", OrderID.FIELD, "the id of the order that OrigClOrdID(41) names, and NONE");
+            throw fields.invalid("OrderID", OrderID.FIELD, "the id of the order that OrigClOrdID(41) names, or NONE");
         }
     }
 
@@ -276,12 +276,12 @@ public final class OrderMessages {
             throw fields.invalid(
                     "Side",
                     OrderCodes.SIDE,
-                    "only mass cancels of both sides " + (later ? "with CancelAfter" : "before version 3"));
+                    "absent " + (later ? "with CancelAfter" : "before version 3"));
         }
         return switch (fields.text(OrderCodes.SIDE)) {
             case "1" -> Sides.BUY;
             case "2" -> Sides.SELL;
-            default -> throw fields.invalid("Side", OrderCodes.SIDE, "1, 2 and none");
+            default -> throw fields.invalid("Side", OrderCodes.SIDE, "1, 2 or absent");
         };
     }
 
@@ -292,7 +292,7 @@ public final class OrderMessages {
             return 0;
         }
         if (later || scope != MassCancelRequestType.CANCEL_ORDERS_FOR_A_SECURITY) {
-            throw fields.invalid("MassCancelRequestType", MassCancelRequestType.FIELD, "7, and 1 without CancelAfter");
+            throw fields.invalid("MassCancelRequestType", MassCancelRequestType.FIELD, "7, or 1 without CancelAfter");
         }
         return client.model().listed(fields.text(Symbol.FIELD)).id();
     }
@@ -303,7 +303,7 @@ public final class OrderMessages {
             throw Problem.of(ErrorCode.DUPLICATE_CLIENT_ORDER_ID, "The session has used ClOrdID(11) '" + id + "'");
         }
         if (id.startsWith(OrderIdentity.EXIT)) {
-            throw fields.invalid("ClOrdID", ClOrdID.FIELD, "ids that do not begin with " + OrderIdentity.EXIT);
+            throw fields.invalid("ClOrdID", ClOrdID.FIELD, "an id that does not begin with " + OrderIdentity.EXIT);
         }
         return id;
     }

@@ -76,7 +76,7 @@ record StatusRequests(OrderClient client, SessionOrders orders, OrderReports rep
             }
             case MassStatusReqType.STATUS_FOR_ORDERS_FOR_A_SECURITY ->
                 client.model().listed(fields.text(Symbol.FIELD)).id();
-            default -> throw fields.invalid("MassStatusReqType", MassStatusReqType.FIELD, "1 and 7");
+            default -> throw fields.invalid("MassStatusReqType", MassStatusReqType.FIELD, "1 or 7");
         };
         var all = client.model().account(client.homeAccount()).stream()
                 .flatMap(home -> home.openOrders(0).stream())

@@ -213,7 +213,8 @@ class OrderExtensionsTest {
     void aWrongListPlacesNothing() {
         String[] many = IntStream.range(0, 21).mapToObj(id -> "11=" + id).toArray(String[]::new);
 
-        assertThatThrownBy(() -> session.receiveList("66=1", many)).hasMessageContaining("NoOrders(73) is '21'");
+        assertThatThrownBy(() -> session.receiveList("66=1", many))
+                .hasMessageContainingAll("NoOrders(73) must be", "but is '21'");
         assertThatThrownBy(() -> session.receiveList("68=2", BUY)).hasMessageContaining("TotNoOrders(68)");
         assertThatThrownBy(() -> session.receiveList("1385=1", BUY)).hasMessageContaining("ContingencyType(1385)");
         assertThatThrownBy(() -> session.receiveList("8025=Y", BUY)).hasMessageContaining("DryRun(8025)");

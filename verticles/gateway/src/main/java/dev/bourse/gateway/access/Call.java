@@ -298,7 +298,7 @@ public enum Call {
         }
         throw Problem.of(
                 ErrorCode.NOT_ALLOWED,
-                "The role " + principal.role().word() + " may not make this call, allowed are "
+                "The role " + principal.role().word() + " may not make this call, which needs one of "
                         + roles().stream().map(Role::word).toList());
     }
 

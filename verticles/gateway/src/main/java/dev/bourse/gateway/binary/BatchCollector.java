@@ -38,7 +38,7 @@ final class BatchCollector implements BinaryFraming.FrameListener {
         } else if (open == null || template == HeartbeatDecoder.TEMPLATE_ID) {
             listener.accept(new BinaryRequest(template, block, List.of()));
         } else if (!PARTS.contains(template)) {
-            malformed.accept("templateId " + template + " is not allowed in a batch, allowed are 3 to 5");
+            malformed.accept("templateId must be from 3 to 5 in a batch, but is " + template);
         } else {
             open.parts().add(new BinaryRequest(template, block, List.of()));
             if (open.parts().size() == size) {
@@ -53,7 +53,7 @@ final class BatchCollector implements BinaryFraming.FrameListener {
                 .wrap(block, 0, block.capacity(), BatchDecoder.SCHEMA_VERSION)
                 .requests();
         if (size < 1 || size > ExchangeClient.MAX_TOGETHER) {
-            malformed.accept("requests " + size + " is not allowed, allowed are 1 to " + ExchangeClient.MAX_TOGETHER);
+            malformed.accept("requests must be from 1 to " + ExchangeClient.MAX_TOGETHER + ", but is " + size);
         } else {
             batch = new BinaryRequest(BatchDecoder.TEMPLATE_ID, block, new ArrayList<>());
         }

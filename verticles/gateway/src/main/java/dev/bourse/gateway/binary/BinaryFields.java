@@ -104,8 +104,8 @@ final class BinaryFields {
         if (divisor == 0 ? !instrument.countsInTickSize() : !instrument.ticks().had(divisor)) {
             throw Problem.of(
                             ErrorCode.TICKS_CHANGED,
-                            "tickDivisor " + divisor + " is not allowed, allowed is " + instrument.tickDivisor()
-                                    + " for ticks of " + instrument.tick())
+                            "tickDivisor must be " + instrument.tickDivisor() + " for ticks of " + instrument.tick()
+                                    + ", but is " + divisor)
                     .field("tickDivisor");
         }
         return divisor == 0 ? instrument.tick() : instrument.tick(divisor);

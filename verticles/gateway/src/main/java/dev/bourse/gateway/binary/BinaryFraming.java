@@ -53,12 +53,11 @@ public final class BinaryFraming {
         header.wrap(new UnsafeBuffer(bytes.getBytes()), 0);
         int shortest = header.version() == 0 ? firstBlockLength(header.templateId()) : blockLength(header.templateId());
         if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
-            fail("schemaId " + header.schemaId() + " is not allowed, allowed is " + MessageHeaderDecoder.SCHEMA_ID);
+            fail("schemaId must be " + MessageHeaderDecoder.SCHEMA_ID + ", but is " + header.schemaId());
         } else if (shortest == 0) {
-            fail("templateId " + header.templateId() + " is not allowed, allowed are 1 to 8, 10 and 34");
+            fail("templateId must be 1 to 8, 10 or 34, but is " + header.templateId());
         } else if (header.blockLength() < shortest || header.blockLength() > MAX_BLOCK) {
-            fail("blockLength %d is not allowed, allowed are %d to %d"
-                    .formatted(header.blockLength(), shortest, MAX_BLOCK));
+            fail("blockLength must be from %d to %d, but is %d".formatted(shortest, MAX_BLOCK, header.blockLength()));
         } else {
             parser.fixedSizeMode(header.blockLength());
             parser.handler(this::onBlock);

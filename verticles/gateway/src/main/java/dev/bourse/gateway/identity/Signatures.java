@@ -94,8 +94,8 @@ public final class Signatures {
         if (Math.abs(age) > windowMillis) {
             throw invalid(
                     "Bourse-Timestamp",
-                    "Bourse-Timestamp is " + age + " ms before the server's time, allowed are " + windowMillis
-                            + " ms before or after it. Its unit is microseconds");
+                    "Bourse-Timestamp must be within " + windowMillis + " ms of the server's time, but is " + age
+                            + " ms before it. Its unit is microseconds");
         }
         // An unknown key takes as long as a known one, so that the time does not show which keys exist.
         String text = text(method, target, signed.timestamp(), signed.nonce(), body);

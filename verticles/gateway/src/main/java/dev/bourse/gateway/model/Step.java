@@ -35,7 +35,7 @@ public record Step(BigDecimal size) {
         if (number.signum() < 0 || parts[1].signum() != 0 || parts[0].compareTo(MAX) > 0) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            field + " " + number.toPlainString() + " is not allowed, allowed are multiples of " + this)
+                            field + " must be a multiple of " + this + ", but is " + number.toPlainString())
                     .field(field);
         }
         return parts[0].longValueExact();

@@ -226,9 +226,9 @@ public final class Fields {
     public RuntimeException invalid(String name, String allowed) {
         Object value = values.get(name);
         String shown = value instanceof String || value instanceof Number || value instanceof Boolean
-                ? " '" + shortened(value.toString()) + "'"
+                ? ", but is '" + shortened(value.toString()) + "'"
                 : "";
-        return Problem.of(ErrorCode.INVALID_FIELD, name + shown + " is not allowed, allowed is " + allowed)
+        return Problem.of(ErrorCode.INVALID_FIELD, name + " must be " + allowed + shown)
                 .field(name);
     }
 

@@ -26,7 +26,7 @@ public record NewTicks(int divisor, TickTable table) {
     /** Reads either one tick size or a table. */
     public static NewTicks of(Fields body, ListedInstrument instrument, ReadModel model) {
         if (body.has(SIZE) == body.has(TABLE)) {
-            throw body.invalid(TABLE, "either tickSize or tickTable");
+            throw body.invalid(TABLE, "given if and only if tickSize is absent");
         }
         if (model.version() < 3) {
             throw Problem.of(ErrorCode.INVALID_TICKS, "A tick size can change once all nodes run release 0.3.0");

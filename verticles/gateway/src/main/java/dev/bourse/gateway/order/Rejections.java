@@ -70,7 +70,7 @@ public final class Rejections {
             String position = buy ? "short position for a reduce-only buy" : "shares for a reduce-only sell";
             return Problem.of(code(reason), "The account has no " + position).field("quantity");
         }
-        return problem(reason, limit.isEmpty() ? "" : ", allowed is " + limit);
+        return problem(reason, limit.isEmpty() ? "" : ", expected " + limit);
     }
 
     /** The model can be a moment behind, and still have a phase that takes orders. */

@@ -47,7 +47,7 @@ final class SessionCookie {
         }
         Matcher origin = ORIGIN.matcher(page);
         if (!origin.matches()) {
-            throw Problem.of(ErrorCode.INVALID_PARAMETER, HEADER + " '" + page + "' is not allowed")
+            throw Problem.of(ErrorCode.INVALID_PARAMETER, HEADER + " must be an origin, but is '" + page + "'")
                     .field(HEADER)
                     .allowed("an origin such as https://bourse.example.org");
         }

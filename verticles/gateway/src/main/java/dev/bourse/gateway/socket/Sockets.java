@@ -134,7 +134,7 @@ public final class Sockets implements SocketServer.Service<Client> {
     private Reply logIn(Client client, Fields message) {
         long now = clock.millis();
         if (message.has("token") && message.has("key")) {
-            throw message.invalid("key", "a token or a signature, not both");
+            throw message.invalid("key", "absent if a token is given");
         }
         Principal principal = rateLimiter.logIn(client.address(), () -> authenticate(client, message, now));
         long expires = message.has("token") ? authentication.expiryMillis(message.text("token", 1_024), now) : 0;

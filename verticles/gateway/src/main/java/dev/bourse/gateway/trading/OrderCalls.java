@@ -253,7 +253,7 @@ final class OrderCalls {
     private Future<Reply> batch(Request request) {
         List<Fields> commands = request.body().list("commands", ExchangeClient.MAX_TOGETHER, command -> command);
         if (commands.stream().anyMatch(command -> command.all().size() != 1)) {
-            throw request.body().invalid("commands", "one of place, replace and cancel in each command");
+            throw request.body().invalid("commands", "a list with one of place, replace or cancel in each entry");
         }
         // The call itself has counted for the first command.
         boolean cancels = Call.ORDER_BATCH.cancels(request.body().all());

@@ -53,7 +53,7 @@ class BinaryFramingTest {
     void nothingIsReadAfterAWrongHeader(int length, int template, int schema, String fault) {
         parser.handle(message(length, template, schema).appendBuffer(message(20, 2, 22)));
 
-        assertThat(seen).singleElement().asString().startsWith(fault + " is not allowed");
+        assertThat(seen).singleElement().asString().matches(fault.replace(" ", " must be .*, but is "));
     }
 
     @Test

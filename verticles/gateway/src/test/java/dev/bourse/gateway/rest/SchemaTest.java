@@ -100,22 +100,22 @@ class SchemaTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         {"symbol":"A","side":"up","orderType":"limit","quantity":1}\
         |side|invalid-field|\
-        side is "up", allowed is one of [buy, sell]
+        side must be one of [buy, sell], but is "up"
         {"symbol":"A","side":"buy","type":"limit","quantity":1}\
         |type|unknown-field|\
-        The field type is unknown, allowed are [symbol, side, orderType,
+        The field type is unknown, expected one of [symbol, side, orderType,
         {"symbol":"A","side":"buy"}\
         |orderType|missing-field|\
-        orderType is missing, required are [symbol, side, orderType]
+        orderType is missing, the required fields are [symbol, side, orderType]
         {"symbol":"","side":"buy","orderType":"limit","quantity":1}\
         |symbol|invalid-field|\
-        symbol is 0 characters long, allowed is 1 to 16 characters
+        symbol must be 1 to 16 characters, but is 0 characters long
         {"symbol":"A","side":"buy","orderType":"limit","quantity":true}\
         |quantity|invalid-field|\
-        quantity is true, allowed is string or number
+        quantity must be of type string or number, but is true
         {"symbol":"A","side":null,"orderType":"limit","quantity":1}\
         |side|invalid-field|\
-        side is null, allowed is string
+        side must be of type string, but is null
         """)
     void anErrorHasTheFieldItsValueAndWhatIsAllowed(String order, String field, String code, String detail) {
         Problem fault = fault("placeOrder", order);
@@ -134,7 +134,7 @@ class SchemaTest {
                 .startsWith("documents.0.fileName is missing");
         assertThat(fault("openAccount", "{\"legalName\":\"Ada\",\"documents\":[]}")
                         .getMessage())
-                .isEqualTo("documents is 0 entries long, allowed is 1 to 10 entries");
+                .isEqualTo("documents must be 1 to 10 entries, but is 0 entries long");
     }
 
     @Test
@@ -142,7 +142,7 @@ class SchemaTest {
         Problem fault = fault("register", "{\"user\":\"alice\",\"password\":7}");
 
         assertThat(fault.field()).isEqualTo("password");
-        assertThat(fault.getMessage()).isEqualTo("password is invalid, allowed is string");
+        assertThat(fault.getMessage()).isEqualTo("password must be of type string, but is invalid");
     }
 
     private static Problem fault(String operation, String body) {

@@ -23,7 +23,8 @@ public final class FeedSectors {
      */
     public FeedSectors(List<String> definitions) {
         if (definitions.size() >= MAX) {
-            throw new IllegalArgumentException("has " + definitions.size() + " sectors, allowed are " + (MAX - 1));
+            throw new IllegalArgumentException(
+                    "must have at most " + (MAX - 1) + " sectors, but has " + definitions.size());
         }
         names.add(definitions.isEmpty() ? "all" : "other");
         symbols.add(List.of());
@@ -31,8 +32,8 @@ public final class FeedSectors {
             Matcher parts = DEFINITION.matcher(definition);
             if (!parts.matches() || names.contains(parts.group(1))) {
                 throw new IllegalArgumentException(
-                        "'" + definition + "' is not a sector, allowed is a new name of up to 16"
-                                + " small letters with its symbols, such as banks:BANK*+JPM");
+                        "'" + definition + "' is not a sector, expected a new name of up to 16 lowercase letters with"
+                                + " its symbols, such as banks:BANK*+JPM");
             }
             names.add(parts.group(1));
             symbols.add(List.of(parts.group(2).split("\\+")));

@@ -42,8 +42,8 @@ public record MulticastChannels(String group, String requests, String networkInt
         Matcher parts = GROUP.matcher(group);
         int highest = 253 - 2 * sector;
         if (!parts.matches() || Integer.parseInt(parts.group(2)) > highest) {
-            throw new IllegalArgumentException("'" + group + "' is not allowed, allowed is a multicast ADDRESS:PORT"
-                    + " whose address ends with an odd number up to " + highest);
+            throw new IllegalArgumentException("the group must be a multicast ADDRESS:PORT whose address ends with an"
+                    + " odd number up to " + highest + ", but is '" + group + "'");
         }
         return parts.group(1) + (Integer.parseInt(parts.group(2)) + 2 * sector) + parts.group(3);
     }

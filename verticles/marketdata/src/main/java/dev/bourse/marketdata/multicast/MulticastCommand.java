@@ -50,7 +50,7 @@ public final class MulticastCommand implements Callable<Integer> {
     public Integer call() {
         if (chosen.stream().anyMatch(sector -> sector < 0 || sector >= FeedSectors.MAX)) {
             throw new IllegalArgumentException(
-                    "--sectors is " + chosen + ", allowed are 0 to " + (FeedSectors.MAX - 1));
+                    "--sectors must be from 0 to " + (FeedSectors.MAX - 1) + ", but is " + chosen);
         }
         try (EmbeddedMediaDriver driver = new EmbeddedMediaDriver()) {
             // After Ctrl-C, the files of the driver would stay in shared memory.

@@ -39,7 +39,7 @@ public record Fault(
         ScriptItem item = given.completedBy(defaults);
         Ending ending = item.has("ending") ? item.choice("ending", List.of(Ending.values())) : Ending.ERROR;
         if (ending == Ending.SILENCE && given.has("duration")) {
-            throw given.invalid("duration", "none, because the ending silence lasts for ever");
+            throw given.invalid("duration", "absent, because the ending silence lasts for ever");
         }
         return new Fault(
                 kind,

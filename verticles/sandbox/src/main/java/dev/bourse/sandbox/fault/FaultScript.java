@@ -49,8 +49,8 @@ public record FaultScript(List<Fault> faults) {
         }
         throw Problem.of(
                         ErrorCode.INVALID_FIELD,
-                        "faults have the fields " + fields.keySet()
-                                + ", allowed is either seed with a number or script with a list")
+                        "faults must have either seed with a number or script with a list, but have the fields "
+                                + fields.keySet())
                 .field("script");
     }
 
@@ -63,7 +63,7 @@ public record FaultScript(List<Fault> faults) {
         if (items.size() > MAX_FAULTS) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "script has " + items.size() + " faults, allowed are " + MAX_FAULTS)
+                            "script must have at most " + MAX_FAULTS + " faults, but has " + items.size())
                     .field("script");
         }
         List<Fault> faults = new ArrayList<>();
@@ -72,7 +72,7 @@ public record FaultScript(List<Fault> faults) {
             if (!(item instanceof Map<?, ?> fields)) {
                 throw Problem.of(
                                 ErrorCode.INVALID_FIELD,
-                                path + " is '" + item + "', allowed is an object with the field fault")
+                                path + " must be an object with the field fault, but is '" + item + "'")
                         .field(path);
             }
             faults.add(Fault.read(new ScriptItem(path, fields)));

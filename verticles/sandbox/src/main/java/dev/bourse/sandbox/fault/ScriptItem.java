@@ -30,7 +30,7 @@ record ScriptItem(String path, Map<?, ?> fields) {
                 String allowed = String.join(", ", new TreeSet<>(defaults.keySet()));
                 throw Problem.of(
                                 ErrorCode.UNKNOWN_FIELD,
-                                "%s.%s is not a field of %s, allowed are %s"
+                                "%s.%s is not a field of %s, expected one of %s"
                                         .formatted(path, name, fields.get("fault"), allowed))
                         .field(path + "." + name);
             }
@@ -78,7 +78,7 @@ record ScriptItem(String path, Map<?, ?> fields) {
         String value = has(name) ? "'" + fields.get(name) + "'" : "missing";
         return Problem.of(
                         has(name) ? ErrorCode.INVALID_FIELD : ErrorCode.MISSING_FIELD,
-                        "%s.%s is %s, allowed is %s".formatted(path, name, value, allowed))
+                        "%s.%s must be %s, but is %s".formatted(path, name, allowed, value))
                 .field(path + "." + name);
     }
 }

@@ -120,7 +120,8 @@ public final class Front extends VerticleBase {
             if (trader == null) {
                 throw Problem.of(
                                 ErrorCode.UNKNOWN_USER,
-                                "trader is '" + name + "', allowed are " + String.join(", ", byName.keySet()))
+                                "trader must be one of " + String.join(", ", byName.keySet()) + ", but is '" + name
+                                        + "'")
                         .field("trader");
             }
             return trader;

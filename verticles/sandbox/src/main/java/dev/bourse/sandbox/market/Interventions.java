@@ -75,7 +75,8 @@ final class Interventions {
         if (amount.signum() < 0 || amount.compareTo(asset.step().times(MAX_BALANCE)) > 0) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "amount is " + amount.toPlainString() + ", allowed is 0 to " + asset.text(MAX_BALANCE))
+                            "amount must be from 0 to " + asset.text(MAX_BALANCE) + ", but is "
+                                    + amount.toPlainString())
                     .field("amount");
         }
         long lacking = asset.step().count("amount", amount.toPlainString()) - view.available(account, asset.id());
@@ -147,8 +148,8 @@ final class Interventions {
         if (percent.compareTo(LOWEST_PERCENT) < 0 || percent.compareTo(HIGHEST_PERCENT) > 0) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "percent is " + percent.toPlainString() + ", allowed is " + LOWEST_PERCENT + " to "
-                                    + HIGHEST_PERCENT)
+                            "percent must be from " + LOWEST_PERCENT + " to " + HIGHEST_PERCENT + ", but is "
+                                    + percent.toPlainString())
                     .field("percent");
         }
         OrderBook book = view.book(instrument);
@@ -174,8 +175,8 @@ final class Interventions {
                                 listed.symbol().equals(symbol) && target / MAX_RISE > listed.referencePrice())) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "percent is " + percent.toPlainString() + ", allowed is a rise to " + MAX_RISE
-                                    + " times the first price")
+                            "percent must not raise the price above " + MAX_RISE + " times the first price, but is "
+                                    + percent.toPlainString())
                     .field("percent");
         }
     }

@@ -178,7 +178,7 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                 return Optional.of(text);
             }
             String length = (shortest < LONGEST_KEY ? shortest + " to " : "") + LONGEST_KEY;
-            fields.fault(name, name + " is not allowed, allowed are " + length + " letters, digits, '_' or '-'");
+            fields.fault(name, name + " must be " + length + " letters, digits, '_' or '-'");
             return Optional.empty();
         });
     }

@@ -44,13 +44,13 @@ class FaultScriptTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            {}                                 | script[0].fault is missing, allowed is one of lost-answer,
-            7                                  | script[0] is '7', allowed is an object
-            {'fault':'halt','on':'fill'}       | script[0].on is 'fill', allowed is one of order,
-            {'fault':'halt','nth':null}        | script[0].nth is 'null', allowed is a whole number from 1
-            {'fault':'halt','duration':'2h'}   | script[0].duration is '2h', allowed is a time
-            {'fault':'refusal','pieces':3}     | script[0].pieces is not a field of refusal, allowed are fault, nth, on
-            {'fault':'price-jump','percent':0} | script[0].percent is '0', allowed is a whole number from -50
+            {}                                 | script[0].fault must be one of lost-answer,
+            7                                  | script[0] must be an object with the field fault, but is '7'
+            {'fault':'halt','on':'fill'}       | script[0].on must be one of order,
+            {'fault':'halt','nth':null}        | script[0].nth must be a whole number from 1
+            {'fault':'halt','duration':'2h'}   | script[0].duration must be a time
+            {'fault':'refusal','pieces':3} | script[0].pieces is not a field of refusal, expected one of fault, nth, on
+            {'fault':'price-jump','percent':0} | script[0].percent must be a whole number from -50
             """)
     void aWrongFieldIsRefusedByName(String item, String message) {
         assertThatThrownBy(() -> read("[" + item + "]"))

@@ -83,12 +83,12 @@ class FaultCallsIT {
 
     @Test
     void wrongFaultsAreRefusedByName() {
-        assertThat(control("POST", "", "{'trader':'carol','seed':7}")).contains("404", "allowed are alice, bob");
+        assertThat(control("POST", "", "{'trader':'carol','seed':7}")).contains("404", "one of alice, bob");
         assertThat(control("POST", "", "{'trader':'bob','seed':7,'script':[]}")).contains("400", "either seed");
         assertThat(control("POST", "", "{'trader':'bob','script':[{'fault':null}]}"))
                 .contains("400", "script[0].fault");
         assertThatThrownBy(() -> SandboxScenario.parse("file", "traders: [{name: bob, faults: {seed: x}}]"))
-                .hasMessageContaining("faults.seed is 'x'");
+                .hasMessageContaining("faults.seed must be a whole number, but is 'x'");
     }
 
     private static String control(String method, String query, String body) {

@@ -89,7 +89,7 @@ public final class Crowd extends OrderFlow {
     /** Makes the crowd live so many seconds in one. The calendar and the events of the scenario keep their times. */
     public void speed(double factor) {
         if (!(factor >= MIN_SPEED && factor <= MAX_SPEED)) {
-            throw new IllegalArgumentException("the speed is " + factor + ", allowed is 0.01 to 1000");
+            throw new IllegalArgumentException("the speed must be from 0.01 to 1000, but is " + factor);
         }
         stocks.forEach(crowd -> crowd.stretchPauses(acted, speed / factor));
         speed = factor;

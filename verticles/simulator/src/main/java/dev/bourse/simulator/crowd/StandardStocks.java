@@ -39,7 +39,8 @@ final class StandardStocks {
 
     static List<CrowdStock> first(int count) {
         if (count < 1 || count > CrowdScenario.MAX_STOCKS) {
-            throw new IllegalArgumentException(count + " stocks, allowed are 1 to " + CrowdScenario.MAX_STOCKS);
+            throw new IllegalArgumentException(
+                    "the number of stocks must be from 1 to " + CrowdScenario.MAX_STOCKS + ", but is " + count);
         }
         SplittableRandom prices = new SplittableRandom(1);
         List<CrowdStock> stocks = new ArrayList<>();

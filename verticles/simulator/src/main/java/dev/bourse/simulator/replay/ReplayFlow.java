@@ -107,7 +107,7 @@ public final class ReplayFlow extends OrderFlow {
      */
     public static ReplayFlow fromJoining(MarketRecording recording, double speed) {
         if (!(speed > 0)) {
-            throw new IllegalArgumentException("speed: " + speed + " is not allowed, allowed is more than 0");
+            throw new IllegalArgumentException("speed must be more than 0, but is " + speed);
         }
         return new ReplayFlow(recording, speed);
     }

@@ -34,7 +34,7 @@ public final class ScenarioFields {
         this.entry = entry;
         this.fields = entry.fields().orElse(Map.of());
         if (entry.fields().isEmpty()) {
-            faults.accept(file.at(entry.line()) + what + " has no fields, allowed are lines such as 'name: value'");
+            faults.accept(file.at(entry.line()) + what + " has no fields, expected lines such as 'name: value'");
         }
         this.faults = entry.fields().isEmpty() ? consequence -> {} : faults;
     }
@@ -67,7 +67,8 @@ public final class ScenarioFields {
         fields.keySet().stream()
                 .filter(name -> !asked.contains(name))
                 .forEach(
-                        name -> fault(name, "the field " + shown(name) + " is not allowed here, allowed are " + asked));
+                        name -> fault(name, "the field " + shown(name) + " is not allowed here, expected one of "
+                                + asked));
     }
 
     /**
@@ -86,7 +87,7 @@ public final class ScenarioFields {
             String given = field.value() instanceof String text
                     ? "'" + shown(text) + "'"
                     : field.value() == null ? "empty" : "not a single value";
-            fault(name, name + " is " + given + ", allowed is " + allowed);
+            fault(name, name + " must be " + allowed + ", but is " + given);
         }
         return value;
     }
@@ -154,7 +155,7 @@ public final class ScenarioFields {
                 .map(String.class::cast)
                 .toList();
         if (field != null && (items.isEmpty() || texts.size() < items.size())) {
-            fault(name, name + " is not a list of names, allowed is one such as [AERO01, BANK02]");
+            fault(name, name + " must be a list of names, such as [AERO01, BANK02]");
         }
         return texts;
     }

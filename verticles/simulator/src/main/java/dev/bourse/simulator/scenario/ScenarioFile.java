@@ -90,7 +90,7 @@ public final class ScenarioFile {
         try (InputStream in = Files.newInputStream(path)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new IllegalArgumentException(path + " is too large for a scenario, allowed is 1 MiB");
+                throw new IllegalArgumentException(path + " is too large for a scenario, the limit is 1 MiB");
             }
             return parse(path.toString(), new String(bytes, StandardCharsets.UTF_8), extension);
         } catch (IOException unreadable) {
@@ -202,8 +202,8 @@ public final class ScenarioFile {
         if (value.remainder(step).signum() != 0 || count.longValue() < min || count.longValue() > max) {
             fields.fault(
                     name,
-                    name + " is " + value.toPlainString() + ", allowed are " + min + " to " + max + " whole "
-                            + (name.equals("price") ? "ticks" : "lots") + " of " + step.toPlainString());
+                    name + " must be " + min + " to " + max + " whole " + (name.equals("price") ? "ticks" : "lots")
+                            + " of " + step.toPlainString() + ", but is " + value.toPlainString());
         }
         return count.longValue();
     }
@@ -221,8 +221,8 @@ public final class ScenarioFile {
         if (mix.large() + mix.noise() < mix.weights() / 10 || mix.weights() == 0) {
             fields.fault(
                     "noise",
-                    "large and noise are too few, allowed is at least a tenth of all traders."
-                            + " Market makers need them to get rid of their inventory");
+                    "large and noise must together be at least a tenth of all traders. Market makers need them to get"
+                            + " rid of their inventory");
         }
         return mix;
     }
@@ -269,8 +269,7 @@ public final class ScenarioFile {
                 .filter(symbol -> !stocks.containsKey(symbol))
                 .forEach(symbol -> fields.fault(
                         "symbols",
-                        "symbols has " + ScenarioFields.shown(symbol)
-                                + ", allowed are the instruments of the scenario"));
+                        "symbols must be instruments of the scenario, but include " + ScenarioFields.shown(symbol)));
         List<String> sectors =
                 stocks.values().stream().map(CrowdStock::sector).distinct().toList();
         fields.value("sector", "one of " + sectors, text -> Optional.of(text).filter(sectors::contains))

@@ -67,24 +67,24 @@ class ScenarioFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        price: 0.250   | price: 0.2505     | 5: price is 0.2505, allowed are 100 to 100000000 whole ticks of 0.001
-        price: 0.250   | price: 1e99999999 | 5: price is '1e99999999', allowed is a number from
+        price: 0.250   | price: 0.2505     | 5: price must be 100 to 100000000 whole ticks of 0.001, but is 0.2505
+        price: 0.250   | price: 1e99999999 | 5: price must be a number from
         price: 0.250   | cost: 0.250       | 2: the field price is missing
-        levels: 20     | level: 20         | 11: the field level is not allowed here, allowed are [symbol,
-        levels: 20     | levels: [20]      | 11: levels is not a single value, allowed is a whole number from 3 to 100
+        levels: 20     | level: 20         | 11: the field level is not allowed here, expected one of [symbol,
+        levels: 20     | levels: [20]      | 11: levels must be a whole number from 3 to 100, but is not a single value
         levels: 20     | lot: 20           | 11: lot is given twice
-        activity: 0.5  | activity:         | 9: activity is empty, allowed is a number from 0.001 to 100
-        orderSize: 500 | orderSize: 5      | 8: orderSize is 5, allowed are 1 to 10000 whole lots of 10
-        symbol: ON     | symbol: =ON       | 2: symbol is '=ON', allowed is
+        activity: 0.5  | activity:         | 9: activity must be a number from 0.001 to 100, but is empty
+        orderSize: 500 | orderSize: 5      | 8: orderSize must be 1 to 10000 whole lots of 10, but is 5
+        symbol: ON     | symbol: =ON       | 2: symbol must be
         crowd:         | mob:              | 12: The field mob is unknown
-        informed: 3    | informed: 100     | 12: large and noise are too few
-        kind: crash    | kind: boom        | 14: kind is 'boom', allowed is crash, squeeze, halt, news or earnings
+        informed: 3    | informed: 100     | 12: large and noise must together be
+        kind: crash    | kind: boom        | 14: kind must be crash, squeeze, halt, news or earnings, but is 'boom'
         kind: crash    | kind: news        | 14: the field for is not allowed here
         kind: crash    | kind: halt        | 14: the field percent is not allowed here
-        at: 90m        | at: 10:30         | 14: at is '10:30', allowed is a time from 0s to 24h
-        percent: 12.5  | percent: -12.5    | 14: percent is '-12.5', allowed is a number from 0.01 to 90
-        sector: Chips, | symbols: [OFF],   | 14: symbols has OFF, allowed are the instruments of the scenario
-        sector: Chips, | symbols: [],      | 14: symbols is not a list of names
+        at: 90m        | at: 10:30         | 14: at must be a time from 0s to 24h
+        percent: 12.5  | percent: -12.5    | 14: percent must be a number from 0.01 to 90, but is '-12.5'
+        sector: Chips, | symbols: [OFF],   | 14: symbols must be instruments of the scenario, but include OFF
+        sector: Chips, | symbols: [],      | 14: symbols must be a list of names
         Down}          | Down              | 15: this is not YAML
         """)
     void aFaultIsRefusedWithItsLineAndReason(String right, String wrong, String message) {

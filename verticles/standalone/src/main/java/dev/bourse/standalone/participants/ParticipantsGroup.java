@@ -120,8 +120,8 @@ public final class ParticipantsGroup implements Group {
             List<FlowInstrument> instruments = new ReplayFlow(read).instruments();
             if (instruments.size() > ParticipantsOptions.MAX_STOCKS || read.peakOrders() > GatewayMarket.MAX_ORDERS) {
                 throw new IllegalArgumentException("has " + instruments.size() + " instruments and up to "
-                        + read.peakOrders() + " open orders, allowed are " + ParticipantsOptions.MAX_STOCKS + " and "
-                        + GatewayMarket.MAX_ORDERS + ". Choose some instruments with --symbols");
+                        + read.peakOrders() + " open orders, but the limits are " + ParticipantsOptions.MAX_STOCKS
+                        + " and " + GatewayMarket.MAX_ORDERS + ". Choose some instruments with --symbols");
             }
             MarketSetup.definition(instruments);
             return read;

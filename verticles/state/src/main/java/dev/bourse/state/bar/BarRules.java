@@ -56,7 +56,7 @@ public final class BarRules {
         int count = number.matches("\\d{1,7}") ? Integer.parseInt(number) : 0;
         if (count < 2 || count > MOST_KEPT) {
             throw new IllegalArgumentException(
-                    "'" + entry + "' is not allowed, allowed are 2 to " + MOST_KEPT + " bars");
+                    "'" + entry + "' must keep 2 to " + MOST_KEPT + " bars");
         }
         return count;
     }

@@ -42,10 +42,10 @@ public final class DerivedTopics {
         String[] sides = definition.split("=", 2);
         String symbol = sides[0].strip();
         if (sides.length < 2 || !Instrument.isSymbol(symbol) || !Instrument.isDerived(symbol)) {
-            throw new IllegalArgumentException("the start is not allowed, allowed is ^NAME = FORMULA");
+            throw new IllegalArgumentException("a definition must have the form ^NAME = FORMULA");
         }
         if (formulas.putIfAbsent(symbol, FormulaParser.parse(sides[1], formulas.keySet())) != null) {
-            throw new IllegalArgumentException("'" + symbol + "' is not allowed, allowed is a new name");
+            throw new IllegalArgumentException("the name must be new, but '" + symbol + "' is already defined");
         }
     }
 

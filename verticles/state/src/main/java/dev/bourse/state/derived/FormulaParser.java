@@ -41,7 +41,7 @@ final class FormulaParser {
         FormulaParser parser = new FormulaParser(text, earlier);
         if (parser.tokens.size() > MAX_TOKENS) {
             throw new IllegalArgumentException(
-                    parser.tokens.size() + " words are not allowed, allowed are " + MAX_TOKENS);
+                    "a formula must have at most " + MAX_TOKENS + " words, but has " + parser.tokens.size());
         }
         Formula formula = parser.sum();
         parser.expect("", "one of + - * / between spaces");
@@ -76,7 +76,7 @@ final class FormulaParser {
 
     private Formula bracket() {
         if (++depth > MAX_DEPTH) {
-            throw fault("(", "a depth of " + MAX_DEPTH + " brackets");
+            throw fault("(", "at most " + MAX_DEPTH + " nested brackets");
         }
         Formula inner = sum();
         expect(")", "an operator or )");
@@ -144,6 +144,6 @@ final class FormulaParser {
 
     private static IllegalArgumentException fault(String token, String allowed) {
         return new IllegalArgumentException(
-                (token.isEmpty() ? "the end" : "'" + token + "'") + " is not allowed here, allowed is " + allowed);
+                "expected " + allowed + ", but found " + (token.isEmpty() ? "the end" : "'" + token + "'"));
     }
 }

@@ -43,7 +43,7 @@ public record StateRules(
         check(faults, "exponential.long", longTicks, shortTicks + 1L, 1_000_001);
         check(faults, "window.buckets", windowBuckets, 6, 600);
         if (windowBuckets > 0 && 60_000 % windowBuckets != 0) {
-            faults.add("window.buckets: '" + windowBuckets + "' is not allowed, allowed is a divisor of 60000");
+            faults.add("window.buckets must be a divisor of 60000, but is '" + windowBuckets + "'");
         }
         try {
             new StateLayout(lookbacks);
@@ -52,8 +52,7 @@ public record StateRules(
         }
         for (int lookback : lookbacks) {
             if (lookback >= ticks) {
-                faults.add("lookbacks: '" + lookback + "' is not allowed, allowed is less than the " + ticks
-                        + " ticks kept");
+                faults.add("a lookback must be less than the " + ticks + " ticks kept, but is " + lookback);
             }
         }
         if (!faults.isEmpty()) {
@@ -78,7 +77,7 @@ public record StateRules(
 
     private static void check(List<String> faults, String field, long value, long least, long most) {
         if (value < least || value > most) {
-            faults.add(field + ": '" + value + "' is not allowed, allowed is " + least + " to " + most);
+            faults.add(field + " must be from " + least + " to " + most + ", but is '" + value + "'");
         }
     }
 }

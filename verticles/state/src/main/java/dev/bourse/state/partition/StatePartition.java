@@ -112,8 +112,8 @@ public final class StatePartition {
      */
     public void add(Instrument instrument) {
         if (partitions.of(instrument.id()) != partition) {
-            throw new IllegalArgumentException("id: '" + instrument.id()
-                    + "' is not allowed, the instrument belongs to another partition than " + partition);
+            throw new IllegalArgumentException(
+                    "instrument " + instrument.id() + " does not belong to partition " + partition);
         }
         int slot = partitions.slot(instrument.id());
         if (slot >= slots.length) {

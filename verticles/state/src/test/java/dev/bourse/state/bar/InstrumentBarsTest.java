@@ -170,7 +170,7 @@ class InstrumentBarsTest {
     @ValueSource(strings = {"0s", "1.5h", "5", "5x", "2session", "999999999999d", "1m:1"})
     void anInvalidSizeIsRejectedWithWhatIsAllowed(String size) {
         assertThatThrownBy(() -> BarRules.DEFAULT.plus(List.of(size)))
-                .hasMessageStartingWith("'" + size + "' is not allowed, allowed are");
+                .hasMessageContainingAll("a bar size must be", "but is '" + size + "'");
     }
 
     /** Late trades, prices of both signs, and in half of the cases sums above 128 bits. */

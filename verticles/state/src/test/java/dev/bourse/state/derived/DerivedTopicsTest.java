@@ -184,15 +184,15 @@ class DerivedTopicsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        X = A - B        | allowed is ^NAME = FORMULA
-        ^INDEX = A       | allowed is a new name
-        ^X = 2*A         | '2*A' is not allowed here, allowed is one symbol, with spaces around operators
-        ^X = A B         | 'B' is not allowed here, allowed is one of + - * / between spaces
-        ^X = (A + B      | the end is not allowed here, allowed is an operator or )
-        ^X = A +         | the end is not allowed here, allowed is a symbol
-        ^X = ^X + 1      | allowed is a topic that is defined earlier
-        ^X = mean(A)     | allowed is the function index or rating
-        ^X = rating(A)   | allowed is a comma and the peers
+        X = A - B        | must have the form ^NAME = FORMULA
+        ^INDEX = A       | the name must be new
+        ^X = 2*A         | expected one symbol, with spaces around operators, but found '2*A'
+        ^X = A B         | expected one of + - * / between spaces, but found 'B'
+        ^X = (A + B      | expected an operator or ), but found the end
+        ^X = A +         | expected a symbol, but found the end
+        ^X = ^X + 1      | expected a topic that is defined earlier
+        ^X = mean(A)     | expected the function index or rating
+        ^X = rating(A)   | expected a comma and the peers
         """)
     void eachInvalidDefinitionIsNamed(String definition, String message) {
         List<String> faults = new ArrayList<>();

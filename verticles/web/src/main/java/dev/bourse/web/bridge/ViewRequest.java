@@ -117,6 +117,6 @@ final class ViewRequest {
     static IllegalArgumentException invalid(String field, @Nullable Object value, String allowed) {
         String shown = String.valueOf(value);
         String brief = shown.length() <= 40 ? shown : shown.substring(0, 40) + "...";
-        return new IllegalArgumentException(field + ": '" + brief + "' is not allowed, allowed is " + allowed);
+        return new IllegalArgumentException(field + " must be " + allowed + ", but is '" + brief + "'");
     }
 }

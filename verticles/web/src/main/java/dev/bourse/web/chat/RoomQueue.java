@@ -88,7 +88,7 @@ final class RoomQueue {
         if (earlier.isPresent() && !earlier.get().content().equals(text)) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "id: '" + text.id() + "' belongs to another text, allowed is a new id")
+                            "id must be new, but '" + text.id() + "' belongs to another text")
                     .field("id");
         }
         return earlier;

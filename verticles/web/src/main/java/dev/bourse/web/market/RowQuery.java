@@ -16,8 +16,8 @@ public record RowQuery(String search, Sort sort, boolean descending) {
     /** @throws IllegalArgumentException with the field, its value and the allowed values */
     public RowQuery {
         if (search.length() > MAX_SEARCH) {
-            throw new IllegalArgumentException("search: '" + search.substring(0, MAX_SEARCH)
-                    + "...' is not allowed, allowed are up to " + MAX_SEARCH + " characters");
+            throw new IllegalArgumentException("search must have at most " + MAX_SEARCH + " characters, but is '"
+                    + search.substring(0, MAX_SEARCH) + "...'");
         }
         search = search.toUpperCase(Locale.ROOT);
     }

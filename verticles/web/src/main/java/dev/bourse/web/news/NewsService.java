@@ -112,7 +112,7 @@ public final class NewsService {
         if (item.time() / 1_000 > node.clock().millis() + AHEAD_MILLIS) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "time: " + item.time() + " is not allowed, allowed is at most 60 s in the future")
+                            "time must be at most 60 s in the future, but is " + item.time())
                     .field("time");
         }
         return item;

@@ -57,7 +57,7 @@ final class FrameThrottle {
     void acknowledge(long sequence, long nowMillis) {
         if (sequence < 1 || sequence > sent) {
             throw new IllegalArgumentException(
-                    "sequence: '" + sequence + "' is not allowed, allowed is 1 to " + sent + ", the last frame sent");
+                    "sequence must be 1 to " + sent + ", the last frame sent, but is '" + sequence + "'");
         }
         if (sequence > acknowledged) {
             acknowledged = sequence;

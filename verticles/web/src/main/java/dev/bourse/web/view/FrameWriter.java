@@ -153,7 +153,7 @@ final class FrameWriter {
         return switch (chart) {
             case PageView.InvalidChart invalid -> invalid.reason();
             case PageView.Bars bars ->
-                "symbol: '" + bars.symbol() + "' is not allowed, allowed is the symbol of an instrument";
+                "symbol must be the symbol of an instrument, but is '" + bars.symbol() + "'";
         };
     }
 

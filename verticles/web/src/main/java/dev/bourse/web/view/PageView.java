@@ -38,7 +38,7 @@ public record PageView(
         int rows = windows.stream().mapToInt(Window::limit).sum();
         if (rows > MAX_ROWS_OF_ALL) {
             throw new IllegalArgumentException(
-                    "windows: " + rows + " rows are not allowed, allowed are " + MAX_ROWS_OF_ALL + " in all windows");
+                    "windows must have at most " + MAX_ROWS_OF_ALL + " rows in total, but have " + rows);
         }
     }
 
@@ -84,7 +84,7 @@ public record PageView(
         for (int i = 1; i < sorted.length; i++) {
             if (sorted[i] == sorted[i - 1]) {
                 throw new IllegalArgumentException(
-                        field + ".id: '" + sorted[i] + "' is not allowed twice, allowed are different ids");
+                        field + ".id must be unique, but '" + sorted[i] + "' appears twice");
             }
         }
     }

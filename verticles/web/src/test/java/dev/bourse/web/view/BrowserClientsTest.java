@@ -218,7 +218,7 @@ class BrowserClientsTest extends ClientsFixture {
         BrowserClient client = connect(rows(0, 2));
         tickAt(100);
         assertThatThrownBy(() -> clients.acknowledge(client, 2, 0))
-                .hasMessage("sequence: '2' is not allowed, allowed is 1 to 1, the last frame sent");
+                .hasMessage("sequence must be 1 to 1, the last frame sent, but is '2'");
     }
 
     @Test
@@ -250,7 +250,7 @@ class BrowserClientsTest extends ClientsFixture {
         tickAt(100);
         tickAt(200);
         assertThat(sink(client).take()).singleElement().asString().endsWith("""
-            "charts":[{"id":8,"error":"symbol: 'S05000' is not allowed, allowed is the symbol of an instrument"}]}\
+            "charts":[{"id":8,"error":"symbol must be the symbol of an instrument, but is 'S05000'"}]}\
             """);
         updates.setInstruments(InstrumentTable.of(StateBatches.universe(5_001)), market, log);
         tickAt(300);

@@ -137,7 +137,7 @@ public final class HazelcastOwnership implements Ownership {
     @Override
     public Future<Void> register(String group, PartitionOwner owner) {
         if (group.indexOf('/') >= 0) {
-            throw new IllegalArgumentException("group: '" + group + "' is not allowed, allowed is a word without /");
+            throw new IllegalArgumentException("group must be a word without /, but is '" + group + "'");
         }
         GroupOwnership share = new GroupOwnership(group, owner, view, () -> participantsOf(group), clock, telemetry);
         if (groups.putIfAbsent(group, share) != null) {

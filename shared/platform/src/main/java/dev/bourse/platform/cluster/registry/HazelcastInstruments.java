@@ -106,8 +106,8 @@ public final class HazelcastInstruments implements InstrumentRegistry {
                         return present;
                     }
                     if (present != null) {
-                        throw new IllegalArgumentException("symbol: '" + draft.symbol()
-                                + "' is not allowed, allowed is a symbol that no other instrument has");
+                        throw new IllegalArgumentException(
+                                "symbol must be unique, but another instrument has '" + draft.symbol() + "'");
                     }
                     return store(List.of(draft)).getFirst();
                 })

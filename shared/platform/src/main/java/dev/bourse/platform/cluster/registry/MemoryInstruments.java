@@ -35,8 +35,8 @@ public final class MemoryInstruments implements InstrumentRegistry {
     @Override
     public synchronized Future<Instrument> add(InstrumentDraft draft) {
         return named(draft.symbol()).isPresent()
-                ? Future.failedFuture(new IllegalArgumentException("symbol: '" + draft.symbol()
-                        + "' is not allowed, allowed is a symbol that no other instrument has"))
+                ? Future.failedFuture(new IllegalArgumentException(
+                        "symbol must be unique, but another instrument has '" + draft.symbol() + "'"))
                 : Future.succeededFuture(findOrAdd(draft));
     }
 

@@ -10,7 +10,7 @@ public record Network(Address address, int prefix) {
     public Network {
         if (prefix < 0 || prefix > address.bits()) {
             throw new IllegalArgumentException(
-                    "prefix " + prefix + " is not allowed, allowed is 0 to " + address.bits());
+                    "the prefix must be from 0 to " + address.bits() + ", but is " + prefix);
         }
     }
 

@@ -72,7 +72,7 @@ final class CommandWindow {
      */
     CommandWindow(long clientId, int size, int batchBytes) {
         if (Integer.bitCount(size) != 1 || size > MAX_SIZE) {
-            throw new IllegalArgumentException("window is " + size + ", allowed is a power of two up to " + MAX_SIZE);
+            throw new IllegalArgumentException("window must be a power of two up to " + MAX_SIZE + ", but is " + size);
         }
         this.clientId = clientId;
         this.batchBytes = batchBytes;
@@ -123,9 +123,8 @@ final class CommandWindow {
             throw new IllegalStateException("the window is full");
         }
         if (length > MAX_LENGTH || Messages.lengthAt(command, offset, offset + length) != length) {
-            throw new IllegalArgumentException("invalid command of " + length + " bytes, allowed is one SBE message"
-                    + " of at most " + MAX_LENGTH
-                    + " bytes");
+            throw new IllegalArgumentException("invalid command of " + length
+                    + " bytes, expected one SBE message of at most " + MAX_LENGTH + " bytes");
         }
         int slot = slot(next);
         long start = nextPosition();

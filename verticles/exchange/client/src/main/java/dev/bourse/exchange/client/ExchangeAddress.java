@@ -56,7 +56,7 @@ public record ExchangeAddress(NodePorts ports, Path secrets, String clientHost) 
         if (hosts.size() != members) {
             settings.fault(
                     "exchange.hosts",
-                    "has " + hosts.size() + " hosts, allowed is one for each of the exchange.members, " + members);
+                    "must have one host for each of the " + members + " exchange.members, but has " + hosts.size());
         }
         return new NodePorts(hosts, settings.integer("exchange.port", NodePorts.DEFAULT_BASE, 1_024, 65_000));
     }

@@ -106,7 +106,8 @@ public final class ExchangeClient implements AutoCloseable {
      */
     public boolean sendTogether(List<byte[]> commands) {
         if (commands.size() > maxTogether) {
-            throw new IllegalArgumentException(commands.size() + " commands, allowed are at most " + maxTogether);
+            throw new IllegalArgumentException(
+                    "a batch must have at most " + maxTogether + " commands, but has " + commands.size());
         }
         ByteArrayOutputStream group = new ByteArrayOutputStream();
         for (byte[] command : commands) {
@@ -119,7 +120,7 @@ public final class ExchangeClient implements AutoCloseable {
     private static void checkLength(int length) {
         if (length > CommandWindow.MAX_LENGTH) {
             throw new IllegalArgumentException(
-                    "command has " + length + " bytes, allowed are at most " + CommandWindow.MAX_LENGTH);
+                    "a command must have at most " + CommandWindow.MAX_LENGTH + " bytes, but has " + length);
         }
     }
 

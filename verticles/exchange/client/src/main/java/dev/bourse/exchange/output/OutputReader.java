@@ -146,7 +146,7 @@ public final class OutputReader implements FollowedOutputs {
         } else if (now - lastReceivedAt > timeoutNanos) {
             switchNode("no message for " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms");
         } else if (sources.size() > 1 && now - lastUpToDateAt > timeoutNanos) {
-            switchNode("it lags, its last output is " + (sequence.end() - 1) + ", wanted is " + sequence.next());
+            switchNode("it lags, its last output is " + (sequence.end() - 1) + ", not " + sequence.next());
         }
         return delivered;
     }

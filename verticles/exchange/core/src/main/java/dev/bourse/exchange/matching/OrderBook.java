@@ -44,7 +44,8 @@ public final class OrderBook {
      */
     public OrderBook(int bookId, OrderStore store, MatchListener listener) {
         if (bookId < 0 || bookId > OrderStore.MAX_BOOK_ID) {
-            throw new IllegalArgumentException("bookId is " + bookId + ", allowed is 0 to " + OrderStore.MAX_BOOK_ID);
+            throw new IllegalArgumentException(
+                    "bookId must be from 0 to " + OrderStore.MAX_BOOK_ID + ", but is " + bookId);
         }
         state = new BookState(bookId, store, listener);
         SweepEstimator estimator = new SweepEstimator(state);

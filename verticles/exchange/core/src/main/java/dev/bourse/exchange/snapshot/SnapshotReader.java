@@ -43,7 +43,7 @@ public final class SnapshotReader extends Snapshot {
         int version = view.getInt(Long.BYTES);
         if (version != SnapshotWriter.VERSION) {
             throw new SnapshotException(
-                    "the version of the snapshot is " + version + ", allowed is " + SnapshotWriter.VERSION);
+                    "the version of the snapshot must be " + SnapshotWriter.VERSION + ", but is " + version);
         }
     }
 
@@ -91,8 +91,8 @@ public final class SnapshotReader extends Snapshot {
             throw new SnapshotException(
                     length == 0
                             ? "the snapshot ends early"
-                            : "the length of block " + blocks + " is " + length + ", allowed is 1 to "
-                                    + SnapshotWriter.BLOCK);
+                            : "the length of block " + blocks + " must be from 1 to " + SnapshotWriter.BLOCK
+                                    + ", but is " + length);
         }
         readBytes(length, "block " + blocks);
         checksum.reset();

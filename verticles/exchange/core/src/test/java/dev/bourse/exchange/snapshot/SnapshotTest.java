@@ -60,7 +60,7 @@ class SnapshotTest {
         assertThatThrownBy(() -> read(new byte[100], 1)).hasMessage("not a snapshot: the first bytes are wrong");
         byte[] newer = write(1);
         newer[8] = 9;
-        assertThatThrownBy(() -> read(newer, 1)).hasMessage("the version of the snapshot is 9, allowed is 1");
+        assertThatThrownBy(() -> read(newer, 1)).hasMessage("the version of the snapshot must be 1, but is 9");
         assertThatThrownBy(() -> read(write(1, 2), 1)).hasMessage("the snapshot has more data than expected");
         assertThatThrownBy(() -> read(write(1), 2)).hasMessage("the snapshot ends early");
     }

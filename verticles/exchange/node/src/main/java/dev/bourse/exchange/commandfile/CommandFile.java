@@ -40,7 +40,8 @@ public final class CommandFile implements AutoCloseable {
             CommandFile file = new CommandFile(path, lines);
             String header = lines.readLine();
             if (!CommandParser.HEADER.equals(header)) {
-                throw file.at("header is \"" + (header == null ? "" : header) + "\", allowed: " + CommandParser.HEADER);
+                throw file.at("header must be " + CommandParser.HEADER + ", but is \"" + (header == null ? "" : header)
+                        + "\"");
             }
             return file;
         } catch (IOException | CommandFileException fault) {

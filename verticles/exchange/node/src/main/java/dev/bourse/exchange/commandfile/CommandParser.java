@@ -113,12 +113,12 @@ final class CommandParser {
     private void empty(int... unused) throws CommandFileException {
         for (int field : unused) {
             if (!fields[field].isEmpty()) {
-                throw fault(field, "no value for " + fields[COMMAND]);
+                throw fault(field, "empty for " + fields[COMMAND]);
             }
         }
     }
 
     private CommandFileException fault(int field, String allowed) {
-        return new CommandFileException(NAMES[field] + " is \"" + fields[field] + "\", allowed: " + allowed);
+        return new CommandFileException(NAMES[field] + " must be " + allowed + ", but is \"" + fields[field] + "\"");
     }
 }

@@ -63,7 +63,7 @@ public final class MatchTool implements Callable<Integer> {
                 case "price-size-time" -> MatchingPolicy.PRICE_SIZE_TIME;
                 default ->
                     throw new TypeConversionException(
-                            "'" + name + "', allowed are price-time, pro-rata and price-size-time");
+                            "must be price-time, pro-rata or price-size-time, but is '" + name + "'");
             };
         }
     }

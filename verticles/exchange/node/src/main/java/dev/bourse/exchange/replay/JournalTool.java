@@ -91,7 +91,8 @@ public final class JournalTool implements Callable<Integer> {
 
     private static void requireWithin(CommandSpec command, String option, int value, int max) {
         if (value < 1 || value > max) {
-            throw new ParameterException(command.commandLine(), option + " is " + value + ", allowed is 1 to " + max);
+            throw new ParameterException(command.commandLine(), option + " must be from 1 to " + max + ", but is "
+                    + value);
         }
     }
 }

@@ -67,7 +67,7 @@ public final class ReplayTool implements Callable<Integer> {
     public Integer call() throws IOException {
         CommandSpec command = Objects.requireNonNull(spec);
         if (until < 1) {
-            throw new ParameterException(command.commandLine(), "--until is " + until + ", allowed is 1 or more");
+            throw new ParameterException(command.commandLine(), "--until must be 1 or more, but is " + until);
         }
         PrintWriter out = command.commandLine().getOut();
 
@@ -89,7 +89,7 @@ public final class ReplayTool implements Callable<Integer> {
         for (String symbol : books) {
             if (!printer.book(symbol)) {
                 throw new IllegalArgumentException("no instrument " + symbol + " after command " + core.commandNumber()
-                        + ", allowed: " + printer.instruments());
+                        + ", expected one of " + printer.instruments());
             }
         }
         if (accounts) {

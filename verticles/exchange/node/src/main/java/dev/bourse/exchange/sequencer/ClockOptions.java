@@ -58,8 +58,7 @@ public record ClockOptions(Duration maxDowntime, int slewPercent, Optional<Insta
         } catch (DateTimeParseException invalid) {
             settings.fault(
                     CONFIRM,
-                    "'" + text + "' is not allowed, allowed is the present time, as in 2026-12-28T09:30Z, or "
-                            + ALWAYS);
+                    "must be the present time, as in 2026-12-28T09:30Z, or " + ALWAYS + ", but is '" + text + "'");
             return Optional.empty();
         }
     }

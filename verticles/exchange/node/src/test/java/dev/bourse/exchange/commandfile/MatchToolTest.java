@@ -79,7 +79,7 @@ class MatchToolTest {
     @Test
     void anUnknownPolicyIsRefusedWithTheAllowedOnes() {
         assertThat(run("orders.csv", "--policy", "fifo")).isEqualTo(2);
-        assertThat(err.toString()).contains("'fifo' is not allowed, allowed are price-time, pro-rata, price-size-time");
+        assertThat(err.toString()).contains("must be one of price-time, pro-rata, price-size-time, but is 'fifo'");
     }
 
     @ParameterizedTest
@@ -88,16 +88,16 @@ class MatchToolTest {
             value = {
                 "0,PLACE,1,10,ASK,GTC,100,5 | has 8 fields, 9 are required",
                 "0,PLACE,1,10,ASK,GTC,100,5,0,0 | has 10 fields, 9 are required",
-                "x,PLACE,1,10,ASK,GTC,100,5,0 | seq is \"x\", allowed: a whole number from 0 to",
-                "0,FILL,1,10,ASK,GTC,100,5,0 | command is \"FILL\", allowed: PLACE, MOVE, REDUCE or CANCEL",
-                "0,PLACE,,10,ASK,GTC,100,5,0 | orderId is \"\", allowed: a whole number from",
-                "0,PLACE,1,ten,ASK,GTC,100,5,0 | uid is \"ten\", allowed: a whole number from",
-                "0,PLACE,1,10,BUY,GTC,100,5,0 | side is \"BUY\", allowed: ASK or BID",
-                "0,PLACE,1,10,ASK,FOK,100,5,0 | type is \"FOK\", allowed: GTC, IOC or FOK_BUDGET",
-                "0,PLACE,1,10,ASK,GTC,1.5,5,0 | price is \"1.5\", allowed: a whole number from",
-                "0,PLACE,1,10,ASK,GTC,100,0,0 | size is \"0\", allowed: a whole number from 1 to 1099511627776",
-                "0,REDUCE,1,10,,,,-3,0 | size is \"-3\", allowed: a whole number from 1 to",
-                "0,CANCEL,1,10,ASK,,,, | side is \"ASK\", allowed: no value for CANCEL"
+                "x,PLACE,1,10,ASK,GTC,100,5,0 | seq must be a whole number from 0 to",
+                "0,FILL,1,10,ASK,GTC,100,5,0 | command must be PLACE, MOVE, REDUCE or CANCEL, but is \"FILL\"",
+                "0,PLACE,,10,ASK,GTC,100,5,0 | orderId must be a whole number from",
+                "0,PLACE,1,ten,ASK,GTC,100,5,0 | uid must be a whole number from",
+                "0,PLACE,1,10,BUY,GTC,100,5,0 | side must be ASK or BID, but is \"BUY\"",
+                "0,PLACE,1,10,ASK,FOK,100,5,0 | type must be GTC, IOC or FOK_BUDGET, but is \"FOK\"",
+                "0,PLACE,1,10,ASK,GTC,1.5,5,0 | price must be a whole number from",
+                "0,PLACE,1,10,ASK,GTC,100,0,0 | size must be a whole number from 1 to 1099511627776",
+                "0,REDUCE,1,10,,,,-3,0 | size must be a whole number from 1 to",
+                "0,CANCEL,1,10,ASK,,,, | side must be empty for CANCEL, but is \"ASK\""
             })
     @DisplayName("reports an invalid line with its file, number, field, value and the allowed values")
     void rejectsInvalidLines(String line, String fault) throws IOException {
@@ -114,7 +114,7 @@ class MatchToolTest {
     @DisplayName("reports a missing header and a missing file in one line")
     void rejectsInvalidFiles() throws IOException {
         assertThat(run(file("1,2,3\n").toString())).isEqualTo(1);
-        assertThat(err.toString()).contains("line 1: header is \"1,2,3\", allowed: seq,command,");
+        assertThat(err.toString()).contains("line 1: header must be seq,command,");
         assertThat(run(folder.resolve("absent.csv").toString())).isEqualTo(1);
         assertThat(err.toString().lines().toList()).element(1).asString().contains("No such file or directory");
     }

@@ -113,7 +113,7 @@ class ExchangeClockTest {
     void aConfirmationThatIsNoTimeIsRefused() {
         Settings settings = Settings.of(Map.of(ClockOptions.CONFIRM, "yes"));
         ClockOptions.from(settings);
-        assertThat(settings.faults()).singleElement().asString().contains("'yes' is not allowed");
+        assertThat(settings.faults()).singleElement().asString().contains("must be", "but is 'yes'");
     }
 
     private void confirm(String time) {

@@ -334,12 +334,12 @@ final class TransferCalls {
             return 0;
         }
         if (exchange.model().version() < 3) {
-            throw body.invalid("cost", "no cost until all nodes of the exchange are upgraded");
+            throw body.invalid("cost", "absent until all nodes of the exchange are upgraded");
         }
         Asset money = exchange.model()
                 .firstInstrument(asset)
                 .map(ListedInstrument::quote)
-                .orElseThrow(() -> body.invalid("cost", "no cost, because no instrument trades " + asset.symbol()));
+                .orElseThrow(() -> body.invalid("cost", "absent, because no instrument trades " + asset.symbol()));
         long cost = money.step().count("cost", body.value("cost"));
         if (cost >= Money.MAX) {
             throw body.invalid("cost", "less than " + money.text(Money.MAX));

@@ -73,7 +73,8 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
         if (alerts.size() >= limits.alerts()) {
             throw Problem.of(
                     ErrorCode.TOO_MANY_ALERTS,
-                    "You have " + alerts.size() + " alerts, allowed are " + limits.alerts() + ". Remove one first");
+                    "You have " + alerts.size() + " alerts, and the limit is " + limits.alerts()
+                            + ". Remove one first");
         }
         return withAlerts(Stream.concat(Stream.of(alert), alerts.stream()));
     }

@@ -101,7 +101,7 @@ final class KillDrills {
                 .findFirst()
                 .orElseThrow(() -> Problem.of(
                                 ErrorCode.INVALID_FIELD,
-                                "process: '" + process + "' does not answer, allowed are " + names(reports.stream()))
+                                "process '" + process + "' does not answer, expected one of " + names(reports.stream()))
                         .field("process"));
         if (!victim.killable()) {
             throw Problem.of(ErrorCode.NOT_KILLABLE, process + " was started without node.killable");

@@ -120,7 +120,7 @@ final class SystemCalls {
         if (!PERIODS.contains(seconds)) {
             throw Problem.of(
                             ErrorCode.INVALID_PARAMETER,
-                            "seconds: " + seconds + " is not allowed, allowed are 1, 10 and 60")
+                            "seconds must be 1, 10 or 60, but is " + seconds)
                     .field("seconds");
         }
         return shared(
@@ -135,7 +135,7 @@ final class SystemCalls {
         FlowHop hop = FlowHop.of(name)
                 .orElseThrow(() -> Problem.of(
                                 ErrorCode.INVALID_PARAMETER,
-                                "hop: '" + name + "' is not allowed, allowed are " + FlowHop.words())
+                                "hop must be one of " + FlowHop.words() + ", but is '" + name + "'")
                         .field("hop"));
         SurveyQuery.Bursts question =
                 HopBursts.question(hop, now(), (int) parameters.whole("seconds", 1, MAX_SECONDS, 10));

@@ -100,7 +100,7 @@ final class MemberCalls {
             throw body.invalid("accounts", "a list of accounts of the firm " + firm.id());
         }
         if (role == FirmRole.ADMIN && !restricted.isEmpty()) {
-            throw body.invalid("accounts", "no list for the role admin, which has all accounts");
+            throw body.invalid("accounts", "absent for the role admin, which has all accounts");
         }
         return new FirmMembership(firm.id(), role, restricted);
     }

@@ -127,7 +127,7 @@ final class ActionCalls {
     private static int exDate(Fields body) {
         if (body.flag("now")) {
             if (body.has("exDate")) {
-                throw body.invalid("exDate", "no date together with now");
+                throw body.invalid("exDate", "absent if now is set");
             }
             return 0;
         }
@@ -147,7 +147,7 @@ final class ActionCalls {
         for (ActionKind other : KINDS) {
             for (String field : FIELDS.getOrDefault(other, List.of())) {
                 if (other != kind && body.has(field)) {
-                    throw body.invalid(field, "no value with the type " + Fields.word(kind));
+                    throw body.invalid(field, "absent with the type " + Fields.word(kind));
                 }
             }
         }

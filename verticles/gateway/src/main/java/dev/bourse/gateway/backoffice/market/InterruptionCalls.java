@@ -42,7 +42,7 @@ final class InterruptionCalls {
      */
     static boolean skipsAuction(Fields body, boolean resumes, String resuming, ReadModel model) {
         if (body.flag("immediately") && !resumes) {
-            throw body.invalid("immediately", "true only with " + resuming);
+            throw body.invalid("immediately", "false except with " + resuming);
         }
         return body.flag("immediately") && model.version() >= 3;
     }

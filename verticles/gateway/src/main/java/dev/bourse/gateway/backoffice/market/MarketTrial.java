@@ -116,7 +116,7 @@ final class MarketTrial {
                     && model.asset(symbol).isEmpty()) {
                 // An asset with faults has been reported already.
                 if (!lines.containsKey("asset " + symbol)) {
-                    body.fault(side, side + " is " + symbol + ", allowed is one of the file's assets");
+                    body.fault(side, side + " must be one of the file's assets, but is " + symbol);
                 }
                 body.values.remove(side);
             }
@@ -234,25 +234,25 @@ final class MarketTrial {
             Set<String> allowed = new LinkedHashSet<>(properties.fieldNames());
             allowed.addAll(nested);
             if (entry.fields().isEmpty()) {
-                fault("", "has no fields, allowed are " + allowed);
+                fault("", "has no fields, expected any of " + allowed);
                 return;
             }
             entries.forEach((name, field) -> {
                 if (properties.containsKey(name)) {
                     read(name, field, Schema.of(contract, properties.getJsonObject(name)));
                 } else if (!nested.contains(name)) {
-                    fault(name, "The field " + name + " is unknown, allowed are " + allowed);
+                    fault(name, "The field " + name + " is unknown, expected one of " + allowed);
                 }
             });
             required.stream()
                     .filter(name -> !entries.containsKey(name))
-                    .forEach(name -> fault(name, name + " is missing, required are " + required));
+                    .forEach(name -> fault(name, name + " is missing, the required fields are " + required));
         }
 
         /** YAML does not say whether digits are a number or a text, so the schema decides. */
         private void read(String name, Entry field, Schema schema) {
             if (field.fields().isPresent() || field.items().isPresent()) {
-                fault(name, name + " has several values, allowed is one");
+                fault(name, name + " must have one value, but has several");
                 return;
             }
             Object value = field.value();

@@ -122,8 +122,8 @@ public final class MarketUpdate {
                 .ifPresent(listed -> listing.wanted().fixed().forEach(field -> {
                     Object present = listed.fixed().getValue(field.getKey());
                     if (!field.getValue().equals(present) && !wasRenamed(field.getKey(), field.getValue(), present)) {
-                        conflicts.add(place(listing) + field.getKey() + " is " + field.getValue() + ", allowed is "
-                                + present + ", because it cannot change after the listing. Take another symbol");
+                        conflicts.add(place(listing) + field.getKey() + " must be " + present + ", but is "
+                                + field.getValue() + ". It cannot change after the listing, so use another symbol");
                     }
                 }));
         return conflicts;

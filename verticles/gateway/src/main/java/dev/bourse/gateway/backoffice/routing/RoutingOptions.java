@@ -61,7 +61,8 @@ public record RoutingOptions(
             }
             if (markets.put(market.instrument() + "=" + venue, market) != null) {
                 settings.fault(
-                        "routing.markets", market.instrument() + " has two markets at " + venue + ", allowed is one");
+                        "routing.markets", market.instrument() + " must have only one market at " + venue
+                                + ", but has two");
             }
         }
         return List.copyOf(markets.values());
@@ -81,6 +82,6 @@ public record RoutingOptions(
     }
 
     private static void reject(Settings settings, String key, String value, String example) {
-        settings.fault(key, "'" + value + "' is not allowed, allowed is a value such as " + example);
+        settings.fault(key, "must be a value such as " + example + ", but is '" + value + "'");
     }
 }

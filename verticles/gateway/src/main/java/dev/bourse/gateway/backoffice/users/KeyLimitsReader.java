@@ -29,7 +29,7 @@ final class KeyLimitsReader {
         int collarBps = (int) limits.whole("collarBps", 1, Money.FULL_BPS, 0);
         if (!limits.has("maxOrderValue") && !limits.has("maxDayValue")) {
             if (limits.has("asset")) {
-                throw limits.invalid("asset", "no value without maxOrderValue or maxDayValue");
+                throw limits.invalid("asset", "absent without maxOrderValue or maxDayValue");
             }
             return new KeyLimits(symbols, "", BigDecimal.ZERO, BigDecimal.ZERO, collarBps);
         }

@@ -139,7 +139,7 @@ final class PreferenceCalls {
         if (content.length() > PreferenceStore.MAX_LENGTH) {
             throw Problem.of(
                             ErrorCode.TOO_MANY_PREFERENCES,
-                            "The document would have " + content.length() + " characters, allowed are "
+                            "The document would have " + content.length() + " characters, but the limit is "
                                     + PreferenceStore.MAX_LENGTH)
                     .field("changes");
         }
@@ -157,7 +157,7 @@ final class PreferenceCalls {
             throw fields.invalid("path", "a list of 1 to " + MAX_DEPTH + " texts");
         }
         if (operation == Operation.REMOVE && fields.has("content")) {
-            throw fields.invalid("content", "none for a removal");
+            throw fields.invalid("content", "absent for a removal");
         }
         Object content = operation == Operation.REMOVE ? null : decoded(fields);
         if (operation == Operation.ORDER

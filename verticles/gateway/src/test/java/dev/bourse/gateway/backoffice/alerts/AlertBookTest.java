@@ -71,7 +71,7 @@ class AlertBookTest {
         }
 
         assertThatThrownBy(() -> book.put(at("more", "1"), UNVERIFIED))
-                .hasMessage("You have 20 alerts, allowed are 20. Remove one first");
+                .hasMessage("You have 20 alerts, and the limit is 20. Remove one first");
         assertThat(book.firings())
                 .hasSize(20)
                 .filteredOn(firing -> firing.delivery().attempts() > 0)

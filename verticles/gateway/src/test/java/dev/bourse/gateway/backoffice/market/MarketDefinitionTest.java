@@ -41,22 +41,23 @@ class MarketDefinitionTest {
               - {symbol: C, base: A, quote: EUR, tickSize: 0.000000000001, lotSize: 1}
               - {symbol: D, base: A, quote: A, tickSize: 1, lotSize: 1, lotSize: 2}
             """))
-                .map(fault -> fault.replaceFirst(", (allowed|required|give).*", ""))
+                .map(fault -> fault.replaceFirst(" must be .*, but is ", " is "))
+                .map(fault -> fault.replaceFirst(", (expected|the required|give).*", ""))
                 .containsExactlyInAnyOrder(
                         "m.yaml:1: The field calender is unknown",
-                        "m.yaml:3: asset EUR, approvalLimit: amount 0.001 is not allowed",
+                        "m.yaml:3: asset EUR, approvalLimit: amount is 0.001",
                         "m.yaml:5: asset A: line 4 has the same symbol",
                         "m.yaml:6: asset B: decimals is 19",
                         "m.yaml:6: asset B: The field colour is unknown",
-                        "m.yaml:13: instrument A: makerFeeBps '10001' is not allowed",
+                        "m.yaml:13: instrument A: makerFeeBps is '10001'",
                         "m.yaml:14: instrument A: takerFeeBps is \"cheap\"",
-                        "m.yaml:15: instrument A: referencePrice 1.005 is not allowed",
-                        "m.yaml:17: instrument A, limits: maxOrderQuantity 0.5 is not allowed",
+                        "m.yaml:15: instrument A: referencePrice is 1.005",
+                        "m.yaml:17: instrument A, limits: maxOrderQuantity is 0.5",
                         "m.yaml:18: instrument A, limits: The field maxPositon is unknown",
-                        "m.yaml:19: instrument A, priceBand: bandBps '0' is not allowed",
+                        "m.yaml:19: instrument A, priceBand: bandBps is '0'",
                         "m.yaml:20: instrument B: lotSize is missing",
                         "m.yaml:20: instrument B: quote is USD",
-                        "m.yaml:21: instrument C: tickSize '0.000000000001' is not allowed",
+                        "m.yaml:21: instrument C: tickSize is '0.000000000001'",
                         "m.yaml:22: lotSize is given twice",
                         "m.yaml:22: instrument D: The quote asset A must differ from the base asset");
     }
@@ -67,7 +68,7 @@ class MarketDefinitionTest {
         assets: [                              | m.yaml:1: this is not YAML
         assets: {symbol: A}                    | m.yaml:1: assets is not a list
         assets: [A]                            | m.yaml:1: asset: has no fields
-        assets: [{symbol: [A], decimals: 0}]   | m.yaml:1: asset: symbol has several values
+        assets: [{symbol: [A], decimals: 0}]   | m.yaml:1: asset: symbol must have one value
         assets: [{symbol: A B, decimals: 0}]   | m.yaml:1: asset A B: symbol
         assets: &again [*again]                | m.yaml:1: this is not YAML: line 1 is more than 8 levels deep
         """)

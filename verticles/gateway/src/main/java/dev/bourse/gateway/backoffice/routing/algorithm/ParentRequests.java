@@ -98,7 +98,7 @@ public final class ParentRequests {
                 default -> algorithm != Algorithm.SWEEP;
             };
             if (body.has(name) && !used) {
-                throw body.invalid(name, "no value with the algorithm " + Fields.word(algorithm));
+                throw body.invalid(name, "absent with the algorithm " + Fields.word(algorithm));
             }
         }
     }
@@ -127,7 +127,7 @@ public final class ParentRequests {
                         .map(weight -> Step.number("profile", weight).longValue())
                         .toList();
         if (weights.stream().allMatch(weight -> weight == 0) || weights.size() > (end - start) / SECOND) {
-            throw body.invalid("profile", "at most one weight for each second, and at least one above 0");
+            throw body.invalid("profile", "at most one weight for each second, with at least one above 0");
         }
         return new VolumeCurve(start, Math.ceilDiv(end - start, weights.size()), weights);
     }
