@@ -3,6 +3,9 @@ package dev.bourse.gateway;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.gateway.backoffice.alerts.AnalysisChecks;
+import dev.bourse.gateway.backoffice.routing.AnalysisBooks;
+import dev.bourse.gateway.backoffice.routing.RoutingOptions;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.Outputs;
@@ -11,8 +14,10 @@ import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.management.ProcessSurvey;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -34,8 +39,10 @@ public final class EmbeddedGateway {
             "gateway.binary", "true",
             "gateway.binary-port", "0");
 
+    private final GatewayVerticle verticle;
+    private final Gateway gateway;
     private final GatewayServer server;
-    private final GatewayOptions options;
+    private final Listeners.Ports ports;
     private final MemoryStores stores;
 
     /**
@@ -65,9 +72,16 @@ public final class EmbeddedGateway {
         }
     }
 
-    private EmbeddedGateway(GatewayServer server, GatewayOptions options, MemoryStores stores) {
+    private EmbeddedGateway(
+            GatewayVerticle verticle,
+            Gateway gateway,
+            GatewayServer server,
+            Listeners.Ports ports,
+            MemoryStores stores) {
+        this.verticle = verticle;
+        this.gateway = gateway;
         this.server = server;
-        this.options = options;
+        this.ports = ports;
         this.stores = stores;
     }
 
@@ -93,20 +107,46 @@ public final class EmbeddedGateway {
             Clock wall,
             Telemetry telemetry) {
         MemoryStores stores = initial.copy();
-        GatewayServer.ExchangeAccess access = new GatewayServer.ExchangeAccess(
+        ExchangeAccess access = new ExchangeAccess(
                 core.commands(),
                 core.outputs(),
-                new ModelSnapshots(GatewayGroup.NAME, SnapshotOptions.none()),
+                new ModelSnapshots(Gateway.NAME, SnapshotOptions.none()),
                 core.readers(),
                 new MarketTimeOfDay(core.clock(), wall));
-        GatewayServer server =
-                new GatewayServer(options, stores, contract, access, wall, telemetry, Optional.of(core.web()));
-        EmbeddedGateway gateway = new EmbeddedGateway(server, options, stores);
-        return vertx.deployVerticle(server)
-                .compose(deployed -> gateway.parts()
-                        .call(gateway.parts().exchange()::caughtUp)
-                        .onFailure(behind -> gateway.undeploy()))
-                .map(gateway);
+        Future<EmbeddedGateway> deployed = GatewayVerticle.deploy(vertx, verticle -> {
+            Gateway gateway = new Gateway(verticle.context(), options, stores, access, wall, telemetry);
+            verticle.onStop(gateway::stop);
+            gateway.follow();
+            GatewayServer server = new GatewayServer(gateway, contract, neighbours(verticle.context(), options, core));
+            return start(gateway, server).map(ports -> new EmbeddedGateway(verticle, gateway, server, ports, stores));
+        });
+        return deployed.compose(embedded -> embedded.parts()
+                .call(embedded.parts().exchange()::caughtUp)
+                .onFailure(behind -> embedded.undeploy())
+                .map(embedded));
+    }
+
+    /** There is no Redis, and there are no other processes. */
+    private static GatewayServer.Neighbours neighbours(Context context, GatewayOptions options, Core core) {
+        Vertx vertx = context.owner();
+        RoutingOptions routing = options.routing();
+        return new GatewayServer.Neighbours(
+                AnalysisChecks.ofWeb(vertx, context, core.web()),
+                routing.web()
+                        .map(web -> AnalysisBooks.ofWeb(vertx, web, routing.timeout()))
+                        .orElse(AnalysisBooks.NONE),
+                new ProcessSurvey(vertx, Optional.empty(), Optional.empty()),
+                Optional.empty());
+    }
+
+    private static Future<Listeners.Ports> start(Gateway gateway, GatewayServer server) {
+        return gateway.users()
+                .follow(server::closeUnauthenticated)
+                .compose(loaded -> {
+                    gateway.exchange().begin(gateway.options().market());
+                    return gateway.exchange().declared();
+                })
+                .compose(declared -> server.start());
     }
 
     /** The parts for further protocols. */
@@ -116,22 +156,22 @@ public final class EmbeddedGateway {
 
     /** The port for REST and WebSocket. */
     public int port() {
-        return server.port();
+        return ports.http();
     }
 
     /** The port of the binary protocol. */
     public int binaryPort() {
-        return server.binaryPort();
+        return ports.binary();
     }
 
     /** The address for other groups in this process. */
     public GatewayEndpoint endpoint() {
-        return GatewayEndpoint.of(options, port());
+        return GatewayEndpoint.of(gateway.options(), port());
     }
 
     /** The sessions that ended after the one with the given number. */
     public Future<SessionSource.SignedStatement> ended(long after) {
-        return server.ended(after);
+        return parts().call(() -> Future.succeededFuture(gateway.users().ended(after)));
     }
 
     /** Completes when queries show this output. */
@@ -146,7 +186,7 @@ public final class EmbeddedGateway {
 
     /** Begins a session without a password, and returns its tokens. The caller must have authenticated the user. */
     public Future<JsonObject> signIn(String user) {
-        return parts().call(() -> Future.succeededFuture(server.beginSession(user)));
+        return parts().call(() -> Future.succeededFuture(gateway.users().beginSession(user)));
     }
 
     /** As {@link #signIn(String)}, with the answer that a login would give to the request. A page gets its cookie. */
@@ -156,6 +196,6 @@ public final class EmbeddedGateway {
 
     /** Closes all ports and connections, and ends all timers. */
     public Future<Void> undeploy() {
-        return parts().context().owner().undeploy(server.deploymentID());
+        return parts().context().owner().undeploy(verticle.deploymentID());
     }
 }

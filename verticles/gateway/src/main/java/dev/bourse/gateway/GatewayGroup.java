@@ -1,5 +1,6 @@
 package dev.bourse.gateway;
 
+import dev.bourse.database.DatabaseOptions;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.client.ExchangeAddress;
@@ -11,6 +12,7 @@ import dev.bourse.gateway.backoffice.market.MarketDefinition;
 import dev.bourse.gateway.backoffice.market.MarketUpdate;
 import dev.bourse.gateway.backoffice.users.FirstPassword;
 import dev.bourse.gateway.backoffice.users.SimulatedAccounts;
+import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.inprocess.InProcessExchange;
 import dev.bourse.gateway.link.CommandLatency;
 import dev.bourse.gateway.link.SequencerLink;
@@ -20,13 +22,13 @@ import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.launch.DedicatedVertx;
 import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +52,6 @@ public final class GatewayGroup implements Group {
     public static final String MARKET = "The market is ";
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayGroup.class);
-    static final String NAME = "gateway";
     private static final int WORKERS = 4;
     private static final int STORED_OUTPUTS = 1_000_000;
 
@@ -60,12 +61,13 @@ public final class GatewayGroup implements Group {
     private volatile @Nullable Vertx ownVertx;
     private volatile @Nullable Storage storage;
     private volatile Supplier<Future<Void>> closeLink = Future::succeededFuture;
-    private volatile @Nullable GatewayServer server;
-    private volatile @Nullable GatewayEndpoint endpoint;
-    private volatile int port;
+    private volatile @Nullable Deployed deployed;
     private volatile String announcement = "";
     private volatile String market = "";
     private volatile Optional<String> signIn = Optional.empty();
+
+    /** @param api empty for a gateway without ports */
+    private record Deployed(DurableGateway durable, GatewayParts parts, Optional<DurableGateway.Api> api) {}
 
     /** Connects to the exchange nodes in the settings. */
     public GatewayGroup() {
@@ -91,80 +93,105 @@ public final class GatewayGroup implements Group {
 
     @Override
     public String name() {
-        return NAME;
+        return Gateway.NAME;
     }
 
     @Override
     public void check(Settings settings) {
         GatewayOptions.from(settings);
+        DatabaseOptions.from(settings, Gateway.NAME);
+        RedisAddress.from(settings);
         ExchangeAddress.from(settings);
     }
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
-        return deploy(node.clock(), node.telemetry(), settings, Optional.of(node), Optional.empty())
-                .onSuccess(deployed -> declared().onFailure(onOtherKind::accept));
+        return deployWithApi(node.clock(), node.telemetry(), settings, Optional.of(node))
+                .onSuccess(started -> declared().onFailure(onOtherKind::accept));
     }
 
     /** Starts without a cluster. */
     public Future<?> deploy(Clock clock, Telemetry telemetry, Settings settings) {
-        return deploy(clock, telemetry, settings, Optional.empty(), Optional.empty());
+        return deployWithApi(clock, telemetry, settings, Optional.empty());
     }
 
     /** Starts only the {@link #parts}, with another folder than that of the settings. */
     public Future<?> deployWithoutPorts(Clock clock, Telemetry telemetry, Settings settings, Path folder) {
-        return deploy(clock, telemetry, settings, Optional.empty(), Optional.of(folder));
+        return options(settings)
+                .compose(options -> launch(options.forParts(folder), settings, clock, telemetry, durable -> durable
+                        .startWithoutApi()
+                        .map(parts -> new Deployed(durable, parts, Optional.empty()))));
     }
 
     /** The parts for further protocols, once the gateway is deployed. */
     public GatewayParts parts() {
-        return Objects.requireNonNull(server, "the gateway is not deployed").parts();
+        return deployed().parts();
     }
 
-    private Future<?> deploy(
-            Clock clock, Telemetry telemetry, Settings settings, Optional<Node> node, Optional<Path> partsFolder) {
-        GatewayOptions configured = GatewayOptions.from(settings);
-        if (configured.market().file().isPresent() && configured.definition().isEmpty()) {
+    private Future<?> deployWithApi(Clock clock, Telemetry telemetry, Settings settings, Optional<Node> node) {
+        Optional<RedisAddress> redis = RedisAddress.from(settings);
+        Function<DurableGateway, Future<Deployed>> start = durable -> durable.start(redis, node)
+                .map(api -> new Deployed(durable, api.server().parts(), Optional.of(api)));
+        return options(settings)
+                .compose(options -> launch(options, settings, clock, telemetry, start))
+                .onSuccess(started -> started.api().ifPresent(api -> announce(gateway().options(), api.updated())));
+    }
+
+    private static Future<GatewayOptions> options(Settings settings) {
+        GatewayOptions options = GatewayOptions.from(settings);
+        if (options.market().file().isPresent() && options.definition().isEmpty()) {
             // The file was changed after it had been checked.
             return Future.failedFuture(new StartFailure(String.join("\nbourse: ", settings.faults())));
         }
-        GatewayOptions options = partsFolder.map(configured::forParts).orElse(configured);
-
-        ExchangeAddress address = ExchangeAddress.from(settings);
-
-        Vertx vertx = DedicatedVertx.start("gateway", WORKERS);
-        ownVertx = vertx;
-        SecureRandom random = new SecureRandom();
-        return Storage.open(vertx, options.storage(), options.market(), random, clock)
-                .onSuccess(opened -> storage = opened)
-                .map(opened -> new GatewayServer(
-                        options, opened, access(options, address, clock, telemetry), clock, telemetry, random, node))
-                .compose(created -> vertx.deployVerticle(created).onSuccess(deployed -> {
-                    port = created.port();
-                    server = created;
-                    settings.follow(NetworkOptions::rates, created::changeRates);
-                    if (options.servesApi()) {
-                        endpoint = GatewayEndpoint.of(options, port);
-                        announce(options, created.updated());
-                    }
-                }));
+        return Future.succeededFuture(options);
     }
 
-    private GatewayServer.ExchangeAccess access(
+    /** Opens the stores and the connection to the exchange, and starts a gateway with them on a Vert.x of its own. */
+    private Future<Deployed> launch(
+            GatewayOptions options,
+            Settings settings,
+            Clock clock,
+            Telemetry telemetry,
+            Function<DurableGateway, Future<Deployed>> start) {
+        ExchangeAddress address = ExchangeAddress.from(settings);
+        DatabaseOptions database = DatabaseOptions.from(settings, Gateway.NAME);
+        Vertx vertx = DedicatedVertx.start(Gateway.NAME, WORKERS);
+        ownVertx = vertx;
+        return Storage.open(vertx, options.storage(), database, options.market(), clock)
+                .onSuccess(opened -> storage = opened)
+                .compose(opened -> {
+                    ExchangeAccess access = access(options, address, clock, telemetry);
+                    return GatewayVerticle.deploy(
+                            vertx,
+                            verticle -> start.apply(
+                                    new DurableGateway(verticle, options, opened, access, clock, telemetry)));
+                })
+                .map(started -> {
+                    deployed = started;
+                    settings.follow(NetworkOptions::rates, this::changeRates);
+                    return started;
+                });
+    }
+
+    private void changeRates(RateLimiter.Limits limits) {
+        parts().context().runOnContext(called -> parts().admission().rates().change(limits));
+    }
+
+    private ExchangeAccess access(
             GatewayOptions options, ExchangeAddress address, Clock clock, Telemetry telemetry) {
         Duration timeout = options.model().limits().timeout();
         FollowedOutputs.Source readers = ConnectedOutputs.over(() -> ownNode.map(node -> node.apply(timeout))
-                .orElseGet(() -> ExchangeConnection.remotePart(address, NAME, timeout, GatewayGroup::warn)));
+                .orElseGet(() -> ExchangeConnection.remotePart(address, Gateway.NAME, timeout, GatewayGroup::warn)));
         return switch (options.exchange()) {
             case SEQUENCER -> {
                 ModelSnapshots snapshots = snapshots(options.model().snapshots(), telemetry);
                 SequencerLink link = link(options, address, snapshots, clock, telemetry);
-                yield new GatewayServer.ExchangeAccess(link, link, snapshots, readers, clock);
+                yield new ExchangeAccess(link, link, snapshots, readers, clock);
             }
             case IN_PROCESS -> {
                 LOG.warn("the exchange runs inside this process without a journal, its data is lost at the end");
                 InProcessExchange exchange = new InProcessExchange(clock, STORED_OUTPUTS);
-                yield new GatewayServer.ExchangeAccess(
+                yield new ExchangeAccess(
                         exchange, exchange, snapshots(SnapshotOptions.none(), telemetry), exchange::read, clock);
             }
         };
@@ -180,34 +207,35 @@ public final class GatewayGroup implements Group {
 
     /** The port on which the gateway listens, once it is deployed. */
     public int port() {
-        return port;
+        return api().map(api -> api.ports().http()).orElse(0);
     }
 
     /** The port of the binary gateway, 0 if it does not listen. */
     public int binaryPort() {
-        GatewayServer deployed = server;
-        return deployed == null ? 0 : deployed.binaryPort();
+        return api().map(api -> api.ports().binary()).orElse(0);
     }
 
     /** The address for programs on this machine, once the gateway is deployed. */
     public Optional<GatewayEndpoint> endpoint() {
-        return Optional.ofNullable(endpoint);
+        return api().map(api -> GatewayEndpoint.of(gateway().options(), api.ports().http()));
     }
 
     /** The accounts of simulated traders, once the gateway is deployed. Use them on the context of the parts. */
     public SimulatedAccounts simulatedAccounts() {
-        return Objects.requireNonNull(server, "the gateway is not deployed").simulatedAccounts();
+        return gateway().users().simulatedAccounts();
     }
 
     /** The sessions that ended after the one with the given number, for services in this process. */
     public Future<SessionSource.SignedStatement> ended(long after) {
-        GatewayServer deployed = server;
-        return deployed == null ? Future.failedFuture("the gateway is not deployed") : deployed.ended(after);
+        return deployed == null
+                ? Future.failedFuture("the gateway is not deployed")
+                : parts().call(() -> Future.succeededFuture(gateway().users().ended(after)));
     }
 
     /** Lists assets and instruments for a program in this process, as a market file does at the start. */
     public Future<MarketUpdate.Result> apply(MarketDefinition definition) {
-        return Objects.requireNonNull(server, "the gateway is not deployed").apply(definition);
+        GatewayServer server = deployed().api().orElseThrow().server();
+        return parts().call(() -> deployed().durable().apply(server, definition));
     }
 
     /**
@@ -215,8 +243,7 @@ public final class GatewayGroup implements Group {
      * runs.
      */
     public Optional<String> market() {
-        GatewayServer deployed = server;
-        String restored = deployed == null ? "" : deployed.restored();
+        String restored = deployed == null ? "" : deployed().durable().restored();
         return Optional.of(restored.isEmpty() ? market : market + System.lineSeparator() + restored)
                 .filter(text -> !text.isEmpty());
     }
@@ -234,9 +261,10 @@ public final class GatewayGroup implements Group {
     @Override
     public Future<?> stop() {
         Vertx vertx = ownVertx;
-        GatewayServer deployed = server;
-        Future<Void> prepared =
-                deployed == null || stopping.getAndSet(true) ? Future.succeededFuture() : deployed.prepareStop();
+        // The exchange learns how far the stores have got, while their connections are still open.
+        Future<Void> prepared = deployed == null || stopping.getAndSet(true)
+                ? Future.succeededFuture()
+                : parts().call(gateway().storeChecks()::stop);
         Future<Void> closed = vertx == null ? Future.succeededFuture() : prepared.transform(told -> vertx.close());
         // The link uses the media driver of the node in this process, so it has to end first.
         return closed.transform(ended -> closeLink.get()).onComplete(ended -> {
@@ -247,8 +275,20 @@ public final class GatewayGroup implements Group {
         });
     }
 
+    private Deployed deployed() {
+        return Objects.requireNonNull(deployed, "the gateway is not deployed");
+    }
+
+    private Gateway gateway() {
+        return deployed().durable().gateway();
+    }
+
+    private Optional<DurableGateway.Api> api() {
+        return Optional.ofNullable(deployed).flatMap(Deployed::api);
+    }
+
     private static ModelSnapshots snapshots(SnapshotOptions options, Telemetry telemetry) {
-        ModelSnapshots snapshots = new ModelSnapshots(NAME, options);
+        ModelSnapshots snapshots = new ModelSnapshots(Gateway.NAME, options);
         snapshots.measure(telemetry);
         return snapshots;
     }
@@ -304,7 +344,7 @@ public final class GatewayGroup implements Group {
 
     private void announce(GatewayOptions options, Optional<MarketUpdate.Result> updated) {
         String scheme = options.tls().isPresent() ? "https://" : "http://";
-        String address = scheme + options.address().withPort(port) + "/";
+        String address = scheme + options.address().withPort(port()) + "/";
         LOG.info("listening for orders at {}", address);
         if (binaryPort() != 0) {
             LOG.info("listening for binary orders at {}", options.address().withPort(binaryPort()));

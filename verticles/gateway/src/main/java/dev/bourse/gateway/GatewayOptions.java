@@ -12,13 +12,13 @@ import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.socket.SocketServer;
-import dev.bourse.platform.redis.RedisAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The options of the gateway.
+ * The options of the gateway. The addresses of PostgreSQL, Redis and the exchange are not among them, because only
+ * {@link GatewayGroup} connects to those.
  *
  * @param market whether the market is simulated
  * @param definition the assets and instruments of the market file
@@ -33,8 +33,6 @@ import java.util.Optional;
  * @param routing options of other venues and of parent orders
  * @param services the bank and the identity service
  * @param webhooks where the webhooks of alerts may go
- * @param redis has the shared configuration and the reports of all processes
- * @param servesApi false if the gateway only lends its {@link GatewayParts} to another protocol
  */
 public record GatewayOptions(
         MarketOptions market,
@@ -49,9 +47,7 @@ public record GatewayOptions(
         ModelOptions model,
         RoutingOptions routing,
         ServiceOptions.Both services,
-        WebhookTargets webhooks,
-        Optional<RedisAddress> redis,
-        boolean servesApi) {
+        WebhookTargets webhooks) {
     private static final List<String> LOOPBACK = List.of("127.0.0.1", "localhost", "::1", "[::1]");
 
     /** The kind of exchange to which a gateway connects. */
@@ -92,9 +88,7 @@ public record GatewayOptions(
                 model(settings, storage.folder()),
                 RoutingOptions.from(settings),
                 ServiceOptions.Both.from(settings),
-                WebhookTargets.from(settings),
-                RedisAddress.from(settings),
-                /* servesApi= */ true);
+                WebhookTargets.from(settings));
     }
 
     /** The options without the API: another folder, the same secret, and no history of events. */
@@ -109,12 +103,7 @@ public record GatewayOptions(
                 limits.timeout(),
                 new ReadModel.Bounds(limits.bounds().orders(), 1));
         StorageOptions moved = new StorageOptions(
-                folder,
-                storage.secretFile(),
-                storage.auditRetention(),
-                storage.auditReads(),
-                storage.database(),
-                storage.accepted());
+                folder, storage.secretFile(), storage.auditRetention(), storage.auditReads(), storage.accepted());
         return new GatewayOptions(
                 market,
                 Optional.empty(),
@@ -128,9 +117,7 @@ public record GatewayOptions(
                 new ModelOptions(withoutEvents, model.queue(), snapshots),
                 routing,
                 services,
-                webhooks,
-                redis,
-                /* servesApi= */ false);
+                webhooks);
     }
 
     private static ModelOptions model(Settings settings, Path folder) {

@@ -1,6 +1,7 @@
 package dev.bourse.gateway;
 
 import dev.bourse.database.Database;
+import dev.bourse.database.DatabaseOptions;
 import dev.bourse.gateway.backoffice.store.Folder;
 import dev.bourse.gateway.backoffice.store.database.GatewayDatabase;
 import dev.bourse.gateway.restore.Mismatch;
@@ -22,12 +23,12 @@ import java.security.SecureRandom;
 record Storage(Folder folder, boolean isNewSecret, Secret secret, Database database) {
     /** Opens the folder, and creates or updates the tables. Waits until the database answers. */
     static Future<Storage> open(
-            Vertx vertx, StorageOptions options, MarketOptions market, SecureRandom random, Clock clock) {
+            Vertx vertx, StorageOptions options, DatabaseOptions database, MarketOptions market, Clock clock) {
         return vertx.executeBlocking(() -> new Storage(
                         openFolder(options),
                         !Files.exists(options.secretFile()),
-                        Folder.secret(options.secretFile(), random),
-                        Database.of(vertx, options.database())))
+                        Folder.secret(options.secretFile(), new SecureRandom()),
+                        Database.of(vertx, database)))
                 .compose(opened -> GatewayDatabase.prepare(opened.database(), opened.secret())
                         .compose(other -> other.map(fingerprint -> opened.onOtherSecret(options, fingerprint, clock))
                                 .orElseGet(Future::succeededFuture))

@@ -4,4 +4,7 @@ package dev.bourse.gateway.call;
 public interface Feature {
     /** Registers the handlers of the feature's calls. Only a gateway that serves the API calls it, and only once. */
     void addTo(Calls calls);
+
+    /** Begins what the feature does by itself, such as sending webhooks. The users are loaded by then. */
+    default void start() {}
 }

@@ -73,6 +73,10 @@ public final class ModelSnapshots {
         this.options = options;
     }
 
+    public SnapshotOptions options() {
+        return options;
+    }
+
     /** Returns the model's name. */
     String kind() {
         return kind;

@@ -54,7 +54,8 @@ public final class AccountsFeature implements Feature {
         checks.addTo(calls);
     }
 
-    /** Begins to send webhooks. The users must be loaded. */
+    /** Begins to send webhooks. */
+    @Override
     public void start() {
         toBank.start(payments);
         toIdentityService.start(checks);

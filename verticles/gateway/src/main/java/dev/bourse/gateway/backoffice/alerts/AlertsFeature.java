@@ -6,13 +6,10 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.platform.access.Secret;
-import dev.bourse.platform.cluster.Node;
-import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientOptions;
 import java.security.SecureRandom;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,22 +27,11 @@ public final class AlertsFeature implements Feature {
     private final Deliveries deliveries;
     private final AlertCalls alertCalls;
 
-    /**
-     * @param secret encrypts the webhooks
-     * @param web finds a web process, through which a gateway outside the cluster reaches the analysis
-     */
+    /** @param secret encrypts the webhooks */
     public AlertsFeature(
-            FeatureContext gateway,
-            WebhookTargets targets,
-            AlertStore store,
-            Secret secret,
-            Optional<Supplier<Future<Origin>>> web,
-            Optional<Node> node) {
+            FeatureContext gateway, WebhookTargets targets, AlertStore store, Secret secret, AnalysisChecks analysis) {
         this.gateway = gateway;
         SecureRandom random = new SecureRandom();
-        AnalysisChecks analysis = web.map(origin -> AnalysisChecks.ofWeb(gateway.vertx(), gateway.context(), origin))
-                .or(() -> node.map(own -> AnalysisChecks.ofCluster(own, gateway.context())))
-                .orElse(conditions -> Future.failedFuture("the setting routing.web is missing"));
         WebhookClient client = new WebhookClient(
                 gateway.context(),
                 targets,
@@ -64,7 +50,8 @@ public final class AlertsFeature implements Feature {
         alertCalls.addTo(calls);
     }
 
-    /** Runs until the verticle ends. Call it once the users are loaded. */
+    /** Runs until the verticle ends. */
+    @Override
     public void start() {
         repeat(FOLLOW_MILLIS, books::follow);
         repeat(FORGET_MILLIS, books::forgetRemoved);

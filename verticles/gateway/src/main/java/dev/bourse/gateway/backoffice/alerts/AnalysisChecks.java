@@ -20,7 +20,10 @@ import java.util.function.Supplier;
 
 /** The analysis, which knows the trades and signals of all instruments, whether the exchange lists them or not. */
 @FunctionalInterface
-interface AnalysisChecks {
+public interface AnalysisChecks {
+    /** For a gateway that is outside the cluster and knows no web process. */
+    AnalysisChecks NONE = conditions -> Future.failedFuture("the setting routing.web is missing");
+
     long TIMEOUT_MILLIS = 5_000;
 
     /** One result for each condition, as in {@code POST /v1/analysis/checks}. */

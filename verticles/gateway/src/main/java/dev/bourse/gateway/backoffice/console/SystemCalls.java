@@ -94,9 +94,9 @@ final class SystemCalls {
     }
 
     private Future<ProcessReport.Check> redisCheck() {
-        return redis.map(RedisLink::info)
-                .orElseGet(() -> Future.failedFuture("redis.url is not set"))
-                .map(info -> new ProcessReport.Check(
+        Future<Map<String, String>> answer =
+                redis.isPresent() ? redis.get().info() : Future.failedFuture("redis.url is not set");
+        return answer.map(info -> new ProcessReport.Check(
                         "Redis",
                         true,
                         "version %s, %s in use, %s replicas"

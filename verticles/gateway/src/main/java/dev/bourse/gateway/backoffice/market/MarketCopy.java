@@ -10,6 +10,7 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Rules;
 import dev.bourse.platform.redis.RedisLink;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import java.util.ArrayList;
@@ -21,10 +22,11 @@ import java.util.Map;
  * Copies the traded instruments and their rules to the hash {@code exchange:instruments} in Redis, for other programs.
  * The copy is only for reading, because the exchange itself has the instruments. Runs on the gateway's context.
  */
-final class MarketCopy {
+public final class MarketCopy {
     /** The hash with a JSON document for each symbol. */
     static final String KEY = "exchange:instruments";
 
+    private static final long INTERVAL_MILLIS = 1_000;
     private static final int MAX_AT_ONCE = 1_000;
 
     private final ExchangeService exchange;
@@ -53,13 +55,18 @@ final class MarketCopy {
         }
     }
 
-    MarketCopy(ExchangeService exchange, RedisLink redis) {
+    public MarketCopy(ExchangeService exchange, RedisLink redis) {
         this.exchange = exchange;
         this.redis = redis;
     }
 
+    /** Keeps the copy up to date until the verticle ends. */
+    public void start(Vertx vertx) {
+        vertx.setPeriodic(INTERVAL_MILLIS, timer -> update());
+    }
+
     /** Writes what has changed since the last call. After a new connection, it writes everything. */
-    void update() {
+    private void update() {
         if (writing || !redis.isConnected() || !exchange.isCurrent()) {
             return;
         }

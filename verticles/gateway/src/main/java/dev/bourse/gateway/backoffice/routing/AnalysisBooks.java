@@ -21,7 +21,10 @@ import java.util.concurrent.TimeUnit;
 
 /** The books that the feeds of the analysis keep of other venues. */
 @FunctionalInterface
-interface AnalysisBooks {
+public interface AnalysisBooks {
+    /** For a gateway that is outside the cluster and knows no web process. */
+    AnalysisBooks NONE = symbol -> Future.failedFuture("the setting routing.web is missing");
+
     /** The books for a venue's symbol, as in {@code GET /v1/analysis/books}. */
     Future<JsonArray> of(String symbol);
 

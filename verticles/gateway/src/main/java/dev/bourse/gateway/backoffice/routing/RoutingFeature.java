@@ -7,11 +7,8 @@ import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.platform.access.Secret;
-import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.time.Clock;
-import io.vertx.core.Future;
 import java.util.Map;
-import java.util.Optional;
 
 /** Orders that are routed to the best venue, or that an algorithm executes in slices. */
 public final class RoutingFeature implements Feature {
@@ -26,19 +23,15 @@ public final class RoutingFeature implements Feature {
 
     /**
      * @param secret seals the records of decisions
-     * @param node has the books of other venues, unless the options name a web process
+     * @param books has the books of other venues
      */
     public RoutingFeature(
-            FeatureContext gateway, RoutingOptions options, ParentStore store, Secret secret, Optional<Node> node) {
+            FeatureContext gateway, RoutingOptions options, ParentStore store, Secret secret, AnalysisBooks books) {
         this.gateway = gateway;
         this.options = options;
         this.store = store;
         ExchangeService exchange = gateway.exchange();
         Clock clock = gateway.marketClock();
-        AnalysisBooks books = options.web()
-                .map(web -> AnalysisBooks.ofWeb(gateway.vertx(), web, options.timeout()))
-                .or(() -> node.map(own -> AnalysisBooks.ofCluster(own, gateway.context(), options.timeout())))
-                .orElse(symbol -> Future.failedFuture("the setting routing.web is missing"));
         OwnVenue own = new OwnVenue(exchange::model, exchange::submitAndApply, clock);
         venues = new Venues(own, Map.of(VenueQuotes.BOURSE, own), books, options, clock);
         records = new DecisionRecords(secret);
@@ -58,9 +51,8 @@ public final class RoutingFeature implements Feature {
         new RoutingCalls(gateway, store, options.maxOpen(), venues, records, rights, runner).addTo(calls);
     }
 
-    /**
-     * Begins to run the stored orders. Call it once the users are loaded, since an order without a user is cancelled.
-     */
+    /** Begins to run the stored orders. One whose user no longer exists is cancelled. */
+    @Override
     public void start() {
         scheduler.start();
     }

@@ -9,6 +9,9 @@ import java.util.function.ObjLongConsumer;
 
 /** All that a gateway keeps outside the exchange. Used on the gateway's context. */
 public interface GatewayStores {
+    /** The secret of all gateways, from which every key is derived. */
+    Secret secret();
+
     /** The users with their keys. */
     UserStore users();
 

@@ -50,16 +50,15 @@ public final class UsersFeature implements Feature {
     private final Codes codes;
     private final SecondFactors factors;
     private final UserCalls userCalls;
-    private @Nullable IdentityCalls identity;
+    private final IdentityCalls identity;
     private @Nullable DemoCalls demo;
 
-    /** @param secret signs sessions and derives the secrets of keys */
-    public UsersFeature(
-            FeatureContext gateway, IdentityOptions options, GatewayStores stores, Secret secret, SecureRandom random) {
+    public UsersFeature(FeatureContext gateway, IdentityOptions options, GatewayStores stores, SecureRandom random) {
         this.gateway = gateway;
         this.options = options;
         this.stores = stores;
         this.random = random;
+        Secret secret = stores.secret();
         users = gateway.users();
         changes = new UserChanges(users, stores.users());
         sessionStore = stores.sessions((session, number) -> sessions().apply(session, number));
@@ -84,6 +83,7 @@ public final class UsersFeature implements Feature {
             return bytes;
         });
         factors = new SecondFactors(users, changes, codes, gateway.clock());
+        identity = new IdentityCalls(gateway, changes, sessions, sessionStore, passwords, factors, random, options);
         userCalls = new UserCalls(users, changes, sessions, passwords, random, gateway.clock(), options.maxUsers());
         telemetry.gauge("gateway.sessions", "sessions that have not ended", sessions::size);
         telemetry.gauge("gateway.sessions.reused", "refresh tokens that were used twice", sessions::reused);
@@ -96,7 +96,6 @@ public final class UsersFeature implements Feature {
     @Override
     public void addTo(Calls calls) {
         Clock clock = gateway.clock();
-        identity = new IdentityCalls(gateway, changes, sessions, sessionStore, passwords, factors, random, options);
         identity.addTo(calls);
         new SecondFactorCalls(users, changes, codes, factors, identity, clock).addTo(calls);
         userCalls.addTo(calls);
@@ -165,12 +164,12 @@ public final class UsersFeature implements Feature {
         return userCalls.createMember(body, membership);
     }
 
-    /** Starts a session for a user whom the caller has authenticated, once the calls are added. */
+    /** Starts a session for a user whom the caller has authenticated. */
     public JsonObject beginSession(String user) {
         if (users.user(user).filter(User::enabled).isEmpty()) {
             throw Problem.of(ErrorCode.NOT_ALLOWED, "The user " + user + " does not exist or is disabled");
         }
-        return Objects.requireNonNull(identity).begin(user);
+        return identity.begin(user);
     }
 
     /** The accounts of simulated traders, once the calls are added. */

@@ -84,6 +84,7 @@ public final class GatewayDatabase implements GatewayStores {
 
     private final String url;
     private final String address;
+    private final Secret secret;
     private final Tables tables;
     private final Clock clock;
     private final Duration auditRetention;
@@ -105,6 +106,7 @@ public final class GatewayDatabase implements GatewayStores {
      */
     public GatewayDatabase(
             Database database, Secret secret, String run, int maxSignatures, Duration auditRetention, Clock clock) {
+        this.secret = secret;
         this.clock = clock;
         this.auditRetention = auditRetention;
         url = database.options().url();
@@ -156,6 +158,11 @@ public final class GatewayDatabase implements GatewayStores {
 
     private static <T> Future<T> untilAvailable(Vertx vertx, Supplier<Future<T>> call) {
         return UNTIL_AVAILABLE.call(vertx, Tables::isUnavailable, call);
+    }
+
+    @Override
+    public Secret secret() {
+        return secret;
     }
 
     @Override

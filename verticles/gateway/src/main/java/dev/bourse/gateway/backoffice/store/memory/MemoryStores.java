@@ -110,7 +110,7 @@ public final class MemoryStores implements GatewayStores {
         return copy;
     }
 
-    /** Signs the sessions, and so is the same in all copies. */
+    @Override
     public Secret secret() {
         return secret;
     }

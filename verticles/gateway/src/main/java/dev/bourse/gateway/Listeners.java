@@ -29,11 +29,9 @@ import io.vertx.ext.web.Router;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /** The listeners of a gateway for REST, WebSocket and the binary protocol. Runs on the gateway's context. */
-final class Doors {
-
+final class Listeners {
     private static final long CHECK_INTERVAL_MILLIS = 1_000;
 
     private final FeatureContext gateway;
@@ -41,64 +39,69 @@ final class Doors {
     private final ClientAdmission admission;
     private final Vertx vertx;
     private final Clock clock;
-    private final Telemetry telemetry;
-    private int port;
-    private int binaryPort;
+    private final SocketServer<Client> socketServer;
+    private final Router router;
+    private final BinaryServer.Services binary;
 
-    Doors(FeatureContext gateway, GatewayOptions options, ClientAdmission admission) {
+    /**
+     * The ports on which a gateway listens.
+     *
+     * @param http for REST and WebSocket
+     * @param binary 0 without the binary protocol
+     */
+    record Ports(int http, int binary) {}
+
+    Listeners(
+            FeatureContext gateway,
+            GatewayOptions options,
+            ClientAdmission admission,
+            Calls calls,
+            EventStreams events,
+            Authentication authentication) {
         this.gateway = gateway;
         this.options = options;
         this.admission = admission;
         vertx = gateway.vertx();
         clock = gateway.clock();
-        telemetry = gateway.telemetry();
-    }
-
-    int port() {
-        return port;
-    }
-
-    int binaryPort() {
-        return binaryPort;
-    }
-
-    /**
-     * Offers the calls at all doors.
-     *
-     * @param prepare completes when clients can be served. It gets the action that closes unauthenticated connections
-     */
-    Future<?> open(
-            Calls calls, EventStreams events, Authentication authentication, Function<Runnable, Future<Void>> prepare) {
+        Telemetry telemetry = gateway.telemetry();
         ExchangeService service = gateway.exchange();
         Contract contract = calls.contract();
-        NetworkOptions network = options.network();
         RateLimiter rateLimiter = admission.rates();
-        ConnectionGuard guard = admission.connections();
         Duration loginTimeout = options.identity().loginTimeout();
         Sockets sockets = new Sockets(calls, service, events, authentication, rateLimiter, clock, loginTimeout);
-        SocketServer<Client> socketServer =
-                new SocketServer<>(GatewayApi.GROUP, contract, options.sockets(), clock, telemetry, sockets);
-
-        GatewayApi rest = new GatewayApi(calls, authentication, rateLimiter, clock, network.sizes(), telemetry);
-
-        vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> {
-            guard.closeSlow();
-            socketServer.check();
-        });
-        Router router = route(rest, contract, socketServer, sockets);
-        BinaryCalls binary = new BinaryCalls(calls, service, gateway.accounts());
-        BinaryServer.Services shared = new BinaryServer.Services(
-                binary, service, events, authentication, rateLimiter, guard, clock, loginTimeout);
-        return prepare.apply(socketServer::check).compose(prepared -> listen(router, shared));
-    }
-
-    private Router route(GatewayApi rest, Contract contract, SocketServer<Client> server, Sockets sockets) {
-        Router router = Router.router(vertx);
+        socketServer = new SocketServer<>(GatewayApi.GROUP, contract, options.sockets(), clock, telemetry, sockets);
+        GatewayApi rest = new GatewayApi(
+                calls, authentication, rateLimiter, clock, options.network().sizes(), telemetry);
+        router = Router.router(vertx);
         rest.mount(router, vertx, contract, handshake -> {
             Address address = ConnectionGuard.of(handshake).client();
-            server.accept(handshake, Party.of(address), connection -> sockets.open(connection, address));
+            socketServer.accept(handshake, Party.of(address), connection -> sockets.open(connection, address));
         });
-        return router;
+        binary = new BinaryServer.Services(
+                new BinaryCalls(calls, service, gateway.accounts()),
+                service,
+                events,
+                authentication,
+                rateLimiter,
+                admission.connections(),
+                clock,
+                loginTimeout);
+    }
+
+    /** Begins to listen. */
+    Future<Ports> open() {
+        vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> {
+            admission.connections().closeSlow();
+            checkSockets();
+        });
+        return listener("gateway", options.address())
+                .start(router)
+                .compose(http -> openBinary().map(port -> new Ports(http.actualPort(), port)));
+    }
+
+    /** Closes the WebSockets that may no longer stay open. */
+    void checkSockets() {
+        socketServer.check();
     }
 
     /** @param settings prefix of the settings that have the address */
@@ -124,17 +127,14 @@ final class Doors {
         return listener;
     }
 
-    private Future<?> listen(Router router, BinaryServer.Services shared) {
-        Future<?> started =
-                listener("gateway", options.address()).start(router).onSuccess(server -> port = server.actualPort());
-        OptionalInt binary = options.network().binaryPort();
-        return binary.isEmpty()
-                ? started
-                : started.compose(server -> admission.listen(
-                                vertx,
-                                "gateway.binary-port",
-                                options.address().withPort(binary.getAsInt()),
-                                new BinaryServer(gateway.context(), shared, telemetry).start()))
-                        .onSuccess(actual -> binaryPort = actual);
+    private Future<Integer> openBinary() {
+        OptionalInt port = options.network().binaryPort();
+        return port.isEmpty()
+                ? Future.succeededFuture(0)
+                : admission.listen(
+                        vertx,
+                        "gateway.binary-port",
+                        options.address().withPort(port.getAsInt()),
+                        new BinaryServer(gateway.context(), binary, gateway.telemetry()).start());
     }
 }

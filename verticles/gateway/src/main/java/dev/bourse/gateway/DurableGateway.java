@@ -1,0 +1,171 @@
+package dev.bourse.gateway;
+
+import dev.bourse.gateway.backoffice.alerts.AnalysisChecks;
+import dev.bourse.gateway.backoffice.console.ReportedCommands;
+import dev.bourse.gateway.backoffice.market.MarketCopy;
+import dev.bourse.gateway.backoffice.market.MarketDefinition;
+import dev.bourse.gateway.backoffice.market.MarketUpdate;
+import dev.bourse.gateway.backoffice.restore.RedisStore;
+import dev.bourse.gateway.backoffice.restore.UsersStore;
+import dev.bourse.gateway.backoffice.routing.AnalysisBooks;
+import dev.bourse.gateway.backoffice.routing.RoutingOptions;
+import dev.bourse.gateway.backoffice.store.Folder;
+import dev.bourse.gateway.backoffice.store.database.GatewayDatabase;
+import dev.bourse.gateway.backoffice.users.RandomIds;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.port.CheckedStore;
+import dev.bourse.gateway.rest.GatewayApi;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.http.Contract;
+import dev.bourse.platform.management.ProcessSurvey;
+import dev.bourse.platform.redis.RedisAddress;
+import dev.bourse.platform.redis.RedisLink;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A gateway whose stores outlive its process: PostgreSQL, a folder, and Redis if there is one. They can get out of step
+ * with the exchange, so the gateway checks them before it accepts calls. Runs on the context of its verticle.
+ */
+final class DurableGateway {
+    private static final Duration REDIS_TIMEOUT = Duration.ofSeconds(5);
+
+    private final GatewayOptions options;
+    private final Vertx vertx;
+    private final Folder folder;
+    private final GatewayDatabase database;
+    private final Gateway gateway;
+    private final UsersStore usersStore;
+
+    /**
+     * The API of a gateway that listens.
+     *
+     * @param updated what the market file of the options has changed at the start
+     */
+    record Api(GatewayServer server, Listeners.Ports ports, Optional<MarketUpdate.Result> updated) {}
+
+    DurableGateway(
+            GatewayVerticle verticle,
+            GatewayOptions options,
+            Storage storage,
+            ExchangeAccess access,
+            Clock clock,
+            Telemetry telemetry) {
+        this.options = options;
+        vertx = verticle.context().owner();
+        folder = storage.folder();
+        database = new GatewayDatabase(
+                storage.database(),
+                storage.secret(),
+                RandomIds.next(new SecureRandom()),
+                options.identity().signatures().maxNonces(),
+                options.storage().auditRetention(),
+                clock);
+        database.measure(telemetry);
+        gateway = new Gateway(verticle.context(), options, database, access, clock, telemetry);
+        usersStore = new UsersStore(gateway.context(), gateway.users().changes(), database.market(), database.audit());
+        verticle.onStop(gateway::stop);
+        // Stores the changes that the database does not have yet.
+        verticle.onStop(() -> database.stop(vertx, folder));
+    }
+
+    Gateway gateway() {
+        return gateway;
+    }
+
+    /** Starts without the API, for a process that offers another protocol. */
+    Future<GatewayParts> startWithoutApi() {
+        gateway.follow();
+        return load(List.of(usersStore), () -> {}).map(loaded -> gateway.parts(Optional.empty()));
+    }
+
+    /**
+     * Starts with the API. Nobody can call it before the exchange has the rules of the market file.
+     *
+     * @param node the member of the cluster in this process
+     */
+    Future<Api> start(Optional<RedisAddress> redisAddress, Optional<Node> node) {
+        gateway.follow();
+        return Contract.read(vertx, GatewayApi.GROUP).compose(contract -> {
+            List<CheckedStore> checked = new ArrayList<>(List.of(usersStore));
+            Optional<RedisLink> redis = redisAddress.map(this::connect);
+            redis.ifPresent(link -> checked.add(new RedisStore(link, redisAddress.orElseThrow(), new SecureRandom())));
+            ProcessSurvey survey =
+                    new ProcessSurvey(vertx, redisAddress, node.map(own -> own.vertx().eventBus()));
+            GatewayServer server = new GatewayServer(
+                    gateway, contract, new GatewayServer.Neighbours(checks(node), books(node), survey, redis));
+            return load(checked, server::closeUnauthenticated)
+                    .compose(loaded -> applyMarketFile(server))
+                    .compose(updated -> gateway.users()
+                            .ensureOperator(folder)
+                            .compose(ensured -> server.start())
+                            .map(ports -> new Api(server, ports, updated)));
+        });
+    }
+
+    /** Applies the assets and instruments of a market file. */
+    Future<MarketUpdate.Result> apply(GatewayServer server, MarketDefinition definition) {
+        return MarketUpdate.apply(gateway.context(), server.calls(), database.market(), definition);
+    }
+
+    /** What an operator has to look at after a restore, or an empty text. Thread-safe. */
+    String restored() {
+        return usersStore.summary();
+    }
+
+    /** Loads the users, begins to store what changes, and asks the exchange whether these are its stores. */
+    private Future<Void> load(List<CheckedStore> checked, Runnable closeUnauthenticated) {
+        ExchangeService exchange = gateway.exchange();
+        return gateway.users()
+                .follow(closeUnauthenticated)
+                .compose(loaded -> database.resume(vertx, folder))
+                .compose(resumed -> {
+                    database.start(vertx);
+                    exchange.begin(options.market(), () -> gateway.storeChecks().watch(checked));
+                    // An exchange in this process answers at once, so the first call need not be refused.
+                    return options.exchange() == GatewayOptions.ExchangeKind.IN_PROCESS
+                            ? exchange.declared()
+                            : Future.succeededFuture();
+                });
+    }
+
+    private Future<Optional<MarketUpdate.Result>> applyMarketFile(GatewayServer server) {
+        return options.definition()
+                .map(definition -> apply(server, definition).map(result -> Optional.of(result)))
+                .orElseGet(() -> Future.succeededFuture(Optional.empty()));
+    }
+
+    /** Connects to Redis, which gets a copy of the instruments and has entries of commands for the audit log. */
+    private RedisLink connect(RedisAddress address) {
+        RedisLink link = RedisLink.open(vertx, address, REDIS_TIMEOUT, connection -> Future.succeededFuture());
+        new MarketCopy(gateway.exchange(), link).start(vertx);
+        new ReportedCommands(link, database.audit()).start(vertx);
+        return link;
+    }
+
+    private AnalysisChecks checks(Optional<Node> node) {
+        Context context = gateway.context().context();
+        return options.routing()
+                .web()
+                .map(web -> AnalysisChecks.ofWeb(vertx, context, () -> Future.succeededFuture(web)))
+                .or(() -> node.map(own -> AnalysisChecks.ofCluster(own, context)))
+                .orElse(AnalysisChecks.NONE);
+    }
+
+    private AnalysisBooks books(Optional<Node> node) {
+        RoutingOptions routing = options.routing();
+        return routing.web()
+                .map(web -> AnalysisBooks.ofWeb(vertx, web, routing.timeout()))
+                .or(() -> node.map(
+                        own -> AnalysisBooks.ofCluster(own, gateway.context().context(), routing.timeout())))
+                .orElse(AnalysisBooks.NONE);
+    }
+}

@@ -1,0 +1,153 @@
+package dev.bourse.gateway;
+
+import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.gateway.backoffice.store.GatewayStores;
+import dev.bourse.gateway.backoffice.users.UsersFeature;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.Audit;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.identity.Users;
+import dev.bourse.gateway.port.OutputQueue;
+import dev.bourse.gateway.restore.StoreChecks;
+import dev.bourse.platform.telemetry.Health;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.security.SecureRandom;
+import java.util.Optional;
+
+/**
+ * What every protocol needs: the model of the exchange, the users, and the admission of clients. It opens no port, so
+ * a FIX process uses it alone, and {@link GatewayServer} adds the API. Runs on the context of its verticle.
+ */
+final class Gateway {
+    /** The name of the group, and of the snapshots of its model. */
+    static final String NAME = "gateway";
+
+    private static final long SNAPSHOT_CHECK_MILLIS = 1_000;
+
+    private final GatewayOptions options;
+    private final GatewayStores stores;
+    private final ExchangeAccess access;
+    private final ExchangeService exchange;
+    private final OutputQueue queue;
+    private final FeatureContext context;
+    private final UsersFeature users;
+    private final ClientAdmission admission;
+    private final StoreChecks storeChecks;
+
+    /** @param clock the time of clients */
+    Gateway(
+            Context vertxContext,
+            GatewayOptions options,
+            GatewayStores stores,
+            ExchangeAccess access,
+            Clock clock,
+            Telemetry telemetry) {
+        this.options = options;
+        this.stores = stores;
+        this.access = access;
+        Vertx vertx = vertxContext.owner();
+        exchange = new ExchangeService(
+                vertxContext, vertx, access.commands(), options.model().limits(), telemetry);
+        queue = new OutputQueue(options.model().queue(), vertxContext, exchange);
+        boolean simulated = options.market().simulated();
+        Users known = new Users(!simulated);
+        AccountAccess accounts = new AccountAccess(known, exchange);
+        Audit audit = new Audit(stores.audit(), known, exchange, clock);
+        context = new FeatureContext(
+                vertxContext, exchange, known, accounts, audit, clock, access.clock(), telemetry, simulated);
+        users = new UsersFeature(context, options.identity(), stores, new SecureRandom());
+        admission = ClientAdmission.of(vertx, options, known, users.signatures(), audit, clock, telemetry);
+        storeChecks = new StoreChecks(context, stores.audit(), options.storage().accepted());
+    }
+
+    GatewayOptions options() {
+        return options;
+    }
+
+    GatewayStores stores() {
+        return stores;
+    }
+
+    FeatureContext context() {
+        return context;
+    }
+
+    ExchangeService exchange() {
+        return exchange;
+    }
+
+    FollowedOutputs.Source readers() {
+        return access.readers();
+    }
+
+    UsersFeature users() {
+        return users;
+    }
+
+    ClientAdmission admission() {
+        return admission;
+    }
+
+    StoreChecks storeChecks() {
+        return storeChecks;
+    }
+
+    GatewayParts parts(Optional<GatewayParts.Api> api) {
+        return new GatewayParts(
+                context.context(),
+                exchange,
+                access.commands(),
+                access.readers(),
+                access.snapshots().options(),
+                context.accounts(),
+                admission,
+                storeChecks,
+                api,
+                access.clock());
+    }
+
+    /** Begins to apply the outputs of the exchange to the model. */
+    void follow() {
+        Telemetry telemetry = context.telemetry();
+        telemetry.gauge("gateway.outputs.waiting", "outputs that wait to be applied to the model", queue::size);
+        telemetry.health().ready("outputs", this::readiness);
+        telemetry.health().live("outputs", this::outputsLiveness);
+        telemetry.health().live("exchange", this::exchangeLiveness);
+        access.outputs().follow(exchange, queue);
+        context.vertx().setPeriodic(SNAPSHOT_CHECK_MILLIS, timer -> exchange.snapshot(access.snapshots(), queue));
+    }
+
+    /** Stops following the exchange. */
+    Future<Void> stop() {
+        access.outputs().close();
+        exchange.close();
+        queue.close();
+        return Future.succeededFuture();
+    }
+
+    private Health.Status readiness() {
+        String applied = "output " + exchange.model().applied() + " applied";
+        if (!exchange.failure().isEmpty()) {
+            return Health.Status.down(exchange.failure());
+        }
+        return exchange.isCurrent()
+                ? Health.Status.up(applied)
+                : Health.Status.down(applied + ", waiting for outputs from before the start");
+    }
+
+    private Health.Status outputsLiveness() {
+        return exchange.failure().isEmpty() ? Health.Status.up("followed") : Health.Status.down(exchange.failure());
+    }
+
+    /** A refusal at the start ends the process in its own way. */
+    private Health.Status exchangeLiveness() {
+        return exchange.failure().isEmpty() || exchange.declared().failed()
+                ? Health.Status.up("follows the exchange")
+                : Health.Status.down("the gateway cannot go on: " + exchange.failure());
+    }
+}
