@@ -8,7 +8,7 @@ import { basename, join, resolve } from 'node:path';
  * run. Tests always run, because they also read files of other modules.
  */
 
-const LEAST_NODE = [20, 19];
+const MIN_NODE = [20, 19];
 const PAGE = 'target/classes/webroot';
 const SUITE = 'target/test/webroot/test/browser/harness/suite.js';
 const SUITE_FLAGS = ['--enable-source-maps', '--test-reporter=spec', '--test-force-exit'];
@@ -120,9 +120,9 @@ if (step === undefined) {
 
 function checkNode() {
     const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-    const [leastMajor = 0, leastMinor = 0] = LEAST_NODE;
+    const [leastMajor = 0, leastMinor = 0] = MIN_NODE;
     if (major < leastMajor || (major === leastMajor && minor < leastMinor)) {
-        fail(`Node.js ${process.versions.node} is too old: install ${LEAST_NODE.join('.')} or newer`);
+        fail(`Node.js ${process.versions.node} is too old: install ${MIN_NODE.join('.')} or newer`);
     }
 }
 

@@ -8,7 +8,7 @@ import { pathOf, Problem, problemOf, type Caller, type Query } from './request.t
 import type { AccountEvent, Level, LevelText, OrderBook, Trade } from './types.ts';
 
 /** With more waiting items, a slow loop reads the rest from the server later, or misses it. */
-const MOST_WAITING = 10_000;
+const MAX_WAITING = 10_000;
 const PAGE = 1_000;
 
 /** The calls and the streams from which the loops read. */
@@ -30,7 +30,7 @@ export async function* followTrades(
     inbox.add('missed');
   };
   const stream: MarketStream = bourse.marketStream({
-    trades: (trades) => (inbox.size < MOST_WAITING ? inbox.add(...trades) : missed()),
+    trades: (trades) => (inbox.size < MAX_WAITING ? inbox.add(...trades) : missed()),
     subscribed: missed,
     missed,
     refused: (problem) => inbox.fail(problem),
@@ -106,7 +106,7 @@ export async function* followEvents(bourse: Source, after: number | undefined): 
     load: async () => last,
     event: (event) => {
       inbox.add(event);
-      if (inbox.size >= MOST_WAITING) {
+      if (inbox.size >= MAX_WAITING) {
         stream.stop(); // It resumes when the loop has read these events.
       }
     },
@@ -163,7 +163,7 @@ export async function* followPatterns(
       if (type === 'problem') {
         connection.stop();
         keys.fail(problemOf(problem.status, problem));
-      } else if (type === channel && (channel === 'states' || waiting.size < MOST_WAITING)) {
+      } else if (type === channel && (channel === 'states' || waiting.size < MAX_WAITING)) {
         items.forEach((item: Message) => add(symbol === undefined ? item : { symbol, ...item }));
       } else if (type === channel || type === 'missed') {
         missed();

@@ -21,7 +21,7 @@ import { isZero } from '../format/decimal.ts';
 import { Emitter, type Value } from '../kit/value.ts';
 import { marketTime } from '../market-time.ts';
 import { Algorithms, parentOf } from './algorithms.ts';
-import { Blotter, MOST_EXECUTIONS, MOST_ORDERS } from './blotter.ts';
+import { Blotter, MAX_EXECUTIONS, MAX_ORDERS } from './blotter.ts';
 import { withFees, type TradedInstrument } from './fees.ts';
 import type { SessionStore } from './session-store.ts';
 import { Store } from './store.ts';
@@ -206,7 +206,7 @@ export class AccountStore extends Store {
     const [{ executions, sequence }] = await Promise.all([this.newestExecutions(), this.loadInstruments()]);
     // Balances and orders are loaded last. They then include at least all events up to the sequence.
     await this.loadHoldings();
-    const path = pathOf('/v1/orders', { limit: MOST_ORDERS });
+    const path = pathOf('/v1/orders', { limit: MAX_ORDERS });
     const { orders, next } = await this.bourse.call('GET', path);
     this.blotter.load(orders, next !== undefined, executions);
     this.algorithms.expect();
@@ -235,7 +235,7 @@ export class AccountStore extends Store {
     let executions: readonly Execution[] = [];
     for (let after = '0'; ;) {
       const page = await this.bourse.call('GET', pathOf('/v1/execution', { startTime, after, limit: PAGE }));
-      executions = [...executions, ...page.executions].slice(-MOST_EXECUTIONS);
+      executions = [...executions, ...page.executions].slice(-MAX_EXECUTIONS);
       if (page.next === undefined) {
         return { ...page, executions };
       }
@@ -249,7 +249,7 @@ export class AccountStore extends Store {
     if (parentOf(event) !== undefined) {
       this.algorithms.expect();
     }
-    if (this.hasMoreOrders && this.orders.size < MOST_ORDERS / 2) {
+    if (this.hasMoreOrders && this.orders.size < MAX_ORDERS / 2) {
       // Loads the orders that were left out before.
       this.stream.stop();
       this.stream.start();

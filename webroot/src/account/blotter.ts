@@ -1,8 +1,8 @@
 import type { AccountEvent, Execution, OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 import { compare, isZero, minus, parse, text } from '../format/decimal.ts';
 
-export const MOST_ORDERS = 500;
-export const MOST_EXECUTIONS = 200;
+export const MAX_ORDERS = 500;
+export const MAX_EXECUTIONS = 200;
 
 /** The open orders and newest executions of the account, up to a limit. */
 export class Blotter {
@@ -16,9 +16,9 @@ export class Blotter {
   /** Replaces all data. `more` says that the account has further open orders. Executions are in order, oldest first. */
   load(orders: readonly OpenOrder[], more: boolean, executions: readonly Execution[]): void {
     this.orders.clear();
-    orders.slice(0, MOST_ORDERS).forEach((order) => this.orders.set(order.id, order));
-    this.beyond = more || orders.length > MOST_ORDERS;
-    this.executions = executions.slice(-MOST_EXECUTIONS).reverse();
+    orders.slice(0, MAX_ORDERS).forEach((order) => this.orders.set(order.id, order));
+    this.beyond = more || orders.length > MAX_ORDERS;
+    this.executions = executions.slice(-MAX_EXECUTIONS).reverse();
   }
 
   clear(): void {
@@ -67,7 +67,7 @@ export class Blotter {
   }
 
   private add(event: AccountEvent & { readonly event: 'accepted' }): void {
-    if (this.orders.size >= MOST_ORDERS && !this.orders.has(event.orderId)) {
+    if (this.orders.size >= MAX_ORDERS && !this.orders.has(event.orderId)) {
       this.beyond = true;
       return;
     }
@@ -77,7 +77,7 @@ export class Blotter {
 
   private executed(execution: Execution): void {
     if (!this.executions.some(({ sequence }) => sequence === execution.sequence)) {
-      this.executions = [execution, ...this.executions].slice(0, MOST_EXECUTIONS);
+      this.executions = [execution, ...this.executions].slice(0, MAX_EXECUTIONS);
     }
   }
 

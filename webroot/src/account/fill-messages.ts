@@ -13,8 +13,8 @@ const PAUSE = 1_000;
 /** A message waits no longer than this for the positions. */
 const PATIENCE = 2_000;
 /** A round with more instruments, or an instrument with more kinds of orders, is summed up. */
-const MOST_PARTS = 3;
-const MOST_PORTFOLIOS = 16;
+const MAX_PARTS = 3;
+const MAX_PORTFOLIOS = 16;
 
 type Executed = AccountEvent & { readonly event: 'executed' };
 
@@ -62,7 +62,7 @@ export class FillMessages {
       [this.fills, this.portfolios, this.announced] = [[], [], undefined];
     } else if (portfolio !== last) {
       const kept = last && tradesOf(last) === tradesOf(portfolio) ? this.portfolios.slice(0, -1) : this.portfolios;
-      this.portfolios = [...kept, portfolio].slice(-MOST_PORTFOLIOS);
+      this.portfolios = [...kept, portfolio].slice(-MAX_PORTFOLIOS);
     }
   }
 
@@ -104,7 +104,7 @@ export class FillMessages {
     this.plan();
 
     const bySymbol = grouped(round, ({ event }) => event.symbol);
-    if (bySymbol.length > MOST_PARTS) {
+    if (bySymbol.length > MAX_PARTS) {
       const count = formatDecimal(String(round.length));
       this.page.notify(
         `${count} fills in ${bySymbol.length} instruments. The panel Fills has them.`,
@@ -131,7 +131,7 @@ export class FillMessages {
   private describe(fills: readonly Fill[], from: Holding | undefined): readonly string[] {
     const roleOf = (fill: Fill): string => this.page.algorithm(parentOf(fill.event) ?? '') ?? role(fill, from);
     const byRole = grouped(fills, (fill) => fill.event.side + roleOf(fill));
-    const hasRoles = byRole.length <= MOST_PARTS;
+    const hasRoles = byRole.length <= MAX_PARTS;
     return (hasRoles ? byRole : grouped(fills, ({ event }) => event.side)).map((part) => {
       const last = part.at(-1) as Fill;
       const events = part.map(({ event }) => event);

@@ -32,7 +32,7 @@ export interface PreferenceServer<T> {
 const SAVE_AFTER = 500;
 const RETRY_AFTER = 5_000;
 /** The server takes this number of changes in one call. */
-const MOST_CHANGES = 100;
+const MAX_CHANGES = 100;
 
 /**
  * A value that the server keeps for a user, and the browser for a visitor. A new user starts with the visitor's. Only
@@ -118,7 +118,7 @@ export class Preference<T> extends Value<T> {
 
   private async sync(): Promise<void> {
     for (let copy = this.copy.read(); copy?.user === this.user; copy = this.copy.read()) {
-      const changes = changesBetween(baseOf(copy), { value: copy.value }).slice(0, MOST_CHANGES);
+      const changes = changesBetween(baseOf(copy), { value: copy.value }).slice(0, MAX_CHANGES);
       if (copy.sent !== undefined) {
         this.take(copy, await this.server.merge(copy.sent.changes, copy.sent.id));
       } else if (this.isOutdated) {

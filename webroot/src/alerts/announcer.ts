@@ -10,7 +10,7 @@ export const alertSound = preference('alert-sound', true);
 /** Frequencies of the chime in hertz. */
 const NOTES = [660, 990];
 /** More firings at once are counted, and not told one by one. */
-const MOST_TOLD = 3;
+const MAX_ANNOUNCED = 3;
 let audio: AudioContext | undefined;
 
 /** Tells what fires. What fires while the page is closed or hidden is told when the user returns. */
@@ -41,7 +41,7 @@ export function announce(list: Readable<AlertList | undefined>, alerts: AlertCal
 
 function show(firings: readonly Firing[], prefix: string): void {
   const texts =
-    firings.length > MOST_TOLD
+    firings.length > MAX_ANNOUNCED
       ? [`${firings.length} alerts have fired. The panel Alerts lists them.`]
       : firings.toReversed().map(firingText);
   texts.forEach((text) => toast(prefix + text, 'warning'));
@@ -53,7 +53,7 @@ function signal(firings: readonly Firing[]): void {
     if (newest !== undefined && alertSound.value) {
       chime(newest.alert.direction === 'falls' || directionOf(newest.signal?.class ?? '') === 'down');
     }
-    for (const firing of globalThis.Notification?.permission === 'granted' ? firings.slice(0, MOST_TOLD) : []) {
+    for (const firing of globalThis.Notification?.permission === 'granted' ? firings.slice(0, MAX_ANNOUNCED) : []) {
       // With a tag, several windows cause one notification.
       new Notification('Alert', { body: firingText(firing), tag: firing.id }).onclick = () => focus();
     }

@@ -12,8 +12,8 @@ type Result = Schema<'ConditionResult'>;
 type Progress = Pick<Schema<'MarketCondition'>, 'startTime' | 'searchTime' | 'splitTime'>;
 
 /** One call checks this many. */
-const MOST_ALERTS = 100;
-const MOST_FIRINGS = 100;
+const MAX_ALERTS = 100;
+const MAX_FIRINGS = 100;
 /** An alert that repeats ignores the signals of these microseconds after each firing. */
 const QUIET = 60_000_000;
 const TIMEOUT = 4_000;
@@ -40,8 +40,8 @@ export const inBrowser: AlertCalls = {
       throw new Problem(503, 'unavailable', 'Alerts need the analysis, which does not answer');
     } else if (now.status === 'unknown' || (terms.price !== undefined && now.price === undefined)) {
       throw new Problem(400, 'invalid-field', now.detail ?? `${terms.symbol} has no price yet`);
-    } else if (others.length >= MOST_ALERTS) {
-      throw new Problem(409, 'too-many-alerts', `You have ${MOST_ALERTS} alerts. Remove one first`);
+    } else if (others.length >= MAX_ALERTS) {
+      throw new Problem(409, 'too-many-alerts', `You have ${MAX_ALERTS} alerts. Remove one first`);
     }
     const { price } = terms;
     const usual = price && { direction: directionTo(price, now.price ?? price) };
@@ -80,7 +80,7 @@ export async function convertedAlerts(alerts: readonly KeptAlert[]): Promise<rea
 }
 
 async function checkAll(): Promise<void> {
-  const alerts = keptAlerts.read().slice(0, MOST_ALERTS);
+  const alerts = keptAlerts.read().slice(0, MAX_ALERTS);
   const keys = alerts.map(keyOf);
   [...progress.keys()].filter((key) => !keys.includes(key)).forEach((key) => progress.delete(key));
   if (alerts.length === 0) {
@@ -140,7 +140,7 @@ function fire(alert: KeptAlert, time: number, { price = alert.price, signal }: P
       delivery: { status: 'none', attempts: 0 },
       seen,
     };
-    firings.set([firing, ...earlier].slice(0, MOST_FIRINGS));
+    firings.set([firing, ...earlier].slice(0, MAX_FIRINGS));
   }
 }
 

@@ -33,13 +33,13 @@ import { axisText, barTime, weightOf } from './time-axis.ts';
 import { isIntraday } from '../frame/period.ts';
 
 /** With more changed bars, it is faster to draw all of them again. */
-const MOST_UPDATES = 20;
+const MAX_UPDATES = 20;
 /** Older bars are loaded when fewer than these are left of the screen. */
 const RESERVE = 100;
 const FREE_BARS = 8;
 const USUAL_WIDTH = 8;
 /** Shares of the height that stay free above the candles: for marks, and at most for the legend too. */
-const [LEAST_MARGIN, MOST_MARGIN] = [0.08, 0.45];
+const [MIN_MARGIN, MAX_MARGIN] = [0.08, 0.45];
 
 export interface Point {
   readonly x: number;
@@ -114,7 +114,7 @@ export class CandleChart {
   }
 
   draw(content: Content, change: BarChange): void {
-    if (content !== this.content || change.kind === 'all' || change.indexes.length > MOST_UPDATES) {
+    if (content !== this.content || change.kind === 'all' || change.indexes.length > MAX_UPDATES) {
       this.drawAll(content);
       return;
     }
@@ -172,7 +172,7 @@ export class CandleChart {
 
   /** Keeps the candles below a legend of this height. */
   keepBelow(pixels: number): void {
-    const top = Math.min(MOST_MARGIN, Math.ceil((pixels / this.size.height + LEAST_MARGIN) * 50) / 50);
+    const top = Math.min(MAX_MARGIN, Math.ceil((pixels / this.size.height + MIN_MARGIN) * 50) / 50);
     if (top !== this.topMargin && !Number.isNaN(top)) {
       this.topMargin = top;
       this.candles.priceScale().applyOptions({ scaleMargins: { top, bottom: 0.22 } });

@@ -7,7 +7,7 @@ import { unitsOf } from '../market/scaled.ts';
 
 /** Bars of one request, and of a whole chart. */
 export const PAGE = 500;
-export const MOST_BARS = 10_000;
+export const MAX_BARS = 10_000;
 /** Bars that fill a chart. */
 const SCREEN = 200;
 /** Milliseconds for which the newest bars wait for the older ones. */
@@ -46,7 +46,7 @@ export class ChartData {
 
   /** No older bars can be loaded. */
   get isComplete(): boolean {
-    return this.isExhausted || this.series.length >= MOST_BARS;
+    return this.isExhausted || this.series.length >= MAX_BARS;
   }
 
   /** Whether this many bars lie before the bar of a time. */
@@ -61,9 +61,9 @@ export class ChartData {
       return;
     }
     const change = this.series.merge(part.bars);
-    const isFull = this.series.length > MOST_BARS + 2 * PAGE;
+    const isFull = this.series.length > MAX_BARS + 2 * PAGE;
     if (isFull) {
-      this.series.keep(MOST_BARS);
+      this.series.keep(MAX_BARS);
     }
     this.changed(isFull || !this.isLoaded ? { kind: 'all' } : change);
   }
@@ -71,7 +71,7 @@ export class ChartData {
   /** Loads a page of older bars, unless one is in flight or there are no more. After a failure, ask again. */
   async loadOlder(): Promise<void> {
     const { series } = this;
-    if (!this.mayLoad || series.length >= MOST_BARS) {
+    if (!this.mayLoad || series.length >= MAX_BARS) {
       return;
     }
     this.mayLoad = false;

@@ -2,8 +2,8 @@ import type { Period } from '../frame/wire.ts';
 
 export const PERIODS = ['1s', '1m', '5m', '15m', '1h', '1d', '1w', '1mo'];
 /** The limit of the server. */
-export const MOST_STUDIES = 8;
-export const MOST_COMPARED = 3;
+export const MAX_STUDIES = 8;
+export const MAX_COMPARED = 3;
 
 /** The indicators of the analysis with their usual parameters, by their place on the chart. */
 export const STUDIES = {

@@ -8,7 +8,7 @@ import type { Mark } from './markers.ts';
 const ARROW = 10;
 const LINE = 13;
 /** More marks than these on one screen say nothing. */
-const MOST_SHOWN = 100;
+const MAX_SHOWN = 100;
 const SIMULATED = 'Simulated history';
 
 interface Placed {
@@ -50,7 +50,7 @@ export class MarkLayer {
     const placed: Placed[] = [];
     for (const mark of this.marks) {
       const { x } = this.chart.pointOf({ price: '0', time: mark.start });
-      if (x >= 0 && x <= width && placed.length < MOST_SHOWN) {
+      if (x >= 0 && x <= width && placed.length < MAX_SHOWN) {
         this.drawPrices(context, mark, x);
         placed.push(...this.place(context, space, mark, x));
       }

@@ -16,7 +16,7 @@ export interface Mark {
 }
 
 /** With more marks, the texts are left out because they would crowd the chart. */
-export const MOST_TEXTS = 12;
+export const MAX_TEXTS = 12;
 
 /** Assigns signals to the bars that contain them. Signals before the first bar have no mark. Bars must be in order. */
 export function marksOf(signals: readonly SignalPart[], bars: readonly BarTuple[]): readonly Mark[] {
@@ -33,7 +33,7 @@ export function marksOf(signals: readonly SignalPart[], bars: readonly BarTuple[
     mark.names.push(signal.class);
     marks.set(key, mark);
   }
-  const isRoomy = marks.size <= MOST_TEXTS;
+  const isRoomy = marks.size <= MAX_TEXTS;
   return Array.from(marks.values(), ({ start, direction, names }) => ({
     start,
     direction,
@@ -68,7 +68,7 @@ export function marksOfTrades(
       kind,
       prices,
       direction: side === undefined ? 'flat' : side === 'buy' ? 'up' : 'down',
-      text: kind === 'span' ? words : groups.size > MOST_TEXTS ? '' : size,
+      text: kind === 'span' ? words : groups.size > MAX_TEXTS ? '' : size,
     };
   });
 }

@@ -16,9 +16,9 @@ interface Drawing extends Priced {
 }
 
 /** All drawings fit into one preference. */
-const MOST_DRAWINGS = 300;
+const MAX_DRAWINGS = 300;
 /** The orders panel has the others. */
-const MOST_ORDERS = 30;
+const MAX_ORDERS = 30;
 
 const drawings = preference<readonly Drawing[]>('drawings', []);
 keepConverted(drawings, (drawing, convert) => ({
@@ -27,10 +27,10 @@ keepConverted(drawings, (drawing, convert) => ({
 }));
 
 export function addDrawing(symbol: string, anchors: readonly Anchor[]): void {
-  if (drawings.value.length < MOST_DRAWINGS) {
+  if (drawings.value.length < MAX_DRAWINGS) {
     drawings.set([...drawings.value, { id: newClientId(), symbol, anchors, pricedAt: pricingTime() }]);
   } else {
-    toast(`You have ${MOST_DRAWINGS} lines. Remove one first.`, 'error');
+    toast(`You have ${MAX_DRAWINGS} lines. Remove one first.`, 'error');
   }
 }
 
@@ -95,7 +95,7 @@ function ofAccount(symbol: string, last: () => string): Figure[] {
   const isHeld = position !== undefined && !isZero(position.quantity);
   const open = account.ordersOf(symbol);
   const exits = isHeld ? open.filter(isWaitingExit) : [];
-  const others = open.filter((order) => !exits.includes(order)).slice(0, MOST_ORDERS);
+  const others = open.filter((order) => !exits.includes(order)).slice(0, MAX_ORDERS);
   return [
     ...(isHeld ? figuresOfPosition({ position, exits, ticks: instrumentOf(symbol) ?? {}, last }, commands) : []),
     ...others.flatMap((order) => figuresOfOrder(order, commands)),

@@ -6,8 +6,8 @@ import type { Value } from '../kit/value.ts';
 import { server } from '../rest.ts';
 import { pathOf } from '../../../clients/typescript/src/bourse.ts';
 import {
-  MOST_COMPARED,
-  MOST_STUDIES,
+  MAX_COMPARED,
+  MAX_STUDIES,
   PERIODS,
   STUDIES,
   toggled,
@@ -73,7 +73,7 @@ export function studyTool({ studies, vwap = false }: Choices, choose: Choose): u
     'Of the session': [{ label: 'VWAP', checked: vwap, run: () => choose({ vwap: !vwap }) }],
     ...Object.fromEntries(Object.entries(STUDIES).map(([place, group]) => [place, Object.entries(group).map(item)])),
   });
-  return menuButton('study', 'Studies', groups, studies.length >= MOST_STUDIES);
+  return menuButton('study', 'Studies', groups, studies.length >= MAX_STUDIES);
 }
 
 export function comparisonTool({ compared }: Choices, choose: Choose): unknown {
@@ -93,7 +93,7 @@ export function comparisonTool({ compared }: Choices, choose: Choose): unknown {
   };
   const hint = 'The axis then shows the change since the first visible bar.';
   const question = { title: 'Compare with', label: 'Symbol', hint, action: 'Add', accept };
-  return tool('compare', 'Compare', () => ask(question), { isDisabled: compared.length >= MOST_COMPARED });
+  return tool('compare', 'Compare', () => ask(question), { isDisabled: compared.length >= MAX_COMPARED });
 }
 
 export function menuButton(

@@ -8,7 +8,7 @@ const MINUTE = 60_000;
 const EXTRA_DECIMALS = 4;
 const DAY = 1_440 * MINUTE;
 /** The limit of the server. */
-const MOST_CANDLES = 5_000;
+const MAX_CANDLES = 5_000;
 const RETRY_AFTER = 5_000;
 
 /** Returns the newest candles of a period before a time in microseconds, oldest first. */
@@ -99,7 +99,7 @@ export class SessionVwap {
     }
     const asked = (this.asked = { key, at: performance.now(), hasFailed: false as boolean });
     try {
-      const limit = Math.min(MOST_CANDLES, Math.ceil((newest - (bars[0] as BarTuple)[0]) / DAY) + 3);
+      const limit = Math.min(MAX_CANDLES, Math.ceil((newest - (bars[0] as BarTuple)[0]) / DAY) + 3);
       const candles = await this.source({ period: '1d', limit });
       const days = [...candles.map(({ start }) => start), candles.at(-1)?.end ?? Infinity].map((time) => time / 1_000);
       const day = days.findLast((start) => start <= (first ?? -Infinity));
@@ -116,7 +116,7 @@ export class SessionVwap {
 
   private async seedOf(day: number, start: number): Promise<SessionVwap['seed']> {
     const isSimulated = start <= this.data.simulatedUntil;
-    const limit = Math.min(MOST_CANDLES, Math.ceil((start - day) / MINUTE));
+    const limit = Math.min(MAX_CANDLES, Math.ceil((start - day) / MINUTE));
     const candles = limit === 0 ? [] : await this.source({ period: '1m', limit, endTime: start * 1_000 });
     const sums = candles
       .filter(({ start: time, simulated = false, vwap }) => time >= day * 1_000 && simulated === isSimulated && vwap)

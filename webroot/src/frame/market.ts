@@ -1,4 +1,4 @@
-import { MOST_ROWS, type InstrumentTuple, type RowTuple, type WindowPart } from './wire.ts';
+import { MAX_ROWS, type InstrumentTuple, type RowTuple, type WindowPart } from './wire.ts';
 
 /** Flags for the parts that a frame changed. */
 export const TOTAL_CHANGED = 1;
@@ -10,22 +10,22 @@ export const ROWS_CHANGED = 4;
  * unknown.
  */
 class Columns {
-  readonly id = new Int32Array(MOST_ROWS);
-  readonly symbol: string[] = new Array<string>(MOST_ROWS).fill('');
-  readonly priceDecimals = new Uint8Array(MOST_ROWS);
-  readonly sizeDecimals = new Uint8Array(MOST_ROWS);
+  readonly id = new Int32Array(MAX_ROWS);
+  readonly symbol: string[] = new Array<string>(MAX_ROWS).fill('');
+  readonly priceDecimals = new Uint8Array(MAX_ROWS);
+  readonly sizeDecimals = new Uint8Array(MAX_ROWS);
   /** Number of values that the instrument has had. 0 means no tick yet. */
-  readonly version = new Uint32Array(MOST_ROWS);
+  readonly version = new Uint32Array(MAX_ROWS);
   /** Direction of the last price change: -1, 0 or 1. */
-  readonly direction = new Int8Array(MOST_ROWS);
-  readonly time = new Float64Array(MOST_ROWS);
-  readonly last = new Float64Array(MOST_ROWS);
+  readonly direction = new Int8Array(MAX_ROWS);
+  readonly time = new Float64Array(MAX_ROWS);
+  readonly last = new Float64Array(MAX_ROWS);
   /** The change of the day counts from this price. On an instrument's first day it is the open. */
-  readonly previousClose = new Float64Array(MOST_ROWS);
-  readonly high = new Float64Array(MOST_ROWS);
-  readonly low = new Float64Array(MOST_ROWS);
-  readonly volume = new Float64Array(MOST_ROWS);
-  readonly signal: (string | null)[] = new Array<string | null>(MOST_ROWS).fill(null);
+  readonly previousClose = new Float64Array(MAX_ROWS);
+  readonly high = new Float64Array(MAX_ROWS);
+  readonly low = new Float64Array(MAX_ROWS);
+  readonly volume = new Float64Array(MAX_ROWS);
+  readonly signal: (string | null)[] = new Array<string | null>(MAX_ROWS).fill(null);
 
   copy(from: Columns, source: number, target: number): void {
     this.version[target] = from.version[source] as number;
@@ -96,7 +96,7 @@ export class MarketWindow {
     const before = this.columns;
     const after = this.spare;
     const places = new Map<number, number>();
-    const count = Math.min(instruments.length, MOST_ROWS);
+    const count = Math.min(instruments.length, MAX_ROWS);
     this.priceDecimals = 0;
     for (let place = 0; place < count; place++) {
       const [id, symbol, priceDecimals, sizeDecimals] = instruments[place] as InstrumentTuple;

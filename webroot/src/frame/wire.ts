@@ -10,7 +10,7 @@ export const SORTS = ['symbol', 'last', 'change', 'volume', 'time'] as const;
 export type Sort = (typeof SORTS)[number];
 
 /** Maximum number of rows in a window. */
-export const MOST_ROWS = 200;
+export const MAX_ROWS = 200;
 /** Maximum length of a search. */
 export const LONGEST_SEARCH = 32;
 

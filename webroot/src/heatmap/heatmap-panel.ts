@@ -30,7 +30,7 @@ const LAYERS = [
   ['profile', 'Profile', 'Volume of the day at each price'],
 ] as const;
 /** The panel Orders has the others. */
-const MOST_LINES = 30;
+const MAX_LINES = 30;
 
 export function mount(panel: Panel): void {
   const heatmap = new HeatmapPanel(panel);
@@ -107,7 +107,7 @@ class HeatmapPanel {
   private extras(market: InstrumentMarket): Extras {
     const { account } = trading;
     const { symbol } = market;
-    this.lines = ownLines(market, account.position(symbol), account.ordersOf(symbol)).slice(0, MOST_LINES);
+    this.lines = ownLines(market, account.position(symbol), account.ordersOf(symbol)).slice(0, MAX_LINES);
     return {
       volumes: this.profile?.volumes ?? new Map(),
       lines: this.lines,

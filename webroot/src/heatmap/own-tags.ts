@@ -7,14 +7,14 @@ import type { Viewport } from './viewport.ts';
 /** Pixels, with the gap to the next tag. */
 const TAG_HEIGHT = 20;
 /** Tags may take this part of the map's height. */
-const MOST_COVERED = 0.5;
+const MAX_COVERED = 0.5;
 
 /**
  * Names the own lines at the left edge, where the map is oldest. The tag of a line outside of the map waits at the top
  * or the bottom, with an arrow.
  */
 export function ownTags(lines: readonly OwnLine[], view: Viewport): unknown {
-  const shown = lines.slice(0, Math.max(1, Math.floor((view.height * MOST_COVERED) / TAG_HEIGHT)));
+  const shown = lines.slice(0, Math.max(1, Math.floor((view.height * MAX_COVERED) / TAG_HEIGHT)));
   const tops = stack(
     shown.map(({ price }) => ({ y: view.y(price), height: TAG_HEIGHT, weight: 1 })),
     view.height,

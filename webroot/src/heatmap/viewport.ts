@@ -9,7 +9,7 @@ export interface PriceRange {
 /** Pixels beside and below the map. */
 export const TIME_AXIS = 20;
 const THINNEST_ROW = 3;
-const FEWEST_TICKS = 6;
+const MIN_TICKS = 6;
 /** Levels on each side of the prices that the map makes room for. */
 const LEVELS_AROUND = 18;
 const TIME_STEPS = [1, 2, 3, 5, 10, 15, 30, 60, 120, 300, 600];
@@ -85,7 +85,7 @@ export function rangeOf(trail: Trail, from: number, to: number, tick: number): P
   const traded = [...trail.trading(from, to, 10).values()].flatMap(({ low, high }) => [low, high]);
   const prices = [...traded, book?.bid, book?.ask].filter((price) => price !== undefined);
   const [low, high] = [Math.min(...prices), Math.max(...prices)];
-  const margin = Math.max(FEWEST_TICKS * tick, book === undefined ? 0 : reachOf(book), (high - low) / 10);
+  const margin = Math.max(MIN_TICKS * tick, book === undefined ? 0 : reachOf(book), (high - low) / 10);
   return prices.length === 0 ? undefined : { low: low - margin, high: high + margin };
 }
 

@@ -28,8 +28,8 @@ const { account, bourse, session } = trading;
 /** Milliseconds. The report reads the whole history, so without a fill only the prices ask for a new one. */
 const CHECK_EVERY = 1_000;
 const VALUE_EVERY = 15_000;
-const MOST_ROUND_TRIPS = 1_000;
-const MOST_MARKS = 200;
+const MAX_ROUND_TRIPS = 1_000;
+const MAX_MARKS = 200;
 
 /** The value is the number of days, today included. */
 const PERIODS = [
@@ -135,7 +135,7 @@ class JournalPanel {
     const request = ++this.requests;
     const days = this.days.value;
     const period = days === 0 ? {} : { startTime: readTime(fieldDate(marketTime()), 1 - days) * 1_000 };
-    const path = pathOf('/v1/reports/journal', { ...period, limit: MOST_ROUND_TRIPS });
+    const path = pathOf('/v1/reports/journal', { ...period, limit: MAX_ROUND_TRIPS });
     const result = await bourse.call('GET', path).catch(messageOf);
     if (request !== this.requests) {
       return;
@@ -187,7 +187,7 @@ class JournalPanel {
   private async reveal({ symbol, opened, closed }: RoundTrip): Promise<void> {
     const end = closed === undefined ? {} : { endTime: closed + 1 };
     try {
-      const query = { symbol, startTime: opened, ...end, limit: MOST_MARKS };
+      const query = { symbol, startTime: opened, ...end, limit: MAX_MARKS };
       const { rows } = await bourse.call('GET', pathOf('/v1/reports/trades', query));
       const marks = rows.map(({ time, side, price, quantity }) => ({ time: time / 1_000, side, price, quantity }));
       const to = closed === undefined ? marketTime() : closed / 1_000;

@@ -1,7 +1,7 @@
 import { html, render } from 'lit';
 import { iconButton } from './controls.ts';
 
-const MOST_TOASTS = 4;
+const MAX_TOASTS = 4;
 /** Milliseconds for which a message stays. */
 const SHOWN_FOR = { info: 5_000, success: 8_000, warning: 10_000, error: 15_000 };
 
@@ -26,7 +26,7 @@ export function toast(text: string, tone: keyof typeof SHOWN_FOR = 'info', subje
     message.dataset['subject'] = subject;
   }
   region.append(message);
-  if (region.childElementCount > MOST_TOASTS) {
+  if (region.childElementCount > MAX_TOASTS) {
     region.firstElementChild?.remove();
   }
   setTimeout(() => message.remove(), SHOWN_FOR[tone]);

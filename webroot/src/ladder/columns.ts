@@ -8,7 +8,7 @@ const [PRICE_PADDING, SIZE_PADDING] = [12, 4];
 /** As in `ladder.css`. */
 const NARROW = 400;
 /** `12.4K` needs this many characters. */
-const LEAST_ROOM = 5;
+const MIN_ROOM = 5;
 
 export interface Fit {
   /** Without its column, the volume is a bar behind the price. */
@@ -25,6 +25,6 @@ export function fitOf(width: number, priceLength: number, fontSize: number): Fit
   const digit = DIGIT * (width < NARROW ? fontSize - 1 : fontSize);
   const priceWidth = Math.ceil(Math.max(priceLength * DIGIT * fontSize + PRICE_PADDING, width / COLUMNS.length));
   const roomWith = (others: number): number => Math.floor(((width - priceWidth) / others - SIZE_PADDING) / digit);
-  const hasVolume = roomWith(COLUMNS.length - 1) >= LEAST_ROOM;
+  const hasVolume = roomWith(COLUMNS.length - 1) >= MIN_ROOM;
   return { hasVolume, priceWidth, room: roomWith(COLUMNS.length - (hasVolume ? 1 : 2)) };
 }

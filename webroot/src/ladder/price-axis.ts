@@ -10,7 +10,7 @@ type Book = Pick<InstrumentMarket, 'bids' | 'asks' | 'tick' | 'last'> &
 type Range = readonly [from: number, step: number, place: number];
 
 /** With fewer gaps between levels, a book says nothing about its usual one. */
-const LEAST_GAPS = 6;
+const MIN_GAPS = 6;
 
 /**
  * The scaled prices of the ladder's rows, from the top. Immutable, so only the user can move it.
@@ -87,5 +87,5 @@ function usualGap({ bids, asks, tick }: Book): number {
   const gaps = [bids, asks]
     .flatMap((levels) => levels.slice(1).map(([price], index) => Math.abs(price - (levels[index] as Level)[0])))
     .sort((left, right) => left - right);
-  return gaps.length < LEAST_GAPS ? 1 : roundStep((gaps[gaps.length >> 1] as number) / tick);
+  return gaps.length < MIN_GAPS ? 1 : roundStep((gaps[gaps.length >> 1] as number) / tick);
 }

@@ -6,7 +6,7 @@ export type PriceText = (price: number) => string;
 /** Money has two decimals, even if its tick is 0.50. */
 const USUAL_DECIMALS = 2;
 /** The prices of a feed without a book can be of any length. */
-const MOST_DIGITS = 8;
+const MAX_DIGITS = 8;
 
 /**
  * Returns the format for scaled prices that are shown together. All get the same decimals, so that they line up and
@@ -25,7 +25,7 @@ export function priceText(
   }
   if (!hasTick) {
     const digits = Math.floor(Math.log10(Math.max(1, ...prices.map(Math.abs)))) + 1;
-    spare = Math.max(spare, Math.min(all - USUAL_DECIMALS, digits - MOST_DIGITS));
+    spare = Math.max(spare, Math.min(all - USUAL_DECIMALS, digits - MAX_DIGITS));
   }
   return (price) => formatScaled(Math.round(price / scale(spare)), all - spare);
 }

@@ -25,8 +25,8 @@ const { bourse, account } = trading;
 /** Milliseconds between two calls of `update`. */
 export const UPDATE_EVERY = 1_000;
 const FIRST_ROWS = 200;
-const MOST_SHOWN = 25_000;
-const MOST_EXPORTED = 500_000;
+const MAX_SHOWN = 25_000;
+const MAX_EXPORTED = 500_000;
 
 export interface HistoryOptions<Row> extends TableOptions<Row> {
   readonly report: 'orders' | 'trades';
@@ -111,7 +111,7 @@ export class HistoryTable<Row extends HistoryRow> {
 
   private async save(): Promise<void> {
     try {
-      const { rows, next } = await this.read(MOST_EXPORTED);
+      const { rows, next } = await this.read(MAX_EXPORTED);
       saveFile(new Blob([toCsv(rows, this.options.columns)], { type: 'text/csv' }), `${this.options.report}.csv`);
       if (next !== undefined) {
         toast(`The file has the newest ${rows.length} rows. Choose earlier dates for the others.`, 'warning');
@@ -137,7 +137,7 @@ export class HistoryTable<Row extends HistoryRow> {
         @change=${changed}
       />`;
     };
-    const hasOlder = this.loaded?.next !== undefined && this.wanted < MOST_SHOWN;
+    const hasOlder = this.loaded?.next !== undefined && this.wanted < MAX_SHOWN;
     return html`${this.options.tools?.()}
       ${input('symbol', 'text', 'Symbol')}${input('from', 'date', 'First day')}${input('to', 'date', 'Last day')}
       ${hasOlder ? html`<button type="button" class="button" @click=${() => this.loadOlder()}>Load older</button>` : nothing}

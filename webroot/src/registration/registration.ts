@@ -19,7 +19,7 @@ const { bourse, session, account } = trading;
 const STEPS = ['User', 'Documents', 'Verification'];
 const CHECK_EVERY = 1_000;
 /** The default of gateway.max-document. It is checked first, because the account is opened before a file is sent. */
-const MOST_BYTES = 2_000_000;
+const MAX_BYTES = 2_000_000;
 
 const EXPLANATIONS: Record<Verification['verification'], string> = {
   none: 'The exchange has no documents of yours.',
@@ -137,7 +137,7 @@ async function sendDocuments({ legalName, type, country, expires }: Values, data
     const file = data.get(name) as File;
     if (file.name !== '') {
       check(
-        file.size > 0 && file.size <= MOST_BYTES,
+        file.size > 0 && file.size <= MAX_BYTES,
         name,
         `The file must be 1 byte to 2 MB in size, but has ${formatPlain(file.size, 0)} bytes.`,
       );

@@ -26,7 +26,7 @@ import {
 
 const PAGE = 200;
 const RANKED = 1_000;
-const MOST_ROWS_OF_A_FILE = 10_000;
+const MAX_ROWS_OF_A_FILE = 10_000;
 
 const INPUTS: readonly (readonly [ReportFilter, name: keyof Filter, label: string, type: string])[] = [
   ['account', 'account', 'Account', 'search'],
@@ -91,7 +91,7 @@ function tableOf(view: ConsoleView, name: string, report: Report, filter: Value<
   const file = html`<button
     type="button"
     class="button ghost"
-    @click=${() => attempt(save(name, query(MOST_ROWS_OF_A_FILE)))}
+    @click=${() => attempt(save(name, query(MAX_ROWS_OF_A_FILE)))}
   >
     ${icon('download')}CSV
   </button>`;

@@ -1,7 +1,7 @@
 import { html, render } from 'lit';
 import { formatPercent, scale } from '../format/number.ts';
 import type { MarketWindow } from '../frame/market.ts';
-import { MOST_ROWS } from '../frame/wire.ts';
+import { MAX_ROWS } from '../frame/wire.ts';
 import { Surface } from '../kit/canvas.ts';
 import { segments } from '../kit/controls.ts';
 import { make, setText } from '../kit/dom.ts';
@@ -123,7 +123,7 @@ export function mount(panel: Panel): void {
   area.watch(surface.invalidate);
   panel.status('loading');
   panel.whileVisible((until) => {
-    const query = { search: '', sort: 'volume', descending: true, offset: 0, limit: MOST_ROWS } as const;
+    const query = { search: '', sort: 'volume', descending: true, offset: 0, limit: MAX_ROWS } as const;
     const rows = feed.rows(query, (market) => stocks.size === 0 && take(market));
     closeOn(until, rows);
     poll(COLOUR_EVERY, () => (rows.market.count > 0 ? take(rows.market) : undefined), until);

@@ -13,7 +13,7 @@ import { proof } from './proof.ts';
 import { classLabel, reasonText } from './reason.ts';
 
 /** A median and a share of fewer cases would be chance. */
-const FEWEST_CASES = 5;
+const MIN_CASES = 5;
 
 type Outcome = Schema<'SignalOutcomes'>['outcomes'][number];
 
@@ -93,7 +93,7 @@ function outcomeRow({ seconds, cases, rises, falls, median }: Outcome): unknown 
     <th scope="row">${seconds / 60} min</th>
     <td class="number">${formatScaled(cases, 0)}</td>
     ${
-      cases < FEWEST_CASES
+      cases < MIN_CASES
         ? html`<td class="number quiet" colspan="3">too few to tell</td>`
         : [html`<td class="number ${wayOf(change)}">${change}</td>`, share(rises), share(falls)]
     }

@@ -2,7 +2,7 @@ import { notation } from '../format/language.ts';
 import type { Value } from '../kit/value.ts';
 import { EMPTY, forNewInstrument, KINDS, type Draft } from './draft.ts';
 
-const MOST_DRAFTS = 20;
+const MAX_DRAFTS = 20;
 /** Prices of an older draft are those of another day, in milliseconds. */
 const PRICES_LAST = 8 * 3_600_000;
 
@@ -21,7 +21,7 @@ export class KeptDrafts {
 
   keep(user: string, symbol: string, draft: Draft, time: number): void {
     const others = this.kept.value.filter((each) => each.user !== user || each.symbol !== symbol);
-    this.kept.set([{ user, symbol, time, point: notation.point, draft }, ...others].slice(0, MOST_DRAFTS));
+    this.kept.set([{ user, symbol, time, point: notation.point, draft }, ...others].slice(0, MAX_DRAFTS));
   }
 
   /** The draft for an instrument, or else size and options of the newest one. */

@@ -3,7 +3,7 @@ import { tookEffect } from '../actions/applied.ts';
 import { poll } from '../kit/schedule.ts';
 import { marketTime } from '../market-time.ts';
 import { fetchState, server } from '../rest.ts';
-import { minutesFor, MOST_POINTS } from './sparkline.ts';
+import { minutesFor, MAX_POINTS } from './sparkline.ts';
 
 const PAUSE = 250;
 const RENEW_AFTER = 60_000;
@@ -46,7 +46,7 @@ export class DayPrices {
     const signal = AbortSignal.any([this.until, AbortSignal.timeout(RETRY_AFTER)]);
     const start = (await fetchState(symbol, signal)).session?.start ?? 0;
     const since = async (time: number) => {
-      const path = pathOf('v1/analysis/candles', { symbol, period: `${periodSince(time)}m`, limit: MOST_POINTS });
+      const path = pathOf('v1/analysis/candles', { symbol, period: `${periodSince(time)}m`, limit: MAX_POINTS });
       const { candles } = await server.call('GET', path, undefined, { signal });
       return candles.filter(({ end, close }) => end / 1_000 > start && close !== undefined);
     };

@@ -5,7 +5,7 @@ import { confirm } from '../kit/dialog.ts';
 import type { MenuItem } from '../kit/menu.ts';
 import { toast } from '../kit/toast.ts';
 import type { Value } from '../kit/value.ts';
-import { faultOfName, MOST_LISTS, MOST_SYMBOLS, withPresentSymbols, type NamedList } from './named-list.ts';
+import { faultOfName, MAX_LISTS, MAX_SYMBOLS, withPresentSymbols, type NamedList } from './named-list.ts';
 import { watchlists } from './watchlists.ts';
 
 for (const source of [applied, watchlists]) {
@@ -23,10 +23,10 @@ export function changeSymbols(id: string, next: (symbols: readonly string[]) => 
 }
 
 export function addSymbol({ id, name, symbols }: NamedList, symbol: string): void {
-  if (symbols.length < MOST_SYMBOLS || symbols.includes(symbol)) {
+  if (symbols.length < MAX_SYMBOLS || symbols.includes(symbol)) {
     changeSymbols(id, (present) => [...new Set([...present, symbol])]);
   } else {
-    toast(`${name} has ${MOST_SYMBOLS} instruments. Remove one first.`, 'error');
+    toast(`${name} has ${MAX_SYMBOLS} instruments. Remove one first.`, 'error');
   }
 }
 
@@ -66,8 +66,8 @@ export function listMenu(shown: Value<string>, symbol: string | undefined): Reco
 }
 
 function create(shown: Value<string>): void {
-  if (watchlists.value.length >= MOST_LISTS) {
-    toast(`You have ${MOST_LISTS} lists. Delete one first.`, 'error');
+  if (watchlists.value.length >= MAX_LISTS) {
+    toast(`You have ${MAX_LISTS} lists. Delete one first.`, 'error');
     return;
   }
   const id = newClientId();

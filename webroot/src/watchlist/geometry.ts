@@ -1,4 +1,4 @@
-import { MOST_ROWS } from '../frame/wire.ts';
+import { MAX_ROWS } from '../frame/wire.ts';
 
 /* Calculates which rows are visible, which ones to request, and where to scroll. */
 
@@ -46,13 +46,13 @@ export function renderedFor(visible: Span, total: number, direction: ScrollWay, 
 export function windowFor(visible: Span, total: number, direction: ScrollWay): Span {
   const ahead = direction === 0 ? MARGIN : Math.max(2 * AHEAD, visible.count * 2);
   const wide = widen(visible, direction < 0 ? ahead : MARGIN, direction > 0 ? ahead : MARGIN, total);
-  if (wide.count <= MOST_ROWS) {
+  if (wide.count <= MAX_ROWS) {
     return wide;
   }
   // The limit is reached. Visible rows come first, then those ahead.
   return direction < 0
-    ? { first: visible.first + visible.count - MOST_ROWS, count: MOST_ROWS }
-    : { first: visible.first, count: MOST_ROWS };
+    ? { first: visible.first + visible.count - MAX_ROWS, count: MAX_ROWS }
+    : { first: visible.first, count: MAX_ROWS };
 }
 
 /** Returns whether `outer` contains all of `inner`. */

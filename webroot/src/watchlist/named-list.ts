@@ -1,8 +1,8 @@
 import { presentSymbol, type Action } from '../actions/terms.ts';
 
 /** All lists fit into one preference. */
-export const MOST_LISTS = 20;
-export const MOST_SYMBOLS = 100;
+export const MAX_LISTS = 20;
+export const MAX_SYMBOLS = 100;
 
 export interface NamedList {
   readonly id: string;

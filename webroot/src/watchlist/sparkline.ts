@@ -3,13 +3,13 @@
 /** The width and the height of the drawing. */
 export const SIZE = 100;
 /** A line has about this number of points at most. */
-export const MOST_POINTS = 80;
+export const MAX_POINTS = 80;
 
 const MINUTES = [1, 5, 15, 30, 60];
 
 /** The shortest candle, in minutes, with which a session of this length fits into a line. */
 export function minutesFor(sessionMillis: number): number {
-  return MINUTES.find((minutes) => minutes * 60_000 * (MOST_POINTS - 1) >= sessionMillis) ?? 240;
+  return MINUTES.find((minutes) => minutes * 60_000 * (MAX_POINTS - 1) >= sessionMillis) ?? 240;
 }
 
 /** The paths of the prices, and of the level from which the change counts. Both are empty without a line. */

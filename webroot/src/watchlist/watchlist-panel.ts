@@ -1,7 +1,7 @@
 import { html, nothing, render } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { formatPlain } from '../format/number.ts';
-import { LONGEST_SEARCH, MOST_ROWS, type RowQuery } from '../frame/wire.ts';
+import { LONGEST_SEARCH, MAX_ROWS, type RowQuery } from '../frame/wire.ts';
 import { icon } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
 import { holding } from '../kit/hold.ts';
@@ -359,6 +359,6 @@ class Watchlist implements RowContext {
 function companiesWith(text: string): readonly string[] {
   return [...companies.value.values()]
     .filter(({ name, sector }) => `${name} ${sector}`.toLowerCase().includes(text.toLowerCase()))
-    .slice(0, MOST_ROWS)
+    .slice(0, MAX_ROWS)
     .map(({ symbol }) => symbol);
 }

@@ -17,7 +17,7 @@ import type { PanelType } from './panel.ts';
 export type DockSide = 'left' | 'right' | 'up' | 'down';
 
 const SIDES = { left: 'left', right: 'right', up: 'top', down: 'bottom' } as const;
-const LEAST_SIZE = { minimumWidth: 240, minimumHeight: 120 };
+const MIN_SIZE = { minimumWidth: 240, minimumHeight: 120 };
 const RESIZE_STEP = 40;
 
 /** The open panels and their places. Commands apply to the active panel. */
@@ -198,7 +198,7 @@ export class Workspace implements PanelHost {
     const type = this.typeOf(saved.type) as PanelType;
     const id = `${type.id}-${++this.opened}`;
     this.byId.set(id, new OpenPanel(id, type, saved, this));
-    return { id, title: type.title, ...LEAST_SIZE };
+    return { id, title: type.title, ...MIN_SIZE };
   }
 
   private focus(panel: IDockviewPanel | undefined): void {

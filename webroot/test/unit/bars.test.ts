@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { marksOf, MOST_TEXTS } from '../../src/chart/markers.ts';
+import { marksOf, MAX_TEXTS } from '../../src/chart/markers.ts';
 import { BarSeries } from '../../src/frame/bars.ts';
 import { SignalLog } from '../../src/frame/signals.ts';
 import type { BarTuple, SignalPart } from '../../src/frame/wire.ts';
@@ -102,7 +102,7 @@ describe('marks on the chart', () => {
   });
 
   it('have no text if there are too many', () => {
-    const many = Array.from({ length: MOST_TEXTS + 1 }, (_, index) => bar(index * 60));
+    const many = Array.from({ length: MAX_TEXTS + 1 }, (_, index) => bar(index * 60));
     const marks = marksOf(
       many.map(([start], index) => signal(start, 'NEW_LOW', index)),
       many,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { Blotter, filled, MOST_EXECUTIONS, MOST_ORDERS } from '../../src/account/blotter.ts';
+import { Blotter, filled, MAX_EXECUTIONS, MAX_ORDERS } from '../../src/account/blotter.ts';
 import { describeAmendment } from '../../src/account/order-text.ts';
 import type { AccountEvent, Execution, OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 
@@ -123,13 +123,13 @@ describe('the blotter', () => {
 
   it('limits the number of orders and executions', () => {
     const blotter = new Blotter();
-    for (let id = 1; id <= MOST_ORDERS + 100; id++) {
+    for (let id = 1; id <= MAX_ORDERS + 100; id++) {
       blotter.apply(accepted(2 * id, String(id)));
       blotter.apply(executed(2 * id + 1, String(id), '6'));
     }
-    assert.equal(blotter.orders.size, MOST_ORDERS);
-    assert.equal(blotter.executions.length, MOST_EXECUTIONS);
-    assert.equal(blotter.executions[0]?.sequence, 2 * (MOST_ORDERS + 100) + 1);
+    assert.equal(blotter.orders.size, MAX_ORDERS);
+    assert.equal(blotter.executions.length, MAX_EXECUTIONS);
+    assert.equal(blotter.executions[0]?.sequence, 2 * (MAX_ORDERS + 100) + 1);
     assert.ok(blotter.beyond);
   });
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { setImmediate as settled } from 'node:timers/promises';
-import { ChartData, MOST_BARS, PAGE, type Candle } from '../../src/chart/chart-data.ts';
+import { ChartData, MAX_BARS, PAGE, type Candle } from '../../src/chart/chart-data.ts';
 import type { BarTuple, ChartPart } from '../../src/frame/wire.ts';
 
 const RSI = { name: 'rsi:14', unit: 'percent', columns: ['rsi_14'] } as const;
@@ -79,8 +79,8 @@ describe('the bars of a chart', () => {
     const { data } = answering();
     data.apply(frame([]));
 
-    data.apply(frame([...Array(2 * MOST_BARS).keys()], false));
+    data.apply(frame([...Array(2 * MAX_BARS).keys()], false));
 
-    assert.deepEqual([data.bars.length, data.bars[0]?.[0]], [MOST_BARS, MOST_BARS]);
+    assert.deepEqual([data.bars.length, data.bars[0]?.[0]], [MAX_BARS, MAX_BARS]);
   });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { MOST_ROWS } from '../../src/frame/wire.ts';
+import { MAX_ROWS } from '../../src/frame/wire.ts';
 import {
   covers,
   MARGIN,
@@ -48,11 +48,11 @@ describe('the requested window', () => {
   });
 
   it('covers the visible rows within the limit of a view', () => {
-    for (const count of [1, 10, 66, 67, 120, MOST_ROWS]) {
+    for (const count of [1, 10, 66, 67, 120, MAX_ROWS]) {
       for (const first of [0, 1, 777, TOTAL - count]) {
         for (const direction of [-1, 0, 1] as const) {
           const window = windowFor({ first, count }, TOTAL, direction);
-          assert.ok(window.count <= MOST_ROWS, `${window.count} rows`);
+          assert.ok(window.count <= MAX_ROWS, `${window.count} rows`);
           assert.ok(covers(window, { first, count }), `${JSON.stringify(window)} covers ${first}, ${count}`);
           assert.ok(window.first >= 0 && window.first + window.count <= TOTAL);
         }

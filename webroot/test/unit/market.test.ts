@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { MarketWindow, ROWS_CHANGED, TOTAL_CHANGED, WINDOW_CHANGED } from '../../src/frame/market.ts';
-import { asFrame, MOST_ROWS, type Frame, type InstrumentTuple, type RowTuple } from '../../src/frame/wire.ts';
+import { asFrame, MAX_ROWS, type Frame, type InstrumentTuple, type RowTuple } from '../../src/frame/wire.ts';
 
 function frame(parts: Partial<Frame>): Frame {
   return { type: 'frame', sequence: 1, time: 0, skipped: 0, live: true, ...parts };
@@ -126,11 +126,11 @@ describe('frames applied to the window', () => {
 
   it('have at most as many rows as a view', () => {
     const market = new MarketWindow();
-    const many = Array.from({ length: MOST_ROWS + 50 }, (_, id): InstrumentTuple => [id, `S${id}`, 2, 0]);
+    const many = Array.from({ length: MAX_ROWS + 50 }, (_, id): InstrumentTuple => [id, `S${id}`, 2, 0]);
 
     market.apply({ total: 3, offset: 0, instruments: many });
 
-    assert.equal(market.count, MOST_ROWS);
+    assert.equal(market.count, MAX_ROWS);
   });
 });
 

@@ -142,7 +142,7 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
     }
 
     private static Baseline baseline(CrashTest test, List<Trial> trials) {
-        return test.rehearse(trials.getFirst(), Optional.of(Lifetime.FINITE)).habits();
+        return test.runWithoutFaults(trials.getFirst(), Optional.of(Lifetime.FINITE)).baseline();
     }
 
     @Override

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Sends news to the web processes in turn, on a thread of its own. Each item is sent until it was accepted twice. */
 final class NewsVendor implements AutoCloseable {
     /** All items fit into one answer. */
-    private static final int MOST_ITEMS = 1_000;
+    private static final int MAX_ITEMS = 1_000;
 
     private static final long SHORTEST_PAUSE_MILLIS = 100;
 
@@ -33,7 +33,7 @@ final class NewsVendor implements AutoCloseable {
 
     /** Spreads the items over a number of seconds. */
     void start(Supplier<List<String>> pages, int seconds) {
-        long pause = Math.max(SHORTEST_PAUSE_MILLIS, seconds * 1_000L / MOST_ITEMS);
+        long pause = Math.max(SHORTEST_PAUSE_MILLIS, seconds * 1_000L / MAX_ITEMS);
         thread.scheduleWithFixedDelay(() -> send(pages.get()), 0, pause, TimeUnit.MILLISECONDS);
     }
 
@@ -68,7 +68,7 @@ final class NewsVendor implements AutoCloseable {
                 .put("time", startMicros + number)
                 .put("symbols", JsonArray.of("NEWS"))
                 .put("headline", "Item " + number);
-        if (number < MOST_ITEMS
+        if (number < MAX_ITEMS
                 && !pages.isEmpty()
                 && HttpProbe.post(pages.get(attempts++ % pages.size()) + "/v1/analysis/news", token, item.encode())) {
             acceptances.incrementAndGet();
@@ -77,7 +77,7 @@ final class NewsVendor implements AutoCloseable {
 
     /** Leaves out the last item if it got no answer, since it may be stored or not. */
     private List<Integer> listed(String page) {
-        return HttpProbe.get(page + "/v1/analysis/news?symbol=NEWS&limit=" + MOST_ITEMS + "&endTime="
+        return HttpProbe.get(page + "/v1/analysis/news?symbol=NEWS&limit=" + MAX_ITEMS + "&endTime="
                         + (startMicros + accepted()))
                 .stream()
                 .flatMap(answer -> new JsonObject(answer).getJsonArray("items").stream())

@@ -29,7 +29,7 @@ record TickFile(int symbols, int rate, int seconds, long seed) {
     private static final int KINDS = 8;
     private static final int ONLY_QUOTES = 3;
     private static final int AROUND_ZERO = 5;
-    private static final int MOST_SPLITS = 40;
+    private static final int MAX_SPLITS = 40;
     private static final List<String> SIDES = List.of("buy", "sell", "");
     private static final List<String> CONDITIONS = List.of("W", "Z", "M", "F");
 
@@ -49,7 +49,7 @@ record TickFile(int symbols, int rate, int seconds, long seed) {
         Arrays.setAll(cents, symbol -> symbol % KINDS == AROUND_ZERO ? 0 : cents[symbol]);
         StringBuilder text =
                 new StringBuilder(2 * FLUSH_CHARS).append("timestamp,symbol,kind,price,size,side,conditions,bid,ask\n");
-        long betweenSplits = Math.max(rate, rows() / MOST_SPLITS);
+        long betweenSplits = Math.max(rate, rows() / MAX_SPLITS);
         try (Writer out = Files.newBufferedWriter(file)) {
             for (long row = 0; row < rows(); row++) {
                 int symbol = random.nextInt(symbols);

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * @param jobs how many runs go side by side
  */
 public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules rules, int jobs) {
-    /** Runs the program without faults, which shows its habits. */
-    public TrialResult rehearse(Trial trial, Optional<Lifetime> lifetime) {
+    /** Runs the program without faults, to learn how it normally behaves. */
+    public TrialResult runWithoutFaults(Trial trial, Optional<Lifetime> lifetime) {
         return run(trial.with(List.of()), Baseline.unknown(lifetime));
     }
 

@@ -52,11 +52,11 @@ final class QueryProcesses implements AutoCloseable {
         vertx.cancelTimer(next.timer());
         QueryProcess process = next.process();
         return waiters.executeBlocking(() -> new JsonObject(process.query(user, sql, limits)), false)
-                .andThen(ended -> giveBack(process));
+                .andThen(ended -> release(process));
     }
 
     /** A user whose query has killed a process must not make the next user wait for its start. */
-    private void giveBack(QueryProcess process) {
+    private void release(QueryProcess process) {
         if (process.isRunning()) {
             idle.addFirst(new Idle(process, vertx.setTimer(IDLE_MILLIS, due -> process.close())));
         } else {

@@ -120,7 +120,7 @@ final class StateCheckpointer {
     }
 
     /** Begins the next checkpoint as soon as that is possible. */
-    void hurry() {
+    void checkpointSoon() {
         hurried = true;
     }
 

@@ -158,7 +158,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         if (checkpointer == null) {
             partition.request(inputs);
         } else if (!storable().equals(partition.requested())) {
-            checkpointer.hurry();
+            checkpointer.checkpointSoon();
         }
     }
 

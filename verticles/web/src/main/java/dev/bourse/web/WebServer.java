@@ -7,7 +7,7 @@ import dev.bourse.platform.cluster.ConditionChecks;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpListener;
-import dev.bourse.platform.http.Places;
+import dev.bourse.platform.http.PoolPermits;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
@@ -298,7 +298,7 @@ public final class WebServer extends VerticleBase {
     }
 
     private Future<List<Bar>> warmUp(Chart chart, OwnerQueries owners, HistoryQueries history) {
-        return Places.during(
+        return PoolPermits.during(
                 warmUps,
                 Party.of("charts"),
                 () -> new CandleLookup(vertx, owners, history, upstreams.simulation())

@@ -54,7 +54,7 @@ final class DecimalsChoice {
             min--;
         }
         int max = units == 0 ? MAX_WRITTEN : Math.min(MAX_WRITTEN, decimals + roomForZeros(Math.abs(units)));
-        fitting[isFloat(units, decimals) ? leastOfFloat(units, decimals) : min]++;
+        fitting[isFloat(units, decimals) ? minDecimalsOfFloat(units, decimals) : min]++;
         fitting[max + 1]--;
         written = Math.max(written, decimals);
         needed = Math.max(needed, min);
@@ -83,7 +83,7 @@ final class DecimalsChoice {
     /** A value with other decimals, or a fault of {@link Digits}. */
     static long convert(long units, int from, int to) {
         long magnitude = Digits.rescale(Math.abs(units), from, to);
-        if (magnitude == Digits.TOO_FINE && isFloat(units, from) && leastOfFloat(units, from) <= to) {
+        if (magnitude == Digits.TOO_FINE && isFloat(units, from) && minDecimalsOfFloat(units, from) <= to) {
             return BigDecimal.valueOf(units, from)
                     .setScale(to, RoundingMode.HALF_EVEN)
                     .unscaledValue()
@@ -105,7 +105,7 @@ final class DecimalsChoice {
         return decimals >= FLOAT_DECIMALS && Math.abs(units) >= FLOAT_UNITS;
     }
 
-    private static int leastOfFloat(long units, int decimals) {
+    private static int minDecimalsOfFloat(long units, int decimals) {
         return Math.max(
                 0,
                 BigDecimal.valueOf(units, decimals)

@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 final class CsvEncoder implements AutoCloseable {
     private static final int FLUSH_BYTES = 1 << 16;
     /** A number with so many decimals fits the room that is reserved for it. */
-    private static final int MOST_DECIMALS = 38;
+    private static final int MAX_DECIMALS = 38;
 
     private static final int LONGEST_NUMBER = 56;
     private static final int KNOWN_TEXTS = 1 << 12;
@@ -27,8 +27,8 @@ final class CsvEncoder implements AutoCloseable {
 
     private final OutputStream out;
     private final UnaryOperator<String> cell;
-    private final int[] mostWholeDigits;
-    private final int[] mostDecimals;
+    private final int[] maxWholeDigits;
+    private final int[] maxDecimals;
     /** Symbols and names come again and again. Their hash selects a place for the text and for its bytes. */
     private final String[] knownTexts = new String[KNOWN_TEXTS];
 
@@ -42,8 +42,8 @@ final class CsvEncoder implements AutoCloseable {
     CsvEncoder(OutputStream out, int columns, UnaryOperator<String> cell) {
         this.cell = cell;
         this.out = out;
-        this.mostWholeDigits = new int[columns];
-        this.mostDecimals = new int[columns];
+        this.maxWholeDigits = new int[columns];
+        this.maxDecimals = new int[columns];
     }
 
     /** Appends a column with a text. */
@@ -90,12 +90,12 @@ final class CsvEncoder implements AutoCloseable {
 
     /** The most decimals of each column so far. */
     List<Integer> decimals() {
-        return Arrays.stream(mostDecimals).boxed().toList();
+        return Arrays.stream(maxDecimals).boxed().toList();
     }
 
     /** The digits that a type needs for all numbers of a column so far. */
     int precision(int index) {
-        return mostWholeDigits[index] + mostDecimals[index];
+        return maxWholeDigits[index] + maxDecimals[index];
     }
 
     /** Makes room for a text and a number. */
@@ -107,8 +107,8 @@ final class CsvEncoder implements AutoCloseable {
     }
 
     private void nextColumn(int wholeDigits, int decimals) {
-        mostWholeDigits[column] = Math.max(mostWholeDigits[column], wholeDigits);
-        mostDecimals[column] = Math.max(mostDecimals[column], decimals);
+        maxWholeDigits[column] = Math.max(maxWholeDigits[column], wholeDigits);
+        maxDecimals[column] = Math.max(maxDecimals[column], decimals);
         afterPair = false;
         if (column++ > 0) {
             buffer[at++] = ',';
@@ -136,7 +136,7 @@ final class CsvEncoder implements AutoCloseable {
         if (units == TableWriter.ABSENT) {
             return;
         }
-        if (decimals < 0 || decimals > MOST_DECIMALS) {
+        if (decimals < 0 || decimals > MAX_DECIMALS) {
             put(BigDecimal.valueOf(units, decimals));
             return;
         }

@@ -50,7 +50,7 @@ public final class ContractRouter {
      */
     public static Service sharing(FairPool pool, Function<RoutingContext, Party> party, Service service) {
         return (operation, context) ->
-                Places.during(pool, party.apply(context), () -> service.answer(operation, context));
+                PoolPermits.during(pool, party.apply(context), () -> service.answer(operation, context));
     }
 
     /** Creates a router for all operations of a contract. */

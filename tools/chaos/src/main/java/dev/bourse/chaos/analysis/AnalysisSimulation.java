@@ -45,22 +45,22 @@ public final class AnalysisSimulation implements SeededSimulation {
         world.runFor(TickScript.LENGTH);
         faults.end();
         EventBus bus = world.start("checker").vertx().eventBus();
-        List<String> complaints = List.of();
+        List<String> problems = List.of();
         for (int second = 0; second < RECOVERY_SECONDS; second++) {
             world.runFor(SECOND);
             if (cluster.oracle().isRenumbered()) {
                 world.count("other ids before the first tick, not compared");
                 return;
             }
-            complaints = cluster.complaints();
-            if (complaints.isEmpty()) {
-                complaints = expected.differences(states(world, bus, expected.tape), cluster.oracle());
+            problems = cluster.problems();
+            if (problems.isEmpty()) {
+                problems = expected.differences(states(world, bus, expected.tape), cluster.oracle());
             }
-            if (complaints.isEmpty()) {
+            if (problems.isEmpty()) {
                 return;
             }
         }
-        throw new AssertionError(RECOVERY_SECONDS + " s after the faults: " + complaints);
+        throw new AssertionError(RECOVERY_SECONDS + " s after the faults: " + problems);
     }
 
     /** The newest state of each instrument, as far as the owners answer. */
@@ -110,7 +110,7 @@ public final class AnalysisSimulation implements SeededSimulation {
 
         @Override
         public void run(World world) {
-            SimulatedCluster cluster = new SimulatedCluster(world, Deployment.roomy(), tape);
+            SimulatedCluster cluster = new SimulatedCluster(world, Deployment.singleProcess(), tape);
             world.runFor(TickScript.LENGTH.plusSeconds(10));
             states = states(world, world.start("checker").vertx().eventBus(), tape);
             signals = cluster.oracle().signals();

@@ -28,7 +28,7 @@ record Deployment(
     }
 
     /** One process with all groups, and room for everything. */
-    static Deployment roomy() {
+    static Deployment singleProcess() {
         return new Deployment(Map.of("all", STAGES), Folders.NONE, 1 << 22, 1 << 22, Map.of());
     }
 

@@ -9,7 +9,7 @@ import com.hazelcast.map.listener.EntryRemovedListener;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import com.hazelcast.map.listener.MapListener;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
-import dev.bourse.chaos.seed.Partial;
+import dev.bourse.chaos.seed.PartialStub;
 import dev.bourse.chaos.seed.World;
 import dev.bourse.platform.cluster.member.ClusterNames;
 import java.time.Duration;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One member's access to a map. An asynchronous call waits while the member with the entry cannot be reached, so calls
  * can overtake each other. A change without a quorum is refused. If its copy cannot be made, it takes place and fails.
- * Blocking calls take effect at once. The methods are called through {@link Partial}.
+ * Blocking calls take effect at once. The methods are called through {@link PartialStub}.
  */
 final class ModelMap {
     private static final Duration BACKUP_TIMEOUT = Duration.ofSeconds(1);

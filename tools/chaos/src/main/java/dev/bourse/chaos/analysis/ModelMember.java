@@ -15,7 +15,7 @@ import com.hazelcast.topic.ITopic;
 import com.hazelcast.topic.Message;
 import com.hazelcast.topic.MessageListener;
 import com.hazelcast.version.MemberVersion;
-import dev.bourse.chaos.seed.Partial;
+import dev.bourse.chaos.seed.PartialStub;
 import dev.bourse.chaos.seed.SimulatedProcess;
 import dev.bourse.chaos.seed.World;
 import dev.bourse.platform.cluster.member.ClusterNames;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The Hazelcast instance of one process, with its own view of the members. It also stands for the instance's cluster,
- * lifecycle and topic, whose methods are called through {@link Partial}.
+ * lifecycle and topic, whose methods are called through {@link PartialStub}.
  */
 final class ModelMember {
     private static final UUID REGISTRATION = new UUID(0, 0);
@@ -44,8 +44,8 @@ final class ModelMember {
     private final SimulatedProcess process;
     private final boolean hasData;
     private final Member member;
-    private final Cluster cluster = Partial.of(Cluster.class, this);
-    private final LifecycleService lifecycle = Partial.of(LifecycleService.class, this);
+    private final Cluster cluster = PartialStub.of(Cluster.class, this);
+    private final LifecycleService lifecycle = PartialStub.of(LifecycleService.class, this);
     private final SimulatedProcess.Lane events;
     private final Map<String, ModelMap> maps = new HashMap<>();
     private final List<MembershipListener> membershipListeners = new ArrayList<>();
@@ -73,7 +73,7 @@ final class ModelMember {
     }
 
     HazelcastInstance instance() {
-        return Partial.of(HazelcastInstance.class, this);
+        return PartialStub.of(HazelcastInstance.class, this);
     }
 
     SimulatedProcess process() {
@@ -157,7 +157,7 @@ final class ModelMember {
     }
 
     IMap<Object, Object> getMap(String name) {
-        return Partial.of(IMap.class, maps.computeIfAbsent(name, first -> new ModelMap(world, model, this, name)));
+        return PartialStub.of(IMap.class, maps.computeIfAbsent(name, first -> new ModelMap(world, model, this, name)));
     }
 
     Cluster getCluster() {
@@ -192,7 +192,7 @@ final class ModelMember {
 
     /** The analysis has one topic. */
     ITopic<Object> getTopic(String name) {
-        return Partial.of(ITopic.class, this);
+        return PartialStub.of(ITopic.class, this);
     }
 
     UUID addMessageListener(MessageListener<Object> listener) {

@@ -168,20 +168,20 @@ final class SimulatedCluster {
     }
 
     /** Why the cluster does not work or a reader is behind. Empty if all is well. */
-    List<String> complaints() {
-        List<String> complaints = new ArrayList<>(isWhole() ? List.of() : List.of("not all processes are up"));
+    List<String> problems() {
+        List<String> problems = new ArrayList<>(isWhole() ? List.of() : List.of("not all processes are up"));
         for (Instance instance : instances.values()) {
             instance.telemetry.health().readiness().forEach((check, status) -> {
                 // With so few partitions, a process may have none.
                 if (!status.up() && !status.reason().startsWith("no partition")) {
-                    complaints.add(instance.process + ": " + status.reason());
+                    problems.add(instance.process + ": " + status.reason());
                 }
             });
             if (instance.groups.getFirst() instanceof SignalReader reader && !reader.isUpToDate()) {
-                complaints.add(instance.process + " lacks the newest signals");
+                problems.add(instance.process + " lacks the newest signals");
             }
         }
-        return complaints;
+        return problems;
     }
 
     private void start(String name) {

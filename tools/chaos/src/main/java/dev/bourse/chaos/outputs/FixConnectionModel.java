@@ -54,7 +54,7 @@ final class FixConnectionModel implements DurableSession.Peer, OrderClient {
     record Door(SimulatedProcess process, SessionLog log, DurableSession.Host host) {
         static Door open(SimulatedProcess process, ExchangeLink link) {
             OutputFeed outputs = new OutputFeed(link);
-            SessionLog log = new SessionLog(link, Duration.ofDays(7), process.clock(), Unmeasured.telemetry());
+            SessionLog log = new SessionLog(link, Duration.ofDays(7), process.clock(), NoTelemetry.telemetry());
             process.vertx().setPeriodic(100, tick -> {
                 outputs.passTime();
                 log.passTime();

@@ -62,7 +62,7 @@ final class HostedModel<M extends ExchangeModel> extends FollowingGroup {
                         new LatestSnapshots(Traders.INSTRUMENTS, LIMITS.levels(), trades -> true),
                         new NoMulticast(),
                         group.process().clock(),
-                        new MarketLatency(group.process().clock(), Unmeasured.telemetry()),
+                        new MarketLatency(group.process().clock(), NoTelemetry.telemetry()),
                         Duration.ofMillis(500).toNanos()),
                 market -> market.advanceCandles(market.time()));
     }

@@ -1,7 +1,7 @@
 package dev.bourse.chaos.outputs;
 
 import dev.bourse.chaos.outputs.CommittedLog.Saved;
-import dev.bourse.chaos.seed.Partial;
+import dev.bourse.chaos.seed.PartialStub;
 import dev.bourse.chaos.seed.SimulatedDisk;
 import dev.bourse.chaos.seed.SimulatedProcess;
 import dev.bourse.chaos.seed.World;
@@ -215,7 +215,7 @@ final class NodeModel {
                 pending.putAll(from.pending());
             }
             started.start(
-                    Partial.of(Cluster.class, this),
+                    PartialStub.of(Cluster.class, this),
                     from == null ? null : from.saved().input());
             applyUpTo(stored);
             process.after(world.millis(0, OFFER_INTERVAL.toMillis()), this::offerVersion);
@@ -276,7 +276,7 @@ final class NodeModel {
                 }
                 case ClusterEntry.Offered(long _, long session, DirectBuffer content) -> {
                     pending.remove(-session);
-                    ClientSession from = session < 0 ? null : Partial.of(ClientSession.class, new Client(session));
+                    ClientSession from = session < 0 ? null : PartialStub.of(ClientSession.class, new Client(session));
                     service().onSessionMessage(from, time, content, 0, content.capacity(), new Header(0, 0));
                 }
                 case ClusterEntry.Expired(long _, long timer) -> {

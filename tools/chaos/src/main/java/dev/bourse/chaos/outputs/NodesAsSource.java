@@ -130,7 +130,7 @@ final class NodesAsSource implements FollowedOutputs.Source {
 
         @Override
         public JournalAnswer ask(JournalQuery.Kind kind, long output) {
-            Parts answer = new Parts(node.process());
+            PartedAnswer answer = new PartedAnswer(node.process());
             if (!raft.isServing(node)) {
                 answer.add(Part.BUSY, "it does not serve");
             } else if (kind == JournalQuery.Kind.TIMELINES) {
@@ -141,7 +141,7 @@ final class NodesAsSource implements FollowedOutputs.Source {
             return answer;
         }
 
-        private void addPast(Parts answer, JournalQuery.Kind kind, long output) {
+        private void addPast(PartedAnswer answer, JournalQuery.Kind kind, long output) {
             List<Saved> known = (raft.hasArchive ? raft.log.snapshots() : node.snapshots())
                     .stream().filter(saved -> saved.entries() <= node.applied()).toList();
             boolean after = kind == JournalQuery.Kind.STATE_AFTER;
@@ -207,12 +207,12 @@ final class NodesAsSource implements FollowedOutputs.Source {
 
     private record Sent(Part part, DirectBuffer content) {}
 
-    private final class Parts implements JournalAnswer {
+    private final class PartedAnswer implements JournalAnswer {
         final Queue<Sent> parts = new ArrayDeque<>();
         private final SimulatedProcess sender;
         private DirectBuffer content = new UnsafeBuffer(new byte[0]);
 
-        Parts(SimulatedProcess sender) {
+        PartedAnswer(SimulatedProcess sender) {
             this.sender = sender;
         }
 

@@ -71,13 +71,13 @@ final class SimulatedGateway extends FollowingGroup {
                                 new VirtualRuntime(world, process())))),
                 snapshots,
                 process().clock(),
-                new CommandLatency(process().clock(), Unmeasured.telemetry()));
+                new CommandLatency(process().clock(), NoTelemetry.telemetry()));
         ExchangeService service = new ExchangeService(
                 context,
                 vertx,
                 link,
                 new ExchangeService.Limits(100, Duration.ofSeconds(12), BOUNDS),
-                Unmeasured.telemetry());
+                NoTelemetry.telemetry());
         Map<Long, DirectBuffer> seen = new HashMap<>();
         service.onOutputs(
                 (number, buffer, offset, length) -> seen.put(number, ClusterEntry.copy(buffer, offset, length)));

@@ -89,7 +89,7 @@ final class SimulatedHistory extends FollowingGroup implements MarketRecorder.Co
     }
 
     private TableRecorder table(HistoryTable table) throws IOException {
-        return new TableRecorder(folder(), table, world.millis(3_000, 30_000), Unmeasured.telemetry(), world::now);
+        return new TableRecorder(folder(), table, world.millis(3_000, 30_000), NoTelemetry.telemetry(), world::now);
     }
 
     private List<String> rows(HistoryTable table) {

@@ -136,7 +136,7 @@ final class DiskProvider extends FileSystemProvider {
     @Override
     public <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options)
             throws IOException {
-        return type.cast(Partial.<PosixFileAttributes>of(PosixFileAttributes.class, new Attributes(find(path))));
+        return type.cast(PartialStub.<PosixFileAttributes>of(PosixFileAttributes.class, new Attributes(find(path))));
     }
 
     @Override
@@ -147,7 +147,7 @@ final class DiskProvider extends FileSystemProvider {
     @Override
     public <V extends FileAttributeView> V getFileAttributeView(Path path, Class<V> type, LinkOption... options) {
         Inode file = Objects.requireNonNull(disk.files().get(key(path)), path::toString);
-        return type.cast(Partial.<PosixFileAttributeView>of(PosixFileAttributeView.class, new Attributes(file)));
+        return type.cast(PartialStub.<PosixFileAttributeView>of(PosixFileAttributeView.class, new Attributes(file)));
     }
 
     @Override
@@ -232,7 +232,7 @@ final class DiskProvider extends FileSystemProvider {
         }
     }
 
-    /** The attributes of a file and their view. The methods are called through {@link Partial}. */
+    /** The attributes of a file and their view. The methods are called through {@link PartialStub}. */
     record Attributes(Inode file) {
         boolean isDirectory() {
             return file.folder;

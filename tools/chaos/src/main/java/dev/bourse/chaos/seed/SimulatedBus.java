@@ -61,9 +61,9 @@ public final class SimulatedBus {
         return new Endpoint(process, vertx).api;
     }
 
-    /** The bus of one process. The methods are called through {@link Partial}. */
+    /** The bus of one process. The methods are called through {@link PartialStub}. */
     final class Endpoint {
-        private final EventBus api = Partial.of(EventBus.class, this);
+        private final EventBus api = PartialStub.of(EventBus.class, this);
         private final SimulatedProcess process;
         private final SimulatedVertx vertx;
 
@@ -86,7 +86,7 @@ public final class SimulatedBus {
         }
 
         <T> MessageConsumer<T> consumer(String address, Handler<Message<T>> handler) {
-            return Partial.of(MessageConsumer.class, new Subscription<>(this, address, handler));
+            return PartialStub.of(MessageConsumer.class, new Subscription<>(this, address, handler));
         }
 
         EventBus publish(String address, Object body) {
@@ -161,7 +161,7 @@ public final class SimulatedBus {
         }
     }
 
-    /** A consumer. The methods are called through {@link Partial}. */
+    /** A consumer. The methods are called through {@link PartialStub}. */
     final class Subscription<T> {
         private final Endpoint owner;
         private final String address;
@@ -223,14 +223,14 @@ public final class SimulatedBus {
         }
     }
 
-    /** A message. The methods are called through {@link Partial}. */
+    /** A message. The methods are called through {@link PartialStub}. */
     record Delivery<T>(
             String address,
             Object body,
             MultiMap headers,
             @Nullable Consumer<Object> replies) {
         Message<T> message() {
-            return Partial.of(Message.class, this);
+            return PartialStub.of(Message.class, this);
         }
 
         void reply(Object answer) {

@@ -33,14 +33,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Vert.x of one process. Each verticle has an event loop of its own, so the seed decides how their events
  * interleave. Futures are those of Vert.x. An exception that Vert.x would only log fails the run. The methods are
- * called through {@link Partial}.
+ * called through {@link PartialStub}.
  */
 final class SimulatedVertx {
     private static final long MAX_WORK_NANOS = 1_000_000;
 
     private final World world;
     private final SimulatedProcess process;
-    private final VertxInternal api = Partial.of(VertxInternal.class, this);
+    private final VertxInternal api = PartialStub.of(VertxInternal.class, this);
     private final Map<Long, Loop> timers = new HashMap<>();
     private final Map<String, Loop> deployments = new HashMap<>();
     private final Map<String, LocalMap<Object, Object>> maps = new HashMap<>();
@@ -90,15 +90,15 @@ final class SimulatedVertx {
     }
 
     WorkerExecutor createSharedWorkerExecutor(String name, int threads) {
-        return Partial.of(WorkerExecutor.class, this);
+        return PartialStub.of(WorkerExecutor.class, this);
     }
 
     SharedData sharedData() {
-        return Partial.of(SharedData.class, this);
+        return PartialStub.of(SharedData.class, this);
     }
 
     LocalMap<Object, Object> getLocalMap(String name) {
-        return maps.computeIfAbsent(name, absent -> Partial.of(LocalMap.class, new Entries(new LinkedHashMap<>())));
+        return maps.computeIfAbsent(name, absent -> PartialStub.of(LocalMap.class, new Entries(new LinkedHashMap<>())));
     }
 
     long setTimer(long millis, Handler<Long> handler) {
@@ -173,7 +173,7 @@ final class SimulatedVertx {
 
     /** A context with its event loop. */
     final class Loop {
-        private final ContextInternal context = Partial.of(ContextInternal.class, this);
+        private final ContextInternal context = PartialStub.of(ContextInternal.class, this);
         private final SimulatedProcess.Lane events = process.lane();
         private final SimulatedProcess.Lane orderedWork = process.lane();
         private final String id = "deployment-" + ids++;
@@ -233,11 +233,11 @@ final class SimulatedVertx {
 
         /** Futures use it for their timeouts. */
         EventLoop nettyEventLoop() {
-            return Partial.of(EventLoop.class, this);
+            return PartialStub.of(EventLoop.class, this);
         }
 
         ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-            return Partial.of(
+            return PartialStub.of(
                     ScheduledFuture.class, new Timeout(root.schedule(unit.toMillis(delay), 0, due -> run(task))));
         }
 

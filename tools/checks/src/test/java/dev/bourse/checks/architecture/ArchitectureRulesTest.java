@@ -40,7 +40,7 @@ class ArchitectureRulesTest {
 
     @Test
     void coreCodeThatDrawsAnUnseededRandomNumberIsFound() {
-        assertThat(offenders(rules.coreDrawsNoRandomNumber())).containsExactly("DiceRoller");
+        assertThat(offenders(rules.coreDrawsNoRandomNumber())).containsExactly("RandomUser");
     }
 
     @Test

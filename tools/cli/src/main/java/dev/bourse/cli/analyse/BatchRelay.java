@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * too far ahead. After a failure no further batch is emptied, and a later call throws that failure.
  */
 final class BatchRelay<T> implements AutoCloseable {
-    private static final int MOST_IN_FLIGHT = 4;
+    private static final int MAX_IN_FLIGHT = 4;
 
     private final ExecutorService thread;
     private final Supplier<T> newBatch;
@@ -39,7 +39,7 @@ final class BatchRelay<T> implements AutoCloseable {
     /** Takes a full batch, and returns an empty one. */
     T exchange(T full) {
         submit(full);
-        return inFlight.size() > MOST_IN_FLIGHT || inFlight.element().isDone()
+        return inFlight.size() > MAX_IN_FLIGHT || inFlight.element().isDone()
                 ? await(inFlight.remove())
                 : newBatch.get();
     }

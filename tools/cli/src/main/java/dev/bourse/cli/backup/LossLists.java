@@ -49,7 +49,7 @@ final class LossLists implements Closeable {
     record Change(long sequence, long time, int account) {}
 
     /** A quantity in lots at a price in the ticks of an output. The price is 0 for none. */
-    record Deal(int instrument, boolean buy, long lots, long ticks, long output) {}
+    record PricedQuantity(int instrument, boolean buy, long lots, long ticks, long output) {}
 
     private record Asset(String symbol, int decimals) {
         BigDecimal amount(long units) {
@@ -99,19 +99,19 @@ final class LossLists implements Closeable {
         return divisors.computeIfAbsent(instrument, id -> new TreeMap<>(Map.of(0L, 1)));
     }
 
-    void order(Change change, long id, Deal deal) {
+    void order(Change change, long id, PricedQuantity deal) {
         sums(change).orders++;
         write(change, "order", id, deal, "");
     }
 
     /** An order that is open again after the restore, unless it was lost itself. */
-    void cancel(Change change, long id, Deal deal) {
+    void cancel(Change change, long id, PricedQuantity deal) {
         sums(change).others++;
         write(change, "cancel", id, deal, "");
     }
 
     /** Value and fee are in smallest units of the quote asset. */
-    void execution(Change change, long id, Deal deal, long value, long fee) {
+    void execution(Change change, long id, PricedQuantity deal, long value, long fee) {
         Instrument instrument = instrument(deal);
         BigDecimal quantity = instrument.lot().multiply(BigDecimal.valueOf(deal.lots()));
         Asset quote = instrument.quote();
@@ -203,7 +203,7 @@ final class LossLists implements Closeable {
                 .collect(Collectors.joining("; "));
     }
 
-    private void write(Change change, String kind, long id, Deal deal, String details) {
+    private void write(Change change, String kind, long id, PricedQuantity deal, String details) {
         Instrument of = instrument(deal);
         String quantity = text(of.lot().multiply(BigDecimal.valueOf(deal.lots())));
         int divisor = divisorsOf(deal.instrument())
@@ -230,7 +230,7 @@ final class LossLists implements Closeable {
         return Objects.requireNonNull(assets.get(id), "an output names an asset that was never added");
     }
 
-    private Instrument instrument(Deal deal) {
+    private Instrument instrument(PricedQuantity deal) {
         return Objects.requireNonNull(instruments.get(deal.instrument()), "an output names an unknown instrument");
     }
 

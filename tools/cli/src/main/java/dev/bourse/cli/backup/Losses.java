@@ -1,7 +1,7 @@
 package dev.bourse.cli.backup;
 
 import dev.bourse.cli.backup.LossLists.Change;
-import dev.bourse.cli.backup.LossLists.Deal;
+import dev.bourse.cli.backup.LossLists.PricedQuantity;
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.exchange.archive.ArchiveReplay;
 import dev.bourse.exchange.archive.JournalPoint;
@@ -149,7 +149,7 @@ final class Losses {
     private static void add(ResultSet row, LossLists lists) throws SQLException {
         Change change = new Change(row.getLong(1), row.getLong(2), row.getInt(3));
         long id = row.getLong(5);
-        Deal deal = new Deal(row.getInt(6), row.getBoolean(7), row.getLong(8), row.getLong(9), row.getLong(14));
+        PricedQuantity deal = new PricedQuantity(row.getInt(6), row.getBoolean(7), row.getLong(8), row.getLong(9), row.getLong(14));
         switch (row.getString(4)) {
             case "order" -> lists.order(change, id, deal);
             case "cancel" -> lists.cancel(change, id, deal);

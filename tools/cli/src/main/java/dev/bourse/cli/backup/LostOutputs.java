@@ -1,7 +1,7 @@
 package dev.bourse.cli.backup;
 
 import dev.bourse.cli.backup.LossLists.Change;
-import dev.bourse.cli.backup.LossLists.Deal;
+import dev.bourse.cli.backup.LossLists.PricedQuantity;
 import dev.bourse.exchange.core.OutputConsumer;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.protocol.AllocatedDecoder;
@@ -103,7 +103,7 @@ final class LostOutputs implements OutputListener, OutputConsumer, ExchangeState
 
     @Override
     public void onOrderAccepted(OrderAcceptedDecoder event) {
-        Deal deal = new Deal(event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
+        PricedQuantity deal = new PricedQuantity(event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
         lists.order(change(event.accountId()), event.orderId(), deal);
     }
 
@@ -119,19 +119,19 @@ final class LostOutputs implements OutputListener, OutputConsumer, ExchangeState
 
     @Override
     public void onOrderCancelled(OrderCancelledDecoder event) {
-        Deal deal = new Deal(event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
+        PricedQuantity deal = new PricedQuantity(event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
         lists.cancel(change(event.accountId()), event.orderId(), deal);
     }
 
     @Override
     public void onExecuted(ExecutedDecoder event) {
-        Deal deal = new Deal(event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
+        PricedQuantity deal = new PricedQuantity(event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
         lists.execution(change(event.accountId()), event.matchId(), deal, event.value(), event.fee());
     }
 
     @Override
     public void onAllocated(AllocatedDecoder event) {
-        Deal deal = new Deal(event.instrumentId(), event.side() == Side.BUY, event.quantity(), 0, sequence);
+        PricedQuantity deal = new PricedQuantity(event.instrumentId(), event.side() == Side.BUY, event.quantity(), 0, sequence);
         lists.execution(change(event.accountId()), event.allocationId(), deal, event.value(), event.fee());
     }
 

@@ -57,7 +57,7 @@ final class Restore {
     }
 
     /** Returns a sentence for each store that has data, and for each damaged file that would be needed. */
-    List<String> obstacles() throws IOException, SQLException {
+    List<String> blockers() throws IOException, SQLException {
         List<String> faults = new ArrayList<>();
         for (Store store : stores) {
             for (String place : occupied(store)) {

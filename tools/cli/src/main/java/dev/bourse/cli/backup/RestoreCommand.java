@@ -106,7 +106,7 @@ public final class RestoreCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Settings own = Settings.of(Map.of());
         Optional<Instant> time = Optional.ofNullable(at)
-                .map(text -> Moments.time(own, text, Instant.ofEpochMilli(Clock.SYSTEM.millis())));
+                .map(text -> PointInTimeOption.time(own, text, Instant.ofEpochMilli(Clock.SYSTEM.millis())));
         if (before != null && (at != null || before < 2)) {
             own.fault("before", "must be 2 or more and cannot be combined with --at, but is " + before);
         }
@@ -121,7 +121,7 @@ public final class RestoreCommand implements Callable<Integer> {
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         try (Servers servers = new Servers(site)) {
             Restore restore = new Restore(backup, stores, site, servers, out);
-            StartFailure.unlessEmpty(restore.obstacles());
+            StartFailure.unlessEmpty(restore.blockers());
             Optional<Fork> fork = Optional.empty();
             if (stores.contains(Store.EXCHANGE) || losses != null) {
                 List<Path> journals = new ArrayList<>(isArchive ? List.of(folder) : List.of());

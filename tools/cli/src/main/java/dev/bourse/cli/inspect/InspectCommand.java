@@ -2,7 +2,7 @@ package dev.bourse.cli.inspect;
 
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.cli.backup.Backup;
-import dev.bourse.cli.backup.Moments;
+import dev.bourse.cli.backup.PointInTimeOption;
 import dev.bourse.cli.cluster.RunsGroups;
 import dev.bourse.data.DataGroup;
 import dev.bourse.data.feed.ExchangeFeed;
@@ -134,7 +134,7 @@ public final class InspectCommand implements Callable<Integer>, RunsGroups {
     Moment moment(SettingSources sources, Instant now) throws IOException {
         Settings own = Settings.of(Map.of("history", history));
         Duration before = own.duration("history", Duration.ofHours(1), Duration.ZERO, MAX_HISTORY);
-        Instant time = at == null ? now : Moments.time(own, at, now);
+        Instant time = at == null ? now : PointInTimeOption.time(own, at, now);
         Path folder = archive(own, Settings.of(sources).text("exchange.archive", ""));
         if (Stream.of(at, sequence, order).filter(Objects::nonNull).count() + (follow ? 1 : 0) != 1) {
             own.fault("at", "is needed, or one of --sequence, --order and --follow in its place");

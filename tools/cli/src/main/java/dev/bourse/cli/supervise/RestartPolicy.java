@@ -22,11 +22,11 @@ final class RestartPolicy {
      * The limits of the policy. All times are in milliseconds.
      *
      * @param firstPause longest pause before the first restart
-     * @param mostPause maximum pause
+     * @param maxPause maximum pause
      * @param deaths number of failures within {@code window} after which the process is not restarted
      * @param window time for which a failure counts
      */
-    record Limits(long firstPause, long mostPause, int deaths, long window) {
+    record Limits(long firstPause, long maxPause, int deaths, long window) {
         static final Limits DEFAULT = new Limits(250, 15_000, 8, 120_000);
     }
 
@@ -50,7 +50,7 @@ final class RestartPolicy {
             return OptionalLong.empty();
         }
         Backoff pauses =
-                new Backoff(Duration.ofMillis(limits.firstPause()), Duration.ofMillis(limits.mostPause()), random);
+                new Backoff(Duration.ofMillis(limits.firstPause()), Duration.ofMillis(limits.maxPause()), random);
         return LongStream.generate(pauses::nextMillis).skip(deaths.size() - 1L).findFirst();
     }
 

@@ -157,12 +157,12 @@ public final class CrashTestCommand implements Callable<Integer> {
 
     private List<SeedResult> test(CrashTest test, List<Trial> trials, SandboxOptions options) throws IOException {
         print("Running the program without faults, to learn its habits.");
-        TrialResult rehearsal = test.rehearse(trials.getFirst(), Optional.ofNullable(lifetime));
-        print(CrashReport.habits(rehearsal));
+        TrialResult rehearsal = test.runWithoutFaults(trials.getFirst(), Optional.ofNullable(lifetime));
+        print(CrashReport.baseline(rehearsal));
         if (!rehearsal.evidence().connected()) {
             return List.of(SeedResult.of(rehearsal, Optional.empty()));
         }
-        Baseline baseline = rehearsal.failed() ? Baseline.unknown(Optional.ofNullable(lifetime)) : rehearsal.habits();
+        Baseline baseline = rehearsal.failed() ? Baseline.unknown(Optional.ofNullable(lifetime)) : rehearsal.baseline();
         if (watch) {
             return List.of(WatchedRun.run(test, options, trials.getFirst(), baseline, this::print));
         }

@@ -82,7 +82,7 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
     }
 
     /** What the run without faults has shown. */
-    public static String habits(TrialResult rehearsal) {
+    public static String baseline(TrialResult rehearsal) {
         if (!rehearsal.evidence().connected()) {
             String ending =
                     rehearsal.failed() ? ": " + rehearsal.findings().getLast().phrase() : "";
@@ -94,7 +94,7 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
             return orders + " and failed.";
         }
         return orders
-                + (rehearsal.habits().is(Lifetime.FINITE)
+                + (rehearsal.baseline().is(Lifetime.FINITE)
                         ? " and ended by itself."
                         : " and ran until it was stopped. If it is meant to finish, raise --duration.");
     }

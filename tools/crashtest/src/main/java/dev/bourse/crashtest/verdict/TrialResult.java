@@ -8,9 +8,9 @@ import java.util.Optional;
  * A run with its verdict.
  *
  * @param findings the most telling one first
- * @param habits what later runs are compared with, if this one had no faults
+ * @param baseline what later runs are compared with, if this one had no faults
  */
-public record TrialResult(Trial trial, Duration took, Evidence evidence, List<CrashFinding> findings, Baseline habits) {
+public record TrialResult(Trial trial, Duration took, Evidence evidence, List<CrashFinding> findings, Baseline baseline) {
     public boolean failed() {
         return !findings.isEmpty();
     }

@@ -37,7 +37,7 @@ class OrderAuditTest {
 
     @Test
     void aTwapMayGoOnWithItsNextSliceButNotSendOneTooMany() {
-        Baseline twoSlices = new ScriptedRun().buys("").buys("").ends(0).habits();
+        Baseline twoSlices = new ScriptedRun().buys("").buys("").ends(0).baseline();
         run.buys("", "lost-answer").buys("");
         assertThat(audit().sentTwice(twoSlices)).isEmpty();
 

@@ -85,6 +85,6 @@ class ShrunkFailureTest {
         ScriptedRun script = new ScriptedRun();
         trial.faults().forEach(fault -> script.buys("", fault.kind().word()));
         TrialResult run = script.ends(fails ? 1 : 0);
-        return new TrialResult(trial, run.took(), run.evidence(), run.findings(), run.habits());
+        return new TrialResult(trial, run.took(), run.evidence(), run.findings(), run.baseline());
     }
 }

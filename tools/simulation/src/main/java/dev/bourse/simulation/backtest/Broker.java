@@ -179,7 +179,7 @@ public final class Broker {
      * Otherwise it moves the clock to that time and returns false. A {@link FileMarket} moves its clock itself.
      */
     public boolean step(long until) {
-        liquidateIfRuined();
+        liquidateIfBankrupt();
         orders.followPositions();
         InFlight next = inFlight.peek();
         boolean due = next != null && next.arrival() <= until;
@@ -293,11 +293,11 @@ public final class Broker {
         routes.apply(sent.instrumentId()).execute(() -> {
             boolean early = now() / MICROS < terms.from();
             switch (sent.command()) {
-                case Place(OwnOrder order) when account.isRuined() -> orders.refuse(order, RejectReason.ACCOUNT_CLOSED);
+                case Place(OwnOrder order) when account.isBankrupt() -> orders.refuse(order, RejectReason.ACCOUNT_CLOSED);
                 case Place(OwnOrder order) when early -> orders.end(order, Event.REJECTED, "before-the-start");
                 case Place(OwnOrder order) -> orders.arrive(order);
                 case Target target -> {
-                    if (!early && !account.isRuined()) {
+                    if (!early && !account.isBankrupt()) {
                         tradeTo(sent.instrumentId(), target);
                     }
                 }
@@ -325,8 +325,8 @@ public final class Broker {
     }
 
     /** It tries again while a market has too few buyers or sellers. */
-    private void liquidateIfRuined() {
-        if (!account.isRuined() || now() < nextLiquidation) {
+    private void liquidateIfBankrupt() {
+        if (!account.isBankrupt() || now() < nextLiquidation) {
             return;
         }
         boolean first = nextLiquidation == Long.MIN_VALUE;

@@ -48,7 +48,7 @@ final class CreditCheck {
         // Two ways out of the whole position, such as a limit and a stop, need no more equity than the position.
         long opposite = Math.max(0, -holding.lots(held));
         long closing = Math.clamp(2 * opposite - sameSide, 0, opposite);
-        if (account.isRuined() || holding.converted(BigDecimal.ONE).signum() == 0) {
+        if (account.isBankrupt() || holding.converted(BigDecimal.ONE).signum() == 0) {
             return closing;
         }
         Pending own = pending.getOrDefault(order.instrumentId(), new Pending());

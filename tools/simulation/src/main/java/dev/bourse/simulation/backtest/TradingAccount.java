@@ -98,7 +98,7 @@ public final class TradingAccount {
     }
 
     /** Whether the equity has been 0 or less. The broker then closes all positions, and refuses further orders. */
-    public boolean isRuined() {
+    public boolean isBankrupt() {
         return ruinedAt != Long.MAX_VALUE;
     }
 
@@ -249,7 +249,7 @@ public final class TradingAccount {
         }
         closeDay();
         List<String> warnings = new ArrayList<>();
-        if (isRuined()) {
+        if (isBankrupt()) {
             warnings.add("The account was ruined on " + terms.calendar().dateOf(Instant.ofEpochMilli(ruinedAt))
                     + ": its equity fell to 0 or less, so its positions were closed and it traded no more.");
         }

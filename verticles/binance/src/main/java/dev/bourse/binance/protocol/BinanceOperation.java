@@ -109,7 +109,7 @@ public enum BinanceOperation {
      * Whether the same request would have a further effect if somebody sent it again. A signature does not cover the
      * path, so that of a test would also place the order.
      */
-    public boolean harmsIfReplayed() {
+    public boolean isUnsafeToReplay() {
         return kind == Kind.ORDER || this == TEST || this == CANCEL_ALL;
     }
 

@@ -24,7 +24,7 @@ public final class BinanceParameters {
     private static final Pattern WHOLE = Pattern.compile("^[0-9]{1,20}$");
 
     /** As milliseconds this is in the year 5138, and as microseconds in 1973. */
-    private static final long LEAST_MICROS = 100_000_000_000_000L;
+    private static final long MIN_MICROS = 100_000_000_000_000L;
 
     private final Map<String, String> values;
     private final Set<String> unread;
@@ -130,8 +130,8 @@ public final class BinanceParameters {
     /** A mandatory time in milliseconds. The client can also send microseconds. */
     public long millis(String name) {
         long time = whole(name);
-        long millis = time < LEAST_MICROS ? time : time / 1_000;
-        if (millis >= LEAST_MICROS) {
+        long millis = time < MIN_MICROS ? time : time / 1_000;
+        if (millis >= MIN_MICROS) {
             throw overflow(name);
         }
         return millis;

@@ -146,7 +146,7 @@ public final class RequestAdmission {
             request.parameters().requireAllRead();
             placesOrders = operation.orders() > 0;
             orders.require(party(), operation.orders(), clock.millis());
-            if (operation.harmsIfReplayed()) {
+            if (operation.isUnsafeToReplay()) {
                 useOnce(signature.orElseThrow());
                 orders.add(party(), operation.orders(), clock.millis());
             }

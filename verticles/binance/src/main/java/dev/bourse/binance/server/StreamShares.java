@@ -22,7 +22,7 @@ final class StreamShares {
         return fits;
     }
 
-    void giveBack(Party party, int streams) {
+    void release(Party party, int streams) {
         counts.computeIfPresent(party, (_, count) -> count == streams ? null : count - streams);
     }
 }

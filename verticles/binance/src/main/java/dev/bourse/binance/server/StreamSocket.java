@@ -154,7 +154,7 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
     private void remove(List<String> names) {
         int before = streams.size();
         names.forEach(streams::remove);
-        shares.giveBack(party, before - streams.size());
+        shares.release(party, before - streams.size());
         broadcast.unsubscribe(this, names);
     }
 

@@ -113,8 +113,8 @@ public final class CrossoverEngine extends ConfiguredEngine<CrossoverEngine.Sett
             inputs.input("last", state.value(StateField.LAST), scale.price());
             inputs.input("short", state.value(shorter), scale.fine());
             inputs.input("long", state.value(longer), scale.fine());
-            Circumstances.ofPrice(state, scale, inputs);
-            Circumstances.ofVolume(state, inputs);
+            ReasonContext.ofPrice(state, scale, inputs);
+            ReasonContext.ofVolume(state, inputs);
         }
     }
 }

@@ -108,8 +108,8 @@ public final class RangeEngine extends ConfiguredEngine<RangeEngine.Setting> {
             inputs.input("last", state.value(StateField.LAST), scale.price());
             inputs.input("maximum", state.value(maximumColumn), scale.price());
             inputs.input("minimum", state.value(minimumColumn), scale.price());
-            Circumstances.ofPrice(state, scale, inputs);
-            Circumstances.ofVolume(state, inputs);
+            ReasonContext.ofPrice(state, scale, inputs);
+            ReasonContext.ofVolume(state, inputs);
         }
     }
 }

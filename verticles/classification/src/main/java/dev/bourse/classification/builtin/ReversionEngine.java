@@ -114,7 +114,7 @@ public final class ReversionEngine extends ConfiguredEngine<ReversionEngine.Sett
             inputs.input("last", state.value(StateField.LAST), scale.price());
             inputs.input("mean", state.value(meanColumn), scale.fine());
             inputs.input("deviation", state.value(deviationColumn), scale.fine());
-            Circumstances.ofVolume(state, inputs);
+            ReasonContext.ofVolume(state, inputs);
         }
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Evaluates batches with a model. The names of its inputs are those of the states' columns. */
 public final class ModelEvaluator implements BatchEngine {
     /** A signal names this many inputs. */
-    private static final int MOST_INPUTS = 16;
+    private static final int MAX_INPUTS = 16;
 
     /** Begins the property with the reason of a class. */
     private static final String REASON = "reason.";
@@ -79,7 +79,7 @@ public final class ModelEvaluator implements BatchEngine {
         }
         List<String> named = IntStream.range(0, inputs.size())
                 .filter(input -> !inputs.get(input).isWindow())
-                .limit(MOST_INPUTS)
+                .limit(MAX_INPUTS)
                 .mapToObj(model.inputs()::get)
                 .toList();
         for (String input : SignalReason.inputsOf(template)) {
@@ -243,7 +243,7 @@ public final class ModelEvaluator implements BatchEngine {
                     new Signal.Cause(view.value(StateField.SEQUENCE), view.value(StateField.TIME)),
                     IntStream.range(0, bound.size())
                             .filter(input -> bound.get(input).place() != ModelInput.Place.WINDOW)
-                            .limit(MOST_INPUTS)
+                            .limit(MAX_INPUTS)
                             .mapToObj(input ->
                                     new Signal.Input(bound.get(input).name(), value(row, input), decimals(row, input)))
                             .toList(),

@@ -154,7 +154,7 @@ public final class ExchangeGroup implements Group {
                 .health()
                 .ready(
                         "sequencer",
-                        () -> node.hindrance()
+                        () -> node.blockedBy()
                                 .map(Health.Status::down)
                                 .orElseGet(() -> Health.Status.up((counts.isLeader() ? "leader" : "follower")
                                         + ", command " + counts.commandNumber() + ", output " + counts.recorded())));
@@ -198,7 +198,7 @@ public final class ExchangeGroup implements Group {
         telemetry.gauge(
                 "exchange.healing",
                 "1 while the node stays out of the cluster, to wait for the others or fetch from them",
-                () -> node.isHealing() ? 1 : 0);
+                () -> node.isRepairing() ? 1 : 0);
         telemetry.gauge(
                 "exchange.damaged.files", "Files of the node that are known to be damaged", counts::damagedFiles);
         telemetry.gauge("exchange.repairs", "Files repaired or made again since the start", counts::repairs);

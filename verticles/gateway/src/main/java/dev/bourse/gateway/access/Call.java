@@ -245,7 +245,7 @@ public enum Call {
     }
 
     /** Returns true for cancels and for calls that lock a thief out. They pass a rate that the thief has used up. */
-    public boolean stopsHarm() {
+    public boolean isProtective() {
         return switch (this) {
             case LOG_OUT, CHANGE_PASSWORD, REVOKE_KEY, CANCEL_TRANSFER, END_SESSIONS, REVOKE_USER_KEY, CHANGE_USER ->
                 true;

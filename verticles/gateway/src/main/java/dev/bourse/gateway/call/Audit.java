@@ -170,7 +170,7 @@ public final class Audit {
                     URGENT.contains(call) ? "urgent" : "",
                     entry.parameters().length());
         } catch (Problem tooMany) {
-            if (!call.stopsHarm() || !takeReserve(principal, entry)) {
+            if (!call.isProtective() || !takeReserve(principal, entry)) {
                 return Future.failedFuture(tooMany);
             }
         }

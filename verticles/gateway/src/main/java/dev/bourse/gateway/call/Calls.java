@@ -2,7 +2,7 @@ package dev.bourse.gateway.call;
 
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Scope;
-import dev.bourse.gateway.identity.Codes;
+import dev.bourse.gateway.identity.SecondFactorCodes;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
@@ -141,7 +141,7 @@ public final class Calls {
         }
         if (!request.code().isEmpty()) {
             throw Problem.of(ErrorCode.INVALID_PARAMETER, call.operation() + " takes no code")
-                    .field(Codes.HEADER);
+                    .field(SecondFactorCodes.HEADER);
         }
         return guarded(call, request, handler);
     }

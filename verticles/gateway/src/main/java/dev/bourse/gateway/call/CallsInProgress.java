@@ -3,7 +3,7 @@ package dev.bourse.gateway.call;
 import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.identity.Users;
-import dev.bourse.platform.http.Places;
+import dev.bourse.platform.http.PoolPermits;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
@@ -76,6 +76,6 @@ public final class CallsInProgress {
     }
 
     private static Future<Reply> during(FairPool pool, Party party, int places, Supplier<Future<Reply>> answer) {
-        return Places.during(pool, party, places == 1 ? answer : () -> during(pool, party, places - 1, answer));
+        return PoolPermits.during(pool, party, places == 1 ? answer : () -> during(pool, party, places - 1, answer));
     }
 }

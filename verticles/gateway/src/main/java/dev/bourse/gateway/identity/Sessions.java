@@ -46,7 +46,7 @@ public final class Sessions {
     private final Terms terms;
     private final Consumer<SessionState> changes;
     private final String issuer;
-    private final EndedList ended;
+    private final EndedSessionList ended;
     private final LinkedHashMap<String, SessionState> sessions = new LinkedHashMap<>();
     /** Tokens with a valid signature. Checking a signature takes 100 us, and clients send the same token many times. */
     private final Map<String, AccessToken> verified;
@@ -90,7 +90,7 @@ public final class Sessions {
         reusable = secret.derive("reusable-refresh-token");
         // All gateways with the same secret are one issuer.
         issuer = secret.derive("issuer").text().substring(0, 22);
-        ended = new EndedList(issuer, access, terms);
+        ended = new EndedSessionList(issuer, access, terms);
         verified = new LinkedHashMap<>() {
             private static final long serialVersionUID = 1L;
 
@@ -332,7 +332,7 @@ public final class Sessions {
         SessionState last = sessions.remove(id);
         if (!ended.has(id)) {
             long until = ended.untilMillis(nowMillis);
-            ended.put(id, until, EndedList.NOT_STORED);
+            ended.put(id, until, EndedSessionList.NOT_STORED);
             changes.accept(new SessionState(id, user, last == null ? 0 : last.refreshes(), until, true));
         }
     }

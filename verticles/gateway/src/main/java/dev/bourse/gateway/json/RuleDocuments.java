@@ -28,9 +28,9 @@ import dev.bourse.exchange.state.IndexState;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.BreakerStatus;
+import dev.bourse.gateway.model.CapacityLimits;
 import dev.bourse.gateway.model.Limits;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.model.Maxima;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Rules;
 import dev.bourse.gateway.model.Step;
@@ -334,11 +334,11 @@ public final class RuleDocuments {
         CapacitiesSetDecoder set = new CapacitiesSetDecoder();
         set.wrapAndApplyHeader(
                 buffer(answer), answer.lastOf(CapacitiesSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
-        return capacities(Maxima.of(set));
+        return capacities(CapacityLimits.of(set));
     }
 
     /** The same from the model. */
-    public static JsonObject capacities(Maxima set) {
+    public static JsonObject capacities(CapacityLimits set) {
         return new JsonObject()
                 .put("orders", set.orders())
                 .put("ordersPerSide", set.ordersPerSide())

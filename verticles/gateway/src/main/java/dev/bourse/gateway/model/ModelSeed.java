@@ -62,7 +62,7 @@ final class ModelSeed implements ExchangeStateVisitor {
 
     @Override
     public void capacities(Capacities capacities) {
-        model.maxima = Maxima.of(capacities);
+        model.maxima = CapacityLimits.of(capacities);
     }
 
     @Override

@@ -565,7 +565,7 @@ final class OutputApplier implements OutputListener {
 
     @Override
     public void onCapacitiesSet(CapacitiesSetDecoder event) {
-        model.maxima = Maxima.of(event);
+        model.maxima = CapacityLimits.of(event);
     }
 
     @Override

@@ -70,7 +70,7 @@ public final class ReadModel implements ExchangeModel {
     long applied;
     int highestAccount;
     boolean halted;
-    Maxima maxima = Maxima.of(new Capacities());
+    CapacityLimits maxima = CapacityLimits.of(new Capacities());
     /** The id of the output that ended the last trading day. Executions of the present day have a higher one. */
     long dayEnd;
 
@@ -141,7 +141,7 @@ public final class ReadModel implements ExchangeModel {
             dayEnd = snapshot.number("end of the last day", dayEnd);
             maxima = snapshot.value("capacities", maxima);
         } else if (snapshot.isLoading()) {
-            maxima = Maxima.UNKNOWN;
+            maxima = CapacityLimits.UNKNOWN;
         }
         snapshot.values("assets", assets.values(), Asset.class, asset -> assets.put(asset.id(), asset));
         snapshot.storeAsNumber(Asset.class, Asset::id, id -> assets.get((int) id));
@@ -234,8 +234,8 @@ public final class ReadModel implements ExchangeModel {
     }
 
     /** The capacities of the exchange. After a snapshot before version 3, they are unknown until they are set. */
-    public Optional<Maxima> maxima() {
-        return Optional.of(maxima).filter(known -> !known.equals(Maxima.UNKNOWN));
+    public Optional<CapacityLimits> maxima() {
+        return Optional.of(maxima).filter(known -> !known.equals(CapacityLimits.UNKNOWN));
     }
 
     /** All assets by number. */

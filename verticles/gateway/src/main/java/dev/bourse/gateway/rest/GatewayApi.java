@@ -5,7 +5,7 @@ import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.identity.Codes;
+import dev.bourse.gateway.identity.SecondFactorCodes;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.AllowedOrigins;
 import dev.bourse.platform.http.ConnectionGuard;
@@ -177,7 +177,7 @@ public final class GatewayApi {
         Future<Reply> reply;
         try {
             if (!call.limitsItself()) {
-                admit(context, principal, stopsHarm(call, principal, context));
+                admit(context, principal, isProtective(call, principal, context));
             }
             Fields parameters = new Fields(Requests.parameters(context));
             // A caller that may not make the call gets that error first, even if the body is invalid.
@@ -186,7 +186,7 @@ public final class GatewayApi {
             if (call == Call.REFRESH && cookie.isPresent()) {
                 body = cookie.get().refreshBody();
             }
-            String code = Objects.requireNonNullElse(context.request().getHeader(Codes.HEADER), "");
+            String code = Objects.requireNonNullElse(context.request().getHeader(SecondFactorCodes.HEADER), "");
             reply = calls.answer(call, new Request(principal, address, parameters, body, 0, code));
             if (call == Call.ORDER_BATCH) {
                 // Each of its commands has counted as a call.
@@ -202,11 +202,11 @@ public final class GatewayApi {
     }
 
     /** A batch with an invalid body gets its error after it has counted. */
-    private static boolean stopsHarm(Call call, Principal principal, RoutingContext context) {
+    private static boolean isProtective(Call call, Principal principal, RoutingContext context) {
         try {
             return (call == Call.ORDER_BATCH && call.admits(principal))
                     ? call.cancels(Fields.of(Requests.body(context)).all())
-                    : call.stopsHarm();
+                    : call.isProtective();
         } catch (Problem invalid) {
             return false;
         }

@@ -76,7 +76,7 @@ public final class Sockets implements SocketServer.Service<Client> {
         rateLimiter.admit(
                 client.principal(),
                 client.address(),
-                call.isPresent() && (call.get().stopsHarm() || call.get().cancels(body)));
+                call.isPresent() && (call.get().isProtective() || call.get().cancels(body)));
     }
 
     @Override

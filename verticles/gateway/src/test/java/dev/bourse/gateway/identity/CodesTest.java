@@ -3,9 +3,9 @@ package dev.bourse.gateway.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.gateway.identity.Codes.Attempt;
-import dev.bourse.gateway.identity.Codes.Enrolment;
-import dev.bourse.gateway.identity.Codes.Verdict;
+import dev.bourse.gateway.identity.SecondFactorCodes.Attempt;
+import dev.bourse.gateway.identity.SecondFactorCodes.Enrolment;
+import dev.bourse.gateway.identity.SecondFactorCodes.Verdict;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.http.problem.Problem;
@@ -26,7 +26,7 @@ class CodesTest {
     private static final User ANN = User.created("ann", Role.TRADER, 0, "hash", false);
 
     private final Random random = new Random(1);
-    private final Codes codes = new Codes(Secret.of(new byte[32]), length -> {
+    private final SecondFactorCodes codes = new SecondFactorCodes(Secret.of(new byte[32]), length -> {
         byte[] bytes = new byte[length];
         random.nextBytes(bytes);
         return bytes;

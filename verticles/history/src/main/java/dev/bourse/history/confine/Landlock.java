@@ -38,7 +38,7 @@ final class Landlock {
                 }
             }
             allow(arena, rules, writable, EVERYTHING);
-            Seccomp.renouncePrivileges();
+            Seccomp.dropPrivileges();
             SystemCall.LANDLOCK_RESTRICT_SELF.call(rules);
         }
     }

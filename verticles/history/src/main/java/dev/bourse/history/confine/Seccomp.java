@@ -52,7 +52,7 @@ final class Seccomp {
     /** From now on, no thread can change a file, open a socket, start a program, or reach another process. */
     static void apply() throws IOException {
         long[] filter = new Seccomp().filter();
-        renouncePrivileges();
+        dropPrivileges();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment instructions = arena.allocateFrom(JAVA_LONG, filter);
             MemorySegment header = arena.allocateFrom(JAVA_LONG, filter.length, instructions.address());
@@ -64,7 +64,7 @@ final class Seccomp {
     }
 
     /** Linux lets a thread confine itself only if no program that it starts can gain privileges. */
-    static void renouncePrivileges() throws IOException {
+    static void dropPrivileges() throws IOException {
         SystemCall.PRCTL.call(PR_SET_NO_NEW_PRIVS, 1);
     }
 

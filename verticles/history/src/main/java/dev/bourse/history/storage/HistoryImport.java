@@ -262,7 +262,7 @@ public final class HistoryImport implements AutoCloseable {
 
     private List<String> texts(String query) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            return Answers.texts(statement, query);
+            return QueryValues.texts(statement, query);
         }
     }
 

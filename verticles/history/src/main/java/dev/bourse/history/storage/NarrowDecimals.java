@@ -33,10 +33,10 @@ final class NarrowDecimals {
     static Path of(Statement statement, Path file, Path types, String format) throws SQLException, IOException {
         String from = " FROM read_parquet(" + HistorySql.quoted(file.toString()) + ", hive_partitioning=false)";
         List<String> casts = new ArrayList<>();
-        if (Answers.isTrue(statement, "SELECT count(*) >= " + MIN_ROWS + from)) {
+        if (QueryValues.isTrue(statement, "SELECT count(*) >= " + MIN_ROWS + from)) {
             for (String column : decimals(statement, from)) {
                 String back = "cast_to_type(TRY_CAST(%1$s AS %2$s), %1$s)".formatted(column, NARROW);
-                if (Answers.isTrue(
+                if (QueryValues.isTrue(
                         statement,
                         "SELECT NOT EXISTS (" + from + " WHERE TRY(" + back + ") IS DISTINCT FROM " + column + ")")) {
                     casts.add(column + "::" + NARROW + " AS " + column);
@@ -57,7 +57,7 @@ final class NarrowDecimals {
     }
 
     private static List<String> decimals(Statement statement, String from) throws SQLException {
-        return Answers.texts(
+        return QueryValues.texts(
                 statement, "SELECT column_name FROM (DESCRIBE" + from + ") WHERE column_type LIKE 'DECIMAL%'");
     }
 }

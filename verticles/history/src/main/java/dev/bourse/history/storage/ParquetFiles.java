@@ -151,7 +151,7 @@ public final class ParquetFiles {
     }
 
     private static boolean exists(Statement statement, String rows) throws SQLException {
-        return Answers.isTrue(statement, "SELECT EXISTS (" + rows + ")");
+        return QueryValues.isTrue(statement, "SELECT EXISTS (" + rows + ")");
     }
 
     /** From now on, all files of the table are read with the types of these rows. */
@@ -246,7 +246,7 @@ public final class ParquetFiles {
     }
 
     private static List<String> days(Statement statement, String rows) throws SQLException {
-        return Answers.texts(statement, "SELECT day::VARCHAR FROM (" + rows + ") GROUP BY day");
+        return QueryValues.texts(statement, "SELECT day::VARCHAR FROM (" + rows + ") GROUP BY day");
     }
 
     private Path publish(Statement statement, Path written, String table, String dayFolder, Segments segments)

@@ -66,8 +66,8 @@ record EarlierCandles(EmbeddedMarketData marketData, TradingCalendar calendar) {
                 new Bar.Totals(volume, withKnownAggressor, withKnownAggressor, turnover, candle.trades()));
     }
 
-    private static BigDecimal scaled(String text, int leastDecimals) {
+    private static BigDecimal scaled(String text, int minDecimals) {
         BigDecimal value = new BigDecimal(text).stripTrailingZeros();
-        return value.setScale(Math.max(value.scale(), leastDecimals));
+        return value.setScale(Math.max(value.scale(), minDecimals));
     }
 }

@@ -46,7 +46,7 @@ public final class Crowd extends OrderFlow {
     private final long seed;
     private final OptionalLong origin;
     private final List<FlowInstrument> instruments;
-    private final Agenda agenda = new Agenda();
+    private final ActorQueue actors = new ActorQueue();
     private final List<StockCrowd> stocks = new ArrayList<>();
     private final Long2ObjectHashMap<QuoteSlot> quotes = new Long2ObjectHashMap<>();
     private @Nullable StockCrowd[] byId = {};
@@ -111,7 +111,7 @@ public final class Crowd extends OrderFlow {
     public void quoteNow(int instrumentId, long now) {
         StockCrowd crowd = find(instrumentId);
         if (crowd != null) {
-            agenda.wake(crowd, now);
+            actors.wake(crowd, now);
         }
     }
 
@@ -147,10 +147,10 @@ public final class Crowd extends OrderFlow {
         for (CrowdStock stock : scenario.stocks()) {
             CrowdVenue venue =
                     new CrowdVenue(start, stocks.size(), stock.instrument().banded());
-            StockCrowd crowd = new StockCrowd(stock, scenario.mix(), venue, shared, agenda, quotes);
+            StockCrowd crowd = new StockCrowd(stock, scenario.mix(), venue, shared, actors, quotes);
             stocks.add(crowd);
             byId[venue.id] = crowd;
-            agenda.add(crowd, start.time());
+            actors.add(crowd, start.time());
             crowd.enter(venue.phase, start.time());
         }
         if (scenario.mix().news() > 0 && !stocks.isEmpty()) {
@@ -162,7 +162,7 @@ public final class Crowd extends OrderFlow {
                     .toList();
             if (!hit.isEmpty()) {
                 PlayedEvent played = new PlayedEvent(event, hit, shared, origin.orElse(start.time()));
-                agenda.add(played, played.first(start.time()));
+                actors.add(played, played.first(start.time()));
             }
         }
     }
@@ -175,15 +175,15 @@ public final class Crowd extends OrderFlow {
                     .add(crowd);
             sources.add(NewsSource.ofCompany(crowd, shared, scenario.mix()));
             Earnings earnings = new Earnings(crowd, shared);
-            agenda.add(earnings, earnings.after(now));
+            actors.add(earnings, earnings.after(now));
         }
         sectors.values().forEach(members -> sources.add(NewsSource.ofSector(members, shared, scenario.mix())));
-        sources.forEach(source -> agenda.add(source, source.after(now)));
-        agenda.add(new Greeting(stocks.getFirst().stock), now);
+        sources.forEach(source -> actors.add(source, source.after(now)));
+        actors.add(new Greeting(stocks.getFirst().stock), now);
     }
 
     /** A first headline that moves nothing, so that a new market is not without news for minutes. */
-    private static final class Greeting extends Agenda.Actor {
+    private static final class Greeting extends ActorQueue.Actor {
         private final CrowdStock stock;
 
         Greeting(CrowdStock stock) {
@@ -199,13 +199,13 @@ public final class Crowd extends OrderFlow {
 
     @Override
     public long nextTime() {
-        return agenda.nextTime();
+        return actors.nextTime();
     }
 
     @Override
     public void act(long now, FlowCommands commands) {
         acted = now;
-        agenda.act(now, commands);
+        actors.act(now, commands);
     }
 
     private @Nullable StockCrowd find(int instrumentId) {
@@ -301,7 +301,7 @@ public final class Crowd extends OrderFlow {
         if (slot != null && crowd != null && slot.account() == event.accountId()) {
             slot.forget();
             if (event.reason() != RejectReason.UNKNOWN_ORDER) {
-                crowd.makers.disown(event.accountId(), event.orderId());
+                crowd.makers.cancelUnknown(event.accountId(), event.orderId());
             }
             crowd.makers.review();
             crowd.react(outputTime());

@@ -9,7 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** The quarterly results of a company. They come between two dates. The date is no secret, but the result is. */
-final class Earnings extends Agenda.Actor {
+final class Earnings extends ActorQueue.Actor {
     /** How many aggressive orders results provoke. */
     static final double PROVOKED_ORDERS = 40;
 
@@ -17,12 +17,12 @@ final class Earnings extends Agenda.Actor {
 
     private final StockCrowd crowd;
     private final Economy economy;
-    private final Dice dice;
+    private final SeededRandom random;
 
     Earnings(StockCrowd crowd, Economy economy) {
         this.crowd = crowd;
         this.economy = economy;
-        dice = economy.dice("earnings " + crowd.stock.symbol());
+        random = economy.random("earnings " + crowd.stock.symbol());
     }
 
     static String headline(String company, double change) {
@@ -41,7 +41,7 @@ final class Earnings extends Agenda.Actor {
     @Override
     long act(long now, FlowCommands commands) {
         economy.advanceTo(now);
-        double share = dice.sign(0) * Math.min(0.5, dice.between(0.01, 0.06) * crowd.stock.beta());
+        double share = random.sign(0) * Math.min(0.5, random.between(0.01, 0.06) * crowd.stock.beta());
         crowd.shock(now, commands, share, PROVOKED_ORDERS);
         commands.publish(new Headline(now, List.of(crowd.stock.symbol()), headline(crowd.stock.name(), share)));
         return after(now);

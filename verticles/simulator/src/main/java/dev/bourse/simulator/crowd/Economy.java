@@ -21,12 +21,12 @@ final class Economy {
 
     /** A random walk: the sum of its returns so far. */
     static final class Factor {
-        private final Dice dice;
+        private final SeededRandom random;
         private final double volatility;
         private double sum;
 
-        private Factor(Dice dice, double volatility) {
-            this.dice = dice;
+        private Factor(SeededRandom random, double volatility) {
+            this.random = random;
             this.volatility = volatility;
         }
     }
@@ -52,7 +52,7 @@ final class Economy {
         this.even = timeless && calendar.name().equals(TradingCalendar.CONTINUOUS);
         this.calendar = calendar;
         this.speed = speed;
-        this.market = new Factor(dice("market"), MARKET_VOLATILITY);
+        this.market = new Factor(random("market"), MARKET_VOLATILITY);
         factors.add(market);
         day = DayShape.of(calendar, start);
         pace = paceAt(start);
@@ -60,13 +60,13 @@ final class Economy {
     }
 
     /** The start is part of the name, so that a market does not repeat its prices after a restart. */
-    Dice dice(String name) {
-        return new Dice(seed, start + " " + name);
+    SeededRandom random(String name) {
+        return new SeededRandom(seed, start + " " + name);
     }
 
     Factor sector(String name) {
         return sectors.computeIfAbsent(name, missing -> {
-            factors.add(new Factor(dice("sector " + name), SECTOR_VOLATILITY));
+            factors.add(new Factor(random("sector " + name), SECTOR_VOLATILITY));
             return factors.getLast();
         });
     }
@@ -114,7 +114,7 @@ final class Economy {
     private void step(long time) {
         if (time >= day.end()) {
             day = DayShape.of(calendar, time);
-            mood = 0.9 * mood + 0.08 * market.dice.normal();
+            mood = 0.9 * mood + 0.08 * market.random.normal();
         }
         pace = paceAt(time) * StrictMath.exp(mood);
         long length =
@@ -122,7 +122,7 @@ final class Economy {
         double rootOfMinutes = Math.sqrt(pace * speed * length / 60e6);
         for (int index = 0; index < factors.size(); index++) {
             Factor factor = factors.get(index);
-            factor.sum += factor.volatility * rootOfMinutes * factor.dice.normal();
+            factor.sum += factor.volatility * rootOfMinutes * factor.random.normal();
         }
         nextStep = time + length;
     }

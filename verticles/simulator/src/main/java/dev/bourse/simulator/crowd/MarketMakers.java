@@ -19,10 +19,10 @@ final class MarketMakers {
     /** The levels that are looked at while nothing has happened deeper in the book. */
     private static final int NEAR = 2;
     /** A size is drawn between this share of the book's shape and all of it. */
-    private static final double LEAST_DRAWN = 0.5;
+    private static final double MIN_DRAWN = 0.5;
 
-    private static final double LEAST_KEPT = 0.3;
-    private static final double MOST_KEPT = 1.2;
+    private static final double MIN_KEPT = 0.3;
+    private static final double MAX_KEPT = 1.2;
     private static final int MAX_QUOTE_IN_ORDERS = 500;
     private static final int LIMIT_IN_ORDERS = 2_000;
     /** Two levels are about a 1,500th of the price apart, or one tick. */
@@ -30,7 +30,7 @@ final class MarketMakers {
 
     private final CrowdVenue venue;
     private final BookShape shape;
-    private final Dice dice;
+    private final SeededRandom random;
     private final double halfSpread;
     private final double maxQuote;
     private final double inventoryLimit;
@@ -46,19 +46,19 @@ final class MarketMakers {
     private double spacedAt;
     private double centre;
     private double courage = 1;
-    private boolean hindered;
+    private boolean heldByCollar;
 
     /** @param halfSpread the least distance of a quote from the centre, as a share of the price */
     MarketMakers(
             CrowdStock stock,
             CrowdVenue venue,
             BookShape shape,
-            Dice dice,
+            SeededRandom random,
             double halfSpread,
             Long2ObjectHashMap<QuoteSlot> byOrder) {
         this.venue = venue;
         this.shape = shape;
-        this.dice = dice;
+        this.random = random;
         this.halfSpread = halfSpread;
         maxQuote = MAX_QUOTE_IN_ORDERS * Math.max((double) stock.orderSize(), shape.depth() / 10);
         inventoryLimit = (double) LIMIT_IN_ORDERS * stock.orderSize();
@@ -95,8 +95,8 @@ final class MarketMakers {
     }
 
     /** Whether the collar has kept them from their prices, so that they need another step. */
-    boolean isHindered() {
-        return hindered;
+    boolean isHeldByCollar() {
+        return heldByCollar;
     }
 
     /**
@@ -115,19 +115,19 @@ final class MarketMakers {
         }
         double before = centre;
         centre = price * (1 - 0.3 * shape.unit() * load());
-        hindered = false;
+        heldByCollar = false;
         // The side that retreats goes first, so that the other does not run into it.
         (centre > before ? asks : bids).quote(now, commands);
         (centre > before ? bids : asks).quote(now, commands);
     }
 
     /** One maker thinks again about an order near the price. Most messages of a real market are of this kind. */
-    void reconsider(long now, FlowCommands commands) {
-        Ladders ladders = dice.below(2) == 0 ? bids : asks;
-        int maker = dice.below(CrowdVenue.MAKERS);
-        int level = dice.below(1 + dice.below(Math.min(ladders.slots[maker].length, 8)));
+    void requote(long now, FlowCommands commands) {
+        Ladders ladders = random.below(2) == 0 ? bids : asks;
+        int maker = random.below(CrowdVenue.MAKERS);
+        int level = random.below(1 + random.below(Math.min(ladders.slots[maker].length, 8)));
         QuoteSlot slot = ladders.slot(maker, level);
-        if (maker > 0 && dice.below(3) == 0) {
+        if (maker > 0 && random.below(3) == 0) {
             slot.cancel(commands);
         }
         ladders.renew(now, commands, slot, maker, level);
@@ -166,12 +166,12 @@ final class MarketMakers {
                 return true;
             }
         }
-        disown(account, orderId);
+        cancelUnknown(account, orderId);
         return true;
     }
 
     /** Has an order cancelled that no slot stands for. */
-    void disown(int account, long orderId) {
+    void cancelUnknown(int account, long orderId) {
         strays.addLong(account);
         strays.addLong(orderId);
     }
@@ -250,8 +250,8 @@ final class MarketMakers {
                     if (!slot.rests()
                             || slot.price() != price(level)
                             || slot.account() != account
-                            || slot.open() > MOST_KEPT * size
-                            || slot.open() < LEAST_KEPT * size) {
+                            || slot.open() > MAX_KEPT * size
+                            || slot.open() < MIN_KEPT * size) {
                         renew(now, commands, slot, maker, level);
                         deep |= slot.isAwaited();
                     }
@@ -261,7 +261,7 @@ final class MarketMakers {
 
         void renew(long now, FlowCommands commands, QuoteSlot slot, int maker, int level) {
             long price = price(level);
-            long lots = Math.max(1, (long) (appetite(maker) * size(level) * dice.between(LEAST_DRAWN, 1)));
+            long lots = Math.max(1, (long) (appetite(maker) * size(level) * random.between(MIN_DRAWN, 1)));
             lots -= lots > 1_000 ? lots % 100 : lots > 100 ? lots % 10 : 0;
             int account = venue.account(maker);
             if (price == 0) {
@@ -300,7 +300,7 @@ final class MarketMakers {
             }
             long allowed = level((double) venue.collar(side, around));
             boolean stopped = side * (wanted - allowed) > 0;
-            hindered |= stopped;
+            heldByCollar |= stopped;
             return stopped ? allowed : wanted;
         }
 

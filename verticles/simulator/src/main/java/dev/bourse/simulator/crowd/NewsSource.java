@@ -5,7 +5,7 @@ import dev.bourse.simulator.Headline;
 import java.util.List;
 
 /** Invents the news about one company, one sector or the whole market. Good and bad news are equally likely. */
-final class NewsSource extends Agenda.Actor {
+final class NewsSource extends ActorQueue.Actor {
     /** The usual moves of values, as shares of them. */
     private static final double SMALLEST = 19e-4;
 
@@ -42,7 +42,7 @@ final class NewsSource extends Agenda.Actor {
     private final Wording wording;
     private final List<StockCrowd> stocks;
     private final Economy economy;
-    private final Dice dice;
+    private final SeededRandom random;
     private final double rate;
     private final double size;
     private long looked;
@@ -52,38 +52,38 @@ final class NewsSource extends Agenda.Actor {
     private double secondThought;
 
     private NewsSource(
-            String subject, Wording wording, List<StockCrowd> stocks, Economy economy, Dice dice, double perHour) {
+            String subject, Wording wording, List<StockCrowd> stocks, Economy economy, SeededRandom random, double perHour) {
         this.subject = subject;
         this.wording = wording;
         this.stocks = stocks;
         this.economy = economy;
-        this.dice = dice;
+        this.random = random;
         this.rate = perHour / HOUR;
         this.size = wording.equals(COMPANY) ? 1 : 0.5;
-        untilNext = dice.uniform();
+        untilNext = random.uniform();
     }
 
     static NewsSource ofCompany(StockCrowd crowd, Economy economy, CrowdMix mix) {
         CrowdStock stock = crowd.stock;
         double perHour = 2.0 * Math.sqrt(Math.min(1, stock.activity())) * mix.news();
-        Dice dice = economy.dice("news of stock " + stock.symbol());
-        return new NewsSource(stock.name(), COMPANY, List.of(crowd), economy, dice, perHour);
+        SeededRandom random = economy.random("news of stock " + stock.symbol());
+        return new NewsSource(stock.name(), COMPANY, List.of(crowd), economy, random, perHour);
     }
 
     static NewsSource ofSector(List<StockCrowd> stocks, Economy economy, CrowdMix mix) {
         String sector = stocks.getFirst().stock.sector();
-        Dice dice = economy.dice("news of sector " + sector);
-        return new NewsSource(sector + ":", SECTOR, stocks, economy, dice, 0.3 * mix.news());
+        SeededRandom random = economy.random("news of sector " + sector);
+        return new NewsSource(sector + ":", SECTOR, stocks, economy, random, 0.3 * mix.news());
     }
 
     static NewsSource ofMarket(List<StockCrowd> stocks, Economy economy, CrowdMix mix) {
-        return new NewsSource("The economy", MARKET, stocks, economy, economy.dice("news"), 0.3 * mix.news());
+        return new NewsSource("The economy", MARKET, stocks, economy, economy.random("news"), 0.3 * mix.news());
     }
 
     /** When it looks again whether there is news. */
     long after(long now) {
         looked = now;
-        return now + (long) (dice.between(30e6, 90e6) / economy.speed());
+        return now + (long) (random.between(30e6, 90e6) / economy.speed());
     }
 
     @Override
@@ -98,17 +98,17 @@ final class NewsSource extends Agenda.Actor {
         if (untilNext > 0) {
             return after(now);
         }
-        untilNext = dice.between(0, 2);
-        int sign = dice.sign(0);
-        double share = size * dice.between(SMALLEST, LARGEST);
+        untilNext = random.between(0, 2);
+        int sign = random.sign(0);
+        double share = size * random.between(SMALLEST, LARGEST);
         move(now, commands, sign * share);
         List<String> texts = sign > 0 ? wording.good() : wording.bad();
         List<String> symbols = wording.equals(MARKET)
                 ? List.of()
                 : stocks.stream().map(each -> each.stock.symbol()).toList();
-        commands.publish(new Headline(now, symbols, subject + " " + texts.get(dice.below(texts.size()))));
-        secondThought = dice.sign(0) * SECOND_THOUGHT * share;
-        return now + (long) (dice.between(7e6, 13e6) / economy.speed());
+        commands.publish(new Headline(now, symbols, subject + " " + texts.get(random.below(texts.size()))));
+        secondThought = random.sign(0) * SECOND_THOUGHT * share;
+        return now + (long) (random.between(7e6, 13e6) / economy.speed());
     }
 
     private void move(long now, FlowCommands commands, double share) {

@@ -18,7 +18,7 @@ final class PastWalk {
 
     /** @param volatility the deviation of its change in a minute */
     PastWalk(long seed, String name, double volatility) {
-        this.key = new Dice(seed, "past " + name).bits();
+        this.key = new SeededRandom(seed, "past " + name).bits();
         this.volatility = volatility;
     }
 
@@ -48,6 +48,6 @@ final class PastWalk {
         long bits = key + index * 0x9E3779B97F4A7C15L;
         bits = (bits ^ (bits >>> 30)) * 0xBF58476D1CE4E5B9L;
         bits = (bits ^ (bits >>> 27)) * 0x94D049BB133111EBL;
-        return Dice.normal(bits ^ (bits >>> 31));
+        return SeededRandom.normal(bits ^ (bits >>> 31));
     }
 }

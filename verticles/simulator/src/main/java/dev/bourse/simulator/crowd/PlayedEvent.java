@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Makes an event of the scenario happen. A crowd that joins in the middle of one plays its rest. */
-final class PlayedEvent extends Agenda.Actor {
+final class PlayedEvent extends ActorQueue.Actor {
     private static final long STEP = TimeUnit.SECONDS.toMicros(1);
     /** The share of a squeeze's rise that is lost again. */
     private static final double RELAPSE = 2.0 / 3;

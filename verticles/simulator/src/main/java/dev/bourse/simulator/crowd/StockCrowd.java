@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** All traders of one stock, and when each of them acts. */
-final class StockCrowd extends Agenda.Actor {
+final class StockCrowd extends ActorQueue.Actor {
     /** How soon market makers answer a trade. */
     private static final long REACTION = TimeUnit.MILLISECONDS.toMicros(1);
     /** How long they wait for the answer to a command that should change their view. */
@@ -26,13 +26,13 @@ final class StockCrowd extends Agenda.Actor {
     final CrowdVenue venue;
     final MarketMakers makers;
 
-    private final Footprint footprint;
-    private final Agenda agenda;
+    private final MarketImpact marketImpact;
+    private final ActorQueue actors;
     private final Economy economy;
     private final StockValue valuation;
     private final Takers takers;
-    private final Dice timing;
-    private final Dice nights;
+    private final SeededRandom timing;
+    private final SeededRandom nights;
     private long nextTrade;
     private long nextLook;
     private long nextReaction = OrderFlow.NEVER;
@@ -47,20 +47,20 @@ final class StockCrowd extends Agenda.Actor {
             CrowdMix mix,
             CrowdVenue venue,
             Economy economy,
-            Agenda agenda,
+            ActorQueue actors,
             Long2ObjectHashMap<QuoteSlot> byOrder) {
         this.stock = stock;
         this.venue = venue;
         this.economy = economy;
-        this.agenda = agenda;
+        this.actors = actors;
         BookShape shape = BookShape.of(stock, mix);
         double halfSpread = 0.7 * Takers.step(stock);
-        makers = new MarketMakers(stock, venue, shape, economy.dice("makers " + stock.symbol()), halfSpread, byOrder);
-        footprint = new Footprint(shape);
+        makers = new MarketMakers(stock, venue, shape, economy.random("makers " + stock.symbol()), halfSpread, byOrder);
+        marketImpact = new MarketImpact(shape);
         valuation = new StockValue(stock, venue.lastPrice, economy);
-        takers = new Takers(stock, mix, venue, valuation, makers, economy.dice("takers " + stock.symbol()));
-        timing = economy.dice("timing " + stock.symbol());
-        nights = economy.dice("nights " + stock.symbol());
+        takers = new Takers(stock, mix, venue, valuation, makers, economy.random("takers " + stock.symbol()));
+        timing = economy.random("timing " + stock.symbol());
+        nights = economy.random("nights " + stock.symbol());
     }
 
     @Override
@@ -82,7 +82,7 @@ final class StockCrowd extends Agenda.Actor {
         boolean trades = venue.phase == Phase.CONTINUOUS;
         if (nextLook <= now) {
             for (int change = 0; trades && change < CHANGES; change++) {
-                makers.reconsider(now, commands);
+                makers.requote(now, commands);
             }
             double looks = trades ? LOOKS * stock.activity() * economy.tradingPace() : 0;
             nextLook = now + (long) (timing.between(1, 2e6) / Math.max(looks, MIN_LOOKS_PER_SECOND * economy.speed()));
@@ -97,9 +97,9 @@ final class StockCrowd extends Agenda.Actor {
 
     private void quote(long now, FlowCommands commands) {
         valuation.follow();
-        double price = Math.clamp(valuation.belief() * footprint.factor(now, economy.speed()), 1.5, 1e13);
+        double price = Math.clamp(valuation.belief() * marketImpact.factor(now, economy.speed()), 1.5, 1e13);
         makers.quote(now, commands, price, now < forcedUntil ? COURAGE_UNDER_PRESSURE : 1);
-        if (makers.isHindered()) {
+        if (makers.isHeldByCollar()) {
             nextReaction = Math.min(nextReaction, now + PATIENCE);
         }
     }
@@ -107,15 +107,15 @@ final class StockCrowd extends Agenda.Actor {
     /** Lets the makers look at their orders, because of an output with this time. */
     void react(long time) {
         nextReaction = Math.min(nextReaction, time + REACTION);
-        agenda.wake(this, nextReaction);
+        actors.wake(this, nextReaction);
     }
 
     /** An outsider has bought so many lots from a trader with this role, or sold them if it is negative. */
     void tradedWithOutsider(int role, long lots) {
         if (role < CrowdVenue.MAKERS) {
-            footprint.add(lots);
+            marketImpact.add(lots);
         } else {
-            footprint.undo(lots);
+            marketImpact.undo(lots);
         }
     }
 
@@ -157,9 +157,9 @@ final class StockCrowd extends Agenda.Actor {
         valuation.move(share);
         if (venue.takesOrders()) {
             quote(now, commands);
-            takers.provoke((int) (orders * Math.sqrt(stock.activity()) + nights.uniform()));
+            takers.excite((int) (orders * Math.sqrt(stock.activity()) + nights.uniform()));
             nextTrade = Math.min(nextTrade, now + takers.delay(economy));
-            agenda.wake(this, Math.min(nextTrade, nextReaction));
+            actors.wake(this, Math.min(nextTrade, nextReaction));
         }
     }
 
@@ -182,7 +182,7 @@ final class StockCrowd extends Agenda.Actor {
 
     /** A split changes what a lot is, so the footprint so far becomes a part of the belief. */
     void settleFootprint(long time) {
-        valuation.move(footprint.factor(time, economy.speed()) - 1);
-        footprint.clear();
+        valuation.move(marketImpact.factor(time, economy.speed()) - 1);
+        marketImpact.clear();
     }
 }

@@ -38,7 +38,7 @@ final class Takers {
     private final CrowdVenue venue;
     private final StockValue valuation;
     private final MarketMakers makers;
-    private final Dice dice;
+    private final SeededRandom random;
     private final double step;
     private final double large;
     private final double noise;
@@ -52,12 +52,12 @@ final class Takers {
     private double average;
     private double usualSquare = 0.6;
 
-    Takers(CrowdStock stock, CrowdMix mix, CrowdVenue venue, StockValue valuation, MarketMakers makers, Dice dice) {
+    Takers(CrowdStock stock, CrowdMix mix, CrowdVenue venue, StockValue valuation, MarketMakers makers, SeededRandom random) {
         this.stock = stock;
         this.venue = venue;
         this.valuation = valuation;
         this.makers = makers;
-        this.dice = dice;
+        this.random = random;
         step = step(stock);
         large = mix.large() / mix.weights();
         noise = mix.noise() / mix.weights();
@@ -72,20 +72,20 @@ final class Takers {
     }
 
     /** Makes more orders come soon. */
-    void provoke(int orders) {
+    void excite(int orders) {
         provoked = Math.min(provoked + orders, MAX_PROVOKED);
     }
 
     /** The microseconds until the next order. */
     long delay(Economy economy) {
-        return dice.delay(ownAccord(economy) + provokedRate(economy));
+        return random.delay(baseRate(economy) + excitedRate(economy));
     }
 
-    private double ownAccord(Economy economy) {
+    private double baseRate(Economy economy) {
         return stock.activity() * (1 - PROVOKED) * economy.tradingPace();
     }
 
-    private double provokedRate(Economy economy) {
+    private double excitedRate(Economy economy) {
         return provoked * economy.speed() / PROVOKED_SECONDS;
     }
 
@@ -95,10 +95,10 @@ final class Takers {
      * @param forced the side that large traders have to take in a crash or a squeeze, otherwise 0
      */
     void trade(FlowCommands commands, Economy economy, int forced) {
-        if (dice.uniform() * (ownAccord(economy) + provokedRate(economy)) > ownAccord(economy)) {
+        if (random.uniform() * (baseRate(economy) + excitedRate(economy)) > baseRate(economy)) {
             provoked--;
         }
-        provoke(dice.uniform() < PROVOKED / PROVOKED_AT_ONCE ? PROVOKED_AT_ONCE : 0);
+        excite(random.uniform() < PROVOKED / PROVOKED_AT_ONCE ? PROVOKED_AT_ONCE : 0);
         // The makers get rid of their inventory through those who have no opinion.
         double ofLarge = forced != 0 ? forced : partsLeft > 0 ? largeSide : 0.8 * makers.load();
         double ofNoise = Math.clamp(HERDING * lastSide + 0.4 * makers.load() + 0.5 * imbalance(), -1, 1);
@@ -106,10 +106,10 @@ final class Takers {
         double ofInformed = Math.clamp(valuation.secret() / (CONVINCING_STEPS * step), -1, 1);
         average += TREND_MEMORY * (venue.lastPrice - average);
 
-        double who = dice.uniform();
+        double who = random.uniform();
         boolean isLarge = who <= large;
         boolean isInformed = who > large + noise + trend;
-        int side = dice.sign(isLarge ? ofLarge : isInformed ? ofInformed : who <= large + noise ? ofNoise : ofTrend);
+        int side = random.sign(isLarge ? ofLarge : isInformed ? ofInformed : who <= large + noise ? ofNoise : ofTrend);
         long lots = size();
         tell(side - (large * ofLarge + noise * ofNoise + trend * ofTrend), lots);
         if (isLarge && forced == 0) {
@@ -126,14 +126,14 @@ final class Takers {
     private void tell(double surprise, long lots) {
         double weight = step * Math.sqrt(lots / (MEAN_SIZE * stock.orderSize()));
         usualSquare += SURPRISE_MEMORY * (surprise * surprise - usualSquare);
-        double unseen = weight * Math.sqrt(usualSquare) * dice.sign(0);
+        double unseen = weight * Math.sqrt(usualSquare) * random.sign(0);
         valuation.learn(weight * surprise, informed > 0 ? unseen : weight * surprise);
     }
 
     /** The number of parts has a heavy tail, which gives the sides of orders their long memory. */
     private void continueLargeOrder(int side, double expected) {
         if (partsLeft == 0) {
-            double chance = dice.uniform();
+            double chance = random.uniform();
             partsLeft = (int) Math.min(MAX_PARTS, MIN_PARTS / StrictMath.cbrt(chance * chance));
             largeSide = side;
             valuation.move(FIRST_PART * step * Math.sqrt(partsLeft) * (side - expected));
@@ -143,8 +143,8 @@ final class Takers {
 
     /** Odd lots, round lots, and now and then a block. */
     private long size() {
-        double kind = dice.uniform();
-        double within = dice.uniform();
+        double kind = random.uniform();
+        double within = random.uniform();
         double size = kind < 0.25
                 ? within
                 : kind < 0.65
@@ -181,7 +181,7 @@ final class Takers {
     /** Sends a buy and a sell that meet near the centre, so that an auction has a price. */
     void joinAuction(FlowCommands commands) {
         double usual = stock.orderSize() * (1 + 100 * stock.activity());
-        long lots = (long) Math.ceil(usual * dice.between(0.5, 1.5));
+        long lots = (long) Math.ceil(usual * random.between(0.5, 1.5));
         for (int side = 1; side >= -1; side -= 2) {
             long price = venue.valid(side, makers.best(-side));
             if (price > 0) {

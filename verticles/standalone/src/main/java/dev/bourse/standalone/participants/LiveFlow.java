@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * when the flow has seen their outputs. So a slow exchange slows the flow down, and nothing piles up.
  *
  * <p>A flow that has lost a command or an output no longer knows its orders. They are cancelled, and a new flow enters
- * the market. Used by one thread, apart from {@link #speed}, {@link #trouble} and {@link #hasTraded}.
+ * the market. Used by one thread, apart from {@link #speed}, {@link #failureReason} and {@link #hasTraded}.
  */
 final class LiveFlow {
     /** Commands that are due within this time share one entry of the journal. */
@@ -73,7 +73,7 @@ final class LiveFlow {
     private final Semaphore speedChanges = new Semaphore(0);
     private volatile double speed;
     private @Nullable Visit visit;
-    private volatile String trouble = "";
+    private volatile String failureReason = "";
     private volatile boolean traded;
     private boolean ended;
     private int failures;
@@ -96,8 +96,8 @@ final class LiveFlow {
     }
 
     /** Why the participants do not trade, and what follows. Empty if nothing has failed. Thread-safe. */
-    String trouble() {
-        return trouble;
+    String failureReason() {
+        return failureReason;
     }
 
     /** Whether an order of the participants has been executed. Thread-safe. */
@@ -149,7 +149,7 @@ final class LiveFlow {
             retry = Math.min(2 * retry, MAX_RETRY_MICROS);
             if (!Thread.currentThread().isInterrupted()) {
                 failures++;
-                trouble = Objects.requireNonNullElse(failure.getMessage(), failure.toString()) + ". They try again";
+                failureReason = Objects.requireNonNullElse(failure.getMessage(), failure.toString()) + ". They try again";
                 LOG.warn("the simulated participants begin anew in {} ms: {}", pause / 1_000, failure.toString());
                 LOG.debug("cause of the new beginning", failure);
             }
@@ -166,7 +166,7 @@ final class LiveFlow {
                     .map(flow -> new Visit(flow, entry, inbox))
                     .orElse(null);
             ended = visit == null;
-            trouble = ended
+            failureReason = ended
                     ? "a split, a dividend or another tick size has made the prices of the recording wrong. Play it in"
                             + " a new folder"
                     : "";

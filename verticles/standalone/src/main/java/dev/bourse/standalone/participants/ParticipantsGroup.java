@@ -226,16 +226,16 @@ public final class ParticipantsGroup implements Group {
         int number = step;
         String text = switch (number) {
             case 1 -> listing;
-            case 2 -> trouble().orElse("Opening the accounts of the simulated traders");
+            case 2 -> failureReason().orElse("Opening the accounts of the simulated traders");
             default -> "Waiting for the first trade";
         };
         return new StartStep(text, before + number, before + STEPS);
     }
 
     /** Why the participants do not trade, if something has failed. */
-    public Optional<String> trouble() {
+    public Optional<String> failureReason() {
         LiveFlow flow = live;
-        String why = crash.isEmpty() && flow != null ? flow.trouble() : crash;
+        String why = crash.isEmpty() && flow != null ? flow.failureReason() : crash;
         return why.isEmpty() ? Optional.empty() : Optional.of(TROUBLE + why);
     }
 
@@ -252,7 +252,7 @@ public final class ParticipantsGroup implements Group {
     public Optional<String> announcement() {
         LiveFlow flow = live;
         String quiet = flow == null || flow.hasTraded() ? "" : ". There is no trade yet";
-        return trouble().or(() -> announcement.isEmpty() ? Optional.empty() : Optional.of(announcement + quiet));
+        return failureReason().or(() -> announcement.isEmpty() ? Optional.empty() : Optional.of(announcement + quiet));
     }
 
     @Override

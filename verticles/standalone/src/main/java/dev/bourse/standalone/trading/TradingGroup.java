@@ -296,7 +296,7 @@ public final class TradingGroup implements Group {
 
         @Override
         public Optional<String> notice() {
-            return participants.trouble();
+            return participants.failureReason();
         }
 
         @Override

@@ -108,7 +108,7 @@ class LiveFlowTest {
         market.reachable = false;
         flow.round();
         assertThat(flow.hasSettled()).as("after one failure").isFalse();
-        assertThat(flow.trouble()).endsWith(". They try again");
+        assertThat(flow.failureReason()).endsWith(". They try again");
 
         run(flow, 10 * SECOND);
         assertThat(List.of(flow.hasSettled(), flow.hasTraded())).containsExactly(true, false);
@@ -116,7 +116,7 @@ class LiveFlowTest {
         market.reachable = true;
         run(flow, 60 * SECOND);
         assertThat(flow.hasTraded()).isTrue();
-        assertThat(flow.trouble()).isEmpty();
+        assertThat(flow.failureReason()).isEmpty();
     }
 
     @Test
@@ -152,7 +152,7 @@ class LiveFlowTest {
 
         assertThat(market.rested).isEmpty();
         assertThat(market.openOrders()).isZero();
-        assertThat(flow.trouble()).contains("a split");
+        assertThat(flow.failureReason()).contains("a split");
     }
 
     @Test

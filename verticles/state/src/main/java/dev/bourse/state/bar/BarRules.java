@@ -18,7 +18,7 @@ public final class BarRules {
             new BarRules(Map.of(), List.of()).plus(List.of("1m", "5m", "1h:240", "1d:120", "1w:60", "1mo:36"));
 
     private static final int USUALLY_KEPT = 300;
-    private static final int MOST_KEPT = 1_000_000;
+    private static final int MAX_KEPT = 1_000_000;
 
     private final SortedMap<BarSize, Integer> kept;
     private final List<BarIndicator> indicators;
@@ -54,9 +54,9 @@ public final class BarRules {
 
     private static int count(String entry, String number) {
         int count = number.matches("\\d{1,7}") ? Integer.parseInt(number) : 0;
-        if (count < 2 || count > MOST_KEPT) {
+        if (count < 2 || count > MAX_KEPT) {
             throw new IllegalArgumentException(
-                    "'" + entry + "' must keep 2 to " + MOST_KEPT + " bars");
+                    "'" + entry + "' must keep 2 to " + MAX_KEPT + " bars");
         }
         return count;
     }

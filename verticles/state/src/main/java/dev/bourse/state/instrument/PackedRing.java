@@ -16,7 +16,7 @@ import java.util.Arrays;
 final class PackedRing {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private static final int MOST_COLUMNS = 4;
+    private static final int MAX_COLUMNS = 4;
     private static final int FIRST_ROWS = 4;
 
     private final int columns;
@@ -83,7 +83,7 @@ final class PackedRing {
         if (snapshot.isLoading()) {
             clear(0);
         }
-        long[] row = new long[MOST_COLUMNS];
+        long[] row = new long[MAX_COLUMNS];
         for (int i = 0; i < rows; i++) {
             for (int column = 0; column < columns; column++) {
                 row[column] = snapshot.number("row", snapshot.isLoading() ? 0 : get(first + i, column));
@@ -222,7 +222,7 @@ final class PackedRing {
         bytes = wider;
         stride += further;
         widths += further << (column * 4);
-        for (int later = column + 1; later < MOST_COLUMNS; later++) {
+        for (int later = column + 1; later < MAX_COLUMNS; later++) {
             offsets += further << (later * Byte.SIZE);
         }
     }

@@ -11,7 +11,7 @@ import dev.bourse.market.snapshot.Snapshot;
  * larger ones. Used by one thread.
  */
 final class Precision {
-    private static final int MOST_EXTRA = 31;
+    private static final int MAX_EXTRA = 31;
 
     private int extra;
     /** The largest absolute value so far, in the current units. */
@@ -32,7 +32,7 @@ final class Precision {
 
     /** Chooses the decimals for a further value. Returns by how many they have changed. */
     int admit(long value, int valueExtra) {
-        int target = Math.min(Math.max(extra, valueExtra), MOST_EXTRA);
+        int target = Math.min(Math.max(extra, valueExtra), MAX_EXTRA);
         while (!fits(largest, target - extra) || !fits(value, target - valueExtra)) {
             target--;
         }

@@ -20,7 +20,7 @@ class PackedRingTest {
         Random random = new Random(seed);
         PackedRing ring = new PackedRing(columns);
         ring.clear(random.nextBoolean() ? 0 : Integer.MAX_VALUE - 20);
-        int mostBits = random.nextInt(1, Long.SIZE + 1);
+        int maxBits = random.nextInt(1, Long.SIZE + 1);
         ArrayDeque<long[]> expected = new ArrayDeque<>();
         long[] last = new long[4];
         for (int step = 0; step < 400; step++) {
@@ -30,13 +30,13 @@ class PackedRingTest {
             } else if (!expected.isEmpty() && random.nextInt(4) == 0) {
                 int row = random.nextInt(expected.size());
                 int column = random.nextInt(columns);
-                long value = last[column] + distance(random, mostBits);
+                long value = last[column] + distance(random, maxBits);
                 ring.set(ring.first() + row, column, value);
                 List.copyOf(expected).get(row)[column] = value;
             } else {
                 long[] row = new long[4];
                 for (int column = 0; column < columns; column++) {
-                    last[column] += distance(random, mostBits);
+                    last[column] += distance(random, maxBits);
                     row[column] = last[column];
                 }
                 ring.append(row[0], row[1], row[2], row[3]);
@@ -60,8 +60,8 @@ class PackedRingTest {
         assertThat(stored).isEqualTo(values);
     }
 
-    private static long distance(Random random, int mostBits) {
-        long size = random.nextLong() >>> (Long.SIZE - random.nextInt(1, mostBits + 1));
+    private static long distance(Random random, int maxBits) {
+        long size = random.nextLong() >>> (Long.SIZE - random.nextInt(1, maxBits + 1));
         return random.nextInt(3) == 0 ? -size : random.nextInt(3) == 0 ? 0 : size;
     }
 

@@ -8,7 +8,7 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.BearerTokens;
 import dev.bourse.platform.http.Operations;
-import dev.bourse.platform.http.Places;
+import dev.bourse.platform.http.PoolPermits;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.SessionFollower;
 import dev.bourse.platform.http.SessionSource;
@@ -205,7 +205,7 @@ public final class ChatService {
                 .compose(known -> {
                     AccessToken caller = BearerTokens.require(sessions, request.authorization(), clock.millis());
                     rates.admit(caller.user(), clock.monotonicNanos(), request.quota());
-                    return Places.during(
+                    return PoolPermits.during(
                             caller.verified() ? calls : callsOfUnverified,
                             Party.of(caller.user()),
                             () -> answer.apply(caller, request));

@@ -3,7 +3,7 @@ package dev.bourse.web.news;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ApiRequest;
-import dev.bourse.platform.http.Places;
+import dev.bourse.platform.http.PoolPermits;
 import dev.bourse.platform.http.Tokens;
 import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
@@ -84,7 +84,7 @@ public final class NewsService {
     /** Answers {@code sendNews} when the item and its backup are stored. */
     public Future<JsonObject> accept(ApiRequest request) {
         NewsItem item = item(request);
-        return Places.during(
+        return PoolPermits.during(
                         inFlight,
                         Party.of(item.vendor()),
                         () -> item.storeIn(node.news().on(Vertx.currentContext())))

@@ -200,7 +200,7 @@ public final class GroupOwnership {
                         vertx,
                         context,
                         () -> leases.submitToKey(
-                                key(group, partition), new AcquireLease(node, members.dead(), leastEpoch(partition))))
+                                key(group, partition), new AcquireLease(node, members.dead(), minEpoch(partition))))
                 .compose(lease -> lease.owner().equals(node) ? start(partition, lease.epoch()) : rejected(lease))
                 .onSuccess(taken ->
                         dead.filter(owner -> taken).ifPresent(owner -> failovers.add(group, owner, clock.millis())))
@@ -237,7 +237,7 @@ public final class GroupOwnership {
      * Logs and checkpoints can know a higher epoch than the lease, which is lost when all processes end, and whose last
      * change can be lost with one. The time of day is above that epoch only if no clock has been ahead.
      */
-    private long leastEpoch(int partition) {
+    private long minEpoch(int partition) {
         Lease lease = knownLeases.get(key(group, partition));
         long known = Math.max(lease == null ? 0 : lease.epoch(), fences.getOrDefault(partition, 0L));
         long now = clock.millis();

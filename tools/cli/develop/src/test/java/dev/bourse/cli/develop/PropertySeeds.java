@@ -14,7 +14,7 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
  */
 public final class PropertySeeds implements AroundPropertyHook {
     private static final int DEFAULT_TRIES = 1_000;
-    private static final int LEAST_TRIES = 10;
+    private static final int MIN_TRIES = 10;
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
@@ -23,8 +23,8 @@ public final class PropertySeeds implements AroundPropertyHook {
             attributes.setSeed(System.getProperty("bourse.seed", "1"));
         }
         int tries = attributes.tries().orElse(DEFAULT_TRIES);
-        if (!Boolean.getBoolean("bourse.all") && tries > LEAST_TRIES) {
-            attributes.setTries(Math.max(tries / 5, LEAST_TRIES));
+        if (!Boolean.getBoolean("bourse.all") && tries > MIN_TRIES) {
+            attributes.setTries(Math.max(tries / 5, MIN_TRIES));
         }
         return property.execute();
     }

@@ -98,7 +98,7 @@ final class OutputChecksums {
             }
             if (number > verified) {
                 long own = kept[slot(number)];
-                if ((int) own != buffer.getInt(at, ByteOrder.LITTLE_ENDIAN) && !listener.excuses(number)) {
+                if ((int) own != buffer.getInt(at, ByteOrder.LITTLE_ENDIAN) && !listener.waivesChecksum(number)) {
                     long command = commandNumber - ((int) commandNumber - (int) (own >>> Integer.SIZE));
                     throw new DivergenceException(command, number, "the journal has another checksum of it");
                 }

@@ -86,7 +86,7 @@ public final class SequencedExchange {
         }
 
         /** Returns whether an output may differ from its checksum in the log, because an operator has said so. */
-        default boolean excuses(long number) {
+        default boolean waivesChecksum(long number) {
             return false;
         }
     }

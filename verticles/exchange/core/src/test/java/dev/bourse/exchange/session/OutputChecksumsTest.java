@@ -98,7 +98,7 @@ class OutputChecksumsTest {
         }
 
         @Override
-        public boolean excuses(long number) {
+        public boolean waivesChecksum(long number) {
             return number <= excused;
         }
 

@@ -24,11 +24,11 @@ import org.slf4j.LoggerFactory;
  */
 final class DamageWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DamageWatch.class);
-    private static final int REVIEW_TICKS = 10 * Healer.TICKS_A_SECOND;
+    private static final int REVIEW_TICKS = 10 * NodeRepair.TICKS_A_SECOND;
 
     private final Member self;
     private final RunningFolder lists;
-    private final Parts parts;
+    private final NodeComponents components;
     private final RepairCounts counts;
     private final Consumer<String> repaired;
     private final NodeFolder folder;
@@ -41,10 +41,10 @@ final class DamageWatch {
     private long pausedTicks;
     private int ticksToReview;
 
-    DamageWatch(Member self, RunningFolder lists, Parts parts, RepairCounts counts, Consumer<String> repaired) {
+    DamageWatch(Member self, RunningFolder lists, NodeComponents components, RepairCounts counts, Consumer<String> repaired) {
         this.self = self;
         this.lists = lists;
-        this.parts = parts;
+        this.components = components;
         this.counts = counts;
         this.repaired = repaired;
         folder = new NodeFolder(self.directory());
@@ -60,17 +60,17 @@ final class DamageWatch {
      * Does the work of one tick. Every ten seconds it returns damage that only a new start repairs, if there is any.
      */
     @Nullable
-    Damage tick(Parts.Progress progress, ScrubOptions options) throws IOException {
+    Damage tick(NodeComponents.Progress progress, ScrubOptions options) throws IOException {
         boolean due = --ticksToReview <= 0;
         try {
             boolean begins = scrubber.isDone()
-                    && ++pausedTicks * 1_000 >= options.interval().toMillis() * Healer.TICKS_A_SECOND;
+                    && ++pausedTicks * 1_000 >= options.interval().toMillis() * NodeRepair.TICKS_A_SECOND;
             lists.protect(progress, begins);
             if (begins && progress.isElected()) {
                 begin(progress);
             }
             int known = damaged.size();
-            scrub(options.bytesPerSecond() / Healer.TICKS_A_SECOND);
+            scrub(options.bytesPerSecond() / NodeRepair.TICKS_A_SECOND);
             due |= damaged.size() > known;
             if (!suspects.isEmpty() || (due && (ofList != null || !damaged.isEmpty()))) {
                 review(progress, due);
@@ -88,7 +88,7 @@ final class DamageWatch {
         return ofList != null ? ofList : damagedOutputs;
     }
 
-    private void begin(Parts.Progress progress) throws IOException {
+    private void begin(NodeComponents.Progress progress) throws IOException {
         Inventory inventory = lists.inventory();
         pausedTicks = 0;
         if (inventory != null) {
@@ -111,7 +111,7 @@ final class DamageWatch {
         }
     }
 
-    private void review(Parts.Progress progress, boolean all) throws IOException {
+    private void review(NodeComponents.Progress progress, boolean all) throws IOException {
         Inventory inventory = lists.inventory();
         ofList = null;
         if (inventory == null) {
@@ -137,7 +137,7 @@ final class DamageWatch {
     }
 
     /** Returns the damage that is left in the file. */
-    private @Nullable Damage repair(Inventory inventory, Parts.Progress progress, Damage suspected) throws IOException {
+    private @Nullable Damage repair(Inventory inventory, NodeComponents.Progress progress, Damage suspected) throws IOException {
         Damage damage = confirm(inventory, progress, suspected.recording(), suspected.position());
         while (damage != null) {
             CatalogEntry recording = inventory.recording(damage.recording()).orElseThrow();
@@ -169,7 +169,7 @@ final class DamageWatch {
                         ? damage.position() >= snapshots.getLast().position()
                         : snapshots.getLast().parts().stream().anyMatch(part -> part.recording() == recording.id()));
         if (needed) {
-            parts.requestSnapshot();
+            components.requestSnapshot();
         }
         report(damage, "There is no good copy. After the next snapshot, a start does not need the file");
     }
@@ -179,13 +179,13 @@ final class DamageWatch {
         if (self.members() == 1
                 && inventory.recording(damage.recording()).orElseThrow().isOutputs()) {
             lists.note(damage);
-            parts.end(
+            components.end(
                     new StartFailure(damage.getMessage() + ". Start the node again, and it records the outputs anew"));
         }
     }
 
     /** Checks a file from the term of a position on. Returns null if it is intact, or was deleted on purpose. */
-    private @Nullable Damage confirm(Inventory inventory, Parts.Progress progress, long id, long position)
+    private @Nullable Damage confirm(Inventory inventory, NodeComponents.Progress progress, long id, long position)
             throws IOException {
         CatalogEntry recording =
                 inventory.recording(id).map(each -> committed(each, progress)).orElse(null);
@@ -205,7 +205,7 @@ final class DamageWatch {
     }
 
     /** A new leader can replace the journal behind the committed position. */
-    private static CatalogEntry committed(CatalogEntry recording, Parts.Progress progress) {
+    private static CatalogEntry committed(CatalogEntry recording, NodeComponents.Progress progress) {
         return recording.isJournal()
                 ? recording.between(recording.start(), Math.min(recording.stop(), progress.committed()))
                 : recording;

@@ -69,7 +69,7 @@ final class FolderCopy {
 
     /** Fetches the copy. The node's own files are not touched until {@link #finish} is called. */
     void fetch(PeerSurvey.Copy plan) throws IOException {
-        Report report = source.report();
+        NodeReport report = source.report();
         Inventory theirs = report.inventory();
         if (theirs == null || !report.canRun() || theirs.end().compareTo(plan.least()) < 0) {
             throw new IOException("its journal is not as new as needed");

@@ -46,7 +46,7 @@ final class Patch {
             try (Peer peer = Peer.connect(self, node)) {
                 Original original = Optional.of(peer.report())
                         .filter(report -> !report.isForeignTo(JournalHead.ofNode(self.directory())))
-                        .map(Report::inventory)
+                        .map(NodeReport::inventory)
                         .flatMap(theirs -> original(own, recording, damage, theirs))
                         .orElse(null);
                 if (original == null) {

@@ -22,9 +22,9 @@ final class Peer implements AutoCloseable {
         return new Peer(PeerLink.connect(self, node));
     }
 
-    Report report() throws IOException {
+    NodeReport report() throws IOException {
         link.send(new byte[] {PeerServer.REPORT});
-        return Report.decode(link.peer(), link.receive());
+        return NodeReport.decode(link.peer(), link.receive());
     }
 
     /**

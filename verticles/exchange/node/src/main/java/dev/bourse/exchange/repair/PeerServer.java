@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the other nodes. They can ask for this node's {@link Report}, and for a part of a recording that the report
+ * Answers the other nodes. They can ask for this node's {@link NodeReport}, and for a part of a recording that the report
  * lists. Nothing that they send changes a file. Only verified frames are sent, so damage does not spread. Each
  * connection has a thread. Thread-safe.
  */
@@ -42,7 +42,7 @@ final class PeerServer implements AutoCloseable {
     /** The node that is served. */
     interface Served {
         /** @throws IOException if the node cannot tell at the moment */
-        Report report() throws IOException;
+        NodeReport report() throws IOException;
 
         /** Receives a position at which a recording could not be read. */
         void suspect(long recording, long position);
@@ -117,7 +117,7 @@ final class PeerServer implements AutoCloseable {
                 ByteBuffer request = ByteBuffer.wrap(link.receive());
                 if (request.get() == REPORT) {
                     hold(link.peer(), false);
-                    Report report = served.report();
+                    NodeReport report = served.report();
                     told = report.inventory();
                     link.send(report.encode());
                 } else if (told != null) {

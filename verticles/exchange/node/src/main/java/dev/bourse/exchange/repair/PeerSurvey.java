@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param reports reports of those that answered
  * @param otherSecrets for each node that was reached, the roles for which it has another secret
  */
-record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRole>> otherSecrets) {
+record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<ProcessRole>> otherSecrets) {
 
     /** What a node that does not run must do. */
     sealed interface Plan {}
@@ -41,7 +41,7 @@ record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRol
 
     /** Asks all other nodes. Blocks for some seconds if one is frozen or cut off. */
     static PeerSurvey take(Member self) {
-        List<Report> reports = new ArrayList<>();
+        List<NodeReport> reports = new ArrayList<>();
         Map<Integer, Set<ProcessRole>> secrets = new TreeMap<>();
         for (int node = 0; node < self.members(); node++) {
             if (node != self.node()) {
@@ -51,7 +51,7 @@ record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRol
         return new PeerSurvey(self.members(), reports, secrets);
     }
 
-    private static Optional<Report> ask(Member self, int node, Map<Integer, Set<ProcessRole>> secrets) {
+    private static Optional<NodeReport> ask(Member self, int node, Map<Integer, Set<ProcessRole>> secrets) {
         try (PeerLink link = PeerLink.connect(self, node)) {
             secrets.put(node, link.otherSecrets());
             return Optional.of(new Peer(link).report());
@@ -72,31 +72,31 @@ record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRol
     }
 
     /** Returns the survey without the nodes of another exchange or restore, from which this one must take nothing. */
-    PeerSurvey ofSameOrigin(Report own) {
-        List<Report> same = reports.stream()
+    PeerSurvey ofSameOrigin(NodeReport own) {
+        List<NodeReport> same = reports.stream()
                 .filter(report -> own.inventory() == null || !report.isForeignTo(own.head()))
                 .toList();
         return new PeerSurvey(members, same, otherSecrets);
     }
 
     /** Returns a node of another exchange or restore, if there are so many that this one can never have a majority. */
-    Optional<Report> otherOrigin(Report own) {
-        List<Report> others = new ArrayList<>(reports);
+    Optional<NodeReport> otherOrigin(NodeReport own) {
+        List<NodeReport> others = new ArrayList<>(reports);
         others.removeAll(ofSameOrigin(own).reports());
         return others.stream().findFirst().filter(other -> members - others.size() < majority());
     }
 
-    Optional<Report> leader() {
+    Optional<NodeReport> leader() {
         return reports.stream()
-                .filter(report -> report.role() == Report.Role.LEADER)
-                .max(Comparator.comparing(Report::end));
+                .filter(report -> report.role() == NodeReport.Role.LEADER)
+                .max(Comparator.comparing(NodeReport::end));
     }
 
     /** Returns whether the node that leads, or else would lead, has deleted the journal that this node needs next. */
-    boolean hasLeftBehind(Report own) {
-        return leader().or(() -> reports.stream().filter(Report::canRun).max(Comparator.comparing(Report::end)))
+    boolean hasLeftBehind(NodeReport own) {
+        return leader().or(() -> reports.stream().filter(NodeReport::canRun).max(Comparator.comparing(NodeReport::end)))
                 .filter(ahead -> ahead.end().compareTo(own.end()) > 0)
-                .map(Report::inventory)
+                .map(NodeReport::inventory)
                 .filter(ahead -> ahead.journal().start()
                         > Optional.ofNullable(own.inventory())
                                 .map(ahead::agreed)
@@ -112,19 +112,19 @@ record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRol
         return reports.size() == members - 1
                 && reports.size() >= majority()
                 && reports.stream()
-                        .allMatch(report -> report.role() != Report.Role.NONE
-                                && (report.condition() == Report.Condition.SOUND || report.node() > node));
+                        .allMatch(report -> report.role() != NodeReport.Role.NONE
+                                && (report.condition() == NodeReport.Condition.SOUND || report.node() > node));
     }
 
     /** Returns the nodes without known damage that have all that this node has. */
-    Copy soundCopy(Report own) {
-        List<Report> sound = reports.stream()
-                .filter(report -> report.condition() == Report.Condition.SOUND)
+    Copy soundCopy(NodeReport own) {
+        List<NodeReport> sound = reports.stream()
+                .filter(report -> report.condition() == NodeReport.Condition.SOUND)
                 .toList();
         return copy(sound, own.end(), own);
     }
 
-    Plan plan(Report own) {
+    Plan plan(NodeReport own) {
         if (own.inventory() == null) {
             return planWithoutMemory(own);
         }
@@ -143,14 +143,14 @@ record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRol
      * enough nodes to meet another one of each such majority: with three nodes, from both others. An empty node cannot
      * tell a new exchange from a lost disk, so a new exchange needs the word of all.
      */
-    private Plan planWithoutMemory(Report own) {
-        if (own.hasNothing() && allAnswered() && reports.stream().allMatch(Report::hasNothing)) {
+    private Plan planWithoutMemory(NodeReport own) {
+        if (own.hasNothing() && allAnswered() && reports.stream().allMatch(NodeReport::hasNothing)) {
             return new Start();
         }
-        List<Report> witnesses =
+        List<NodeReport> witnesses =
                 reports.stream().filter(report -> report.inventory() != null).toList();
         int needed = members - majority() + 1;
-        if (own.hasNothing() && reports.stream().allMatch(Report::hasNothing)) {
+        if (own.hasNothing() && reports.stream().allMatch(NodeReport::hasNothing)) {
             return new Wait("a new exchange begins when all " + members + " nodes answer" + describe(), false);
         }
         if (witnesses.size() < needed) {
@@ -163,11 +163,11 @@ record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRol
                 .anyMatch(report -> report.isForeignTo(witnesses.getFirst().head()))) {
             return new Wait("the other nodes come from different restores or exchanges", allAnswered());
         }
-        if (leader().isEmpty() && witnesses.stream().filter(Report::canRun).count() >= majority()) {
+        if (leader().isEmpty() && witnesses.stream().filter(NodeReport::canRun).count() >= majority()) {
             return new Wait("the other nodes are electing a leader", false);
         }
         Inventory.End newest = witnesses.stream()
-                .map(Report::end)
+                .map(NodeReport::end)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         Copy copy = copy(reports, newest, own);
@@ -177,15 +177,15 @@ record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRol
     }
 
     /** A node that serves will reach any end that was seen a moment ago, unless that was never committed. */
-    private Copy copy(List<Report> candidates, Inventory.End least, Report own) {
+    private Copy copy(List<NodeReport> candidates, Inventory.End least, NodeReport own) {
         List<Integer> sources = candidates.stream()
                 .filter(report -> report.canRun()
-                        && (report.role() != Report.Role.NONE || report.end().compareTo(least) >= 0))
-                .sorted(Comparator.comparing(Report::condition)
-                        .thenComparing(Report::role)
-                        .thenComparing(Report::end)
+                        && (report.role() != NodeReport.Role.NONE || report.end().compareTo(least) >= 0))
+                .sorted(Comparator.comparing(NodeReport::condition)
+                        .thenComparing(NodeReport::role)
+                        .thenComparing(NodeReport::end)
                         .reversed())
-                .map(Report::node)
+                .map(NodeReport::node)
                 .toList();
         return new Copy(
                 sources,
@@ -195,7 +195,7 @@ record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRol
                         reports.stream().mapToLong(PeerSurvey::term).max().orElse(-1)));
     }
 
-    private static long term(Report report) {
+    private static long term(NodeReport report) {
         Inventory inventory = report.inventory();
         return inventory == null
                 ? -1
@@ -204,7 +204,7 @@ record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRol
 
     /** Returns whether all nodes have answered, and too few of them can run to elect a leader. */
     private boolean isStuck() {
-        return allAnswered() && reports.stream().filter(Report::canRun).count() < majority();
+        return allAnswered() && reports.stream().filter(NodeReport::canRun).count() < majority();
     }
 
     private boolean allAnswered() {
@@ -222,7 +222,7 @@ record PeerSurvey(int members, List<Report> reports, Map<Integer, Set<ProcessRol
                 nodes.put(node, "has another secret");
             }
         });
-        for (Report report : reports) {
+        for (NodeReport report : reports) {
             nodes.put(
                     report.node(), report.hasNothing() ? "is empty" : report.canRun() ? "has a journal" : "is damaged");
         }

@@ -22,16 +22,16 @@ final class RunningFolder {
 
     private final NodeFolder folder;
     private final Seal seal;
-    private final Parts parts;
+    private final NodeComponents components;
     private List<RecordingLogEntry> entries = List.of();
     private String logVersion = "";
     private boolean copyIsOld = true;
     private boolean closed;
 
-    RunningFolder(NodeFolder folder, Seal seal, Parts parts) {
+    RunningFolder(NodeFolder folder, Seal seal, NodeComponents components) {
         this.folder = folder;
         this.seal = seal;
-        this.parts = parts;
+        this.components = components;
     }
 
     /** Returns what the node has at this moment, or null if it has no journal yet. */
@@ -47,7 +47,7 @@ final class RunningFolder {
             // The journal is measured last, so that it has the commands of all outputs.
             recordings.sort(Comparator.comparing(CatalogEntry::isJournal));
             recordings.replaceAll(each ->
-                    each.stop() == CatalogEntry.OPEN ? each.between(each.start(), parts.recorded(each.id())) : each);
+                    each.stop() == CatalogEntry.OPEN ? each.between(each.start(), components.recorded(each.id())) : each);
             recordings.sort(Comparator.comparingLong(CatalogEntry::id));
             if (recordings.stream().allMatch(each -> each.stop() >= each.start())) {
                 return new Inventory(entries, recordings, seal.vote());
@@ -61,7 +61,7 @@ final class RunningFolder {
      *
      * @param thorough whether to read the lists even if they seem unchanged
      */
-    synchronized void protect(Parts.Progress progress, boolean thorough) throws IOException {
+    synchronized void protect(NodeComponents.Progress progress, boolean thorough) throws IOException {
         boolean changed = readLog(thorough);
         if (changed || !progress.isElected()) {
             seal.protectVote(lastTerm(), false);

@@ -1,6 +1,6 @@
 /**
  * Keeps a node's directory whole. It checks the files before the node starts and in the background, repairs them, and
- * fetches from the other nodes what the node lacks. {@link dev.bourse.exchange.repair.Healer} decides when the node may
+ * fetches from the other nodes what the node lacks. {@link dev.bourse.exchange.repair.NodeRepair} decides when the node may
  * take part in elections.
  */
 @NullMarked

@@ -1,6 +1,6 @@
 package dev.bourse.exchange.sequencer;
 
-import dev.bourse.exchange.repair.Parts;
+import dev.bourse.exchange.repair.NodeComponents;
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.CncFileDescriptor;
@@ -67,16 +67,16 @@ final class ConsensusCounters implements AutoCloseable {
     }
 
     /** Returns how far the module is with its election and its journal. */
-    synchronized Parts.Progress progress() {
+    synchronized NodeComponents.Progress progress() {
         if (!hasStarted()) {
-            return Parts.Progress.NONE;
+            return NodeComponents.Progress.NONE;
         }
-        Parts.Progress progress = new Parts.Progress(
+        NodeComponents.Progress progress = new NodeComponents.Progress(
                 ElectionState.get(election.get()), role.get() == Cluster.Role.LEADER.code(), committed.get());
         // The counters of a module that has ended are given to others.
         return hasStarted() && all.getCounterTypeId(committed.id()) == AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID
                 ? progress
-                : Parts.Progress.NONE;
+                : NodeComponents.Progress.NONE;
     }
 
     /** Returns the end of a recording that the archive is writing, or -1. */

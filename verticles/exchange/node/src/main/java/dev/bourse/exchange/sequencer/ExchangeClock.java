@@ -37,7 +37,7 @@ final class ExchangeClock implements ClusterClock {
     private long readAt;
     private long wakingUntil;
     private long skewNanos;
-    private long leastLead;
+    private long minLead;
     private int samples;
     private boolean leading;
     private boolean refusing;
@@ -105,9 +105,9 @@ final class ExchangeClock implements ClusterClock {
             samples = 0;
         } else if (live && !leading) {
             // Each time is as old as this node lags. The youngest of several is the best.
-            leastLead = samples == 0 ? lead : Math.min(leastLead, lead);
+            minLead = samples == 0 ? lead : Math.min(minLead, lead);
             samples = (samples + 1) % SAMPLES;
-            nanos -= samples == 0 ? leastLead : 0;
+            nanos -= samples == 0 ? minLead : 0;
         }
     }
 

@@ -7,7 +7,7 @@ import dev.bourse.exchange.client.NodePorts;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.journal.JournalWriter;
 import dev.bourse.exchange.output.ClusterLogReader;
-import dev.bourse.exchange.repair.Healer;
+import dev.bourse.exchange.repair.NodeRepair;
 import dev.bourse.exchange.session.SequencedExchange;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.FolderLock;
@@ -60,7 +60,7 @@ final class JournalExport implements SequencedExchange.Listener, AutoCloseable {
         Keyring keys = Keyring.drawn();
         FolderLock lock = NodeLock.acquire(directory);
         try {
-            Healer.check(directory);
+            NodeRepair.check(directory);
         } catch (IOException | RuntimeException damaged) {
             lock.close();
             throw damaged;

@@ -5,9 +5,9 @@ import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.access.SignedTransport;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.client.Relay;
-import dev.bourse.exchange.repair.Healer;
 import dev.bourse.exchange.repair.Member;
-import dev.bourse.exchange.repair.Parts;
+import dev.bourse.exchange.repair.NodeComponents;
+import dev.bourse.exchange.repair.NodeRepair;
 import dev.bourse.exchange.repair.RepairCounts;
 import dev.bourse.exchange.repair.ScrubOptions;
 import dev.bourse.exchange.wake.Wakeups;
@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * service, as {@link NodeThreads} describes. Maintenance threads delete old data and monitor the disk.
  *
  * <p>Starting blocks until the journal is being applied, unless the node must first wait for the others or fetch from
- * them. Its {@link Healer} decides that, and can also stop and launch the parts later. The node serves clients after a
+ * them. Its {@link NodeRepair} decides that, and can also stop and launch the parts later. The node serves clients after a
  * leader was elected. If it cannot continue, it ends and reports the reason once. Thread-safe.
  */
 public final class SequencerNode implements AutoCloseable {
@@ -76,7 +76,7 @@ public final class SequencerNode implements AutoCloseable {
     private final ClockWatch clockWatch;
     private final CountDownLatch reported = new CountDownLatch(1);
     private volatile @Nullable ConsensusCounters counters;
-    private final Healer healer;
+    private final NodeRepair nodeRepair;
     /** Tells the threads of one launch that they are meant to end. */
     private AtomicBoolean stopped = new AtomicBoolean();
 
@@ -110,8 +110,8 @@ public final class SequencerNode implements AutoCloseable {
                 keys,
                 options.journal().archive(),
                 options.journal().minimumFreeBytes());
-        healer = new Healer(self, new AeronParts(service));
-        errors.reportDamageTo(healer::suspect);
+        nodeRepair = new NodeRepair(self, new AeronComponents(service));
+        errors.reportDamageTo(nodeRepair::suspect);
     }
 
     /** Starts a node of the exchange. If the node ends by itself, {@code onEnd} receives the reason once. */
@@ -152,7 +152,7 @@ public final class SequencerNode implements AutoCloseable {
         SequencerNode node = new SequencerNode(options, keys(options, lock), lock, onEnd, service, clock, trust);
         try {
             node.clockWatch.checkStart(trust);
-            node.healer.start();
+            node.nodeRepair.start();
             return node;
         } catch (RuntimeException failed) {
             if (failed instanceof RejectedExecutionException && node.ended() != null) {
@@ -198,24 +198,24 @@ public final class SequencerNode implements AutoCloseable {
     }
 
     /** Returns why the node neither leads nor follows a leader, or nothing if it does. */
-    public Optional<String> hindrance() {
+    public Optional<String> blockedBy() {
         String reason = end.get();
-        return reason == null ? healer.hindrance() : Optional.of("has ended: " + reason);
+        return reason == null ? nodeRepair.blockedBy() : Optional.of("has ended: " + reason);
     }
 
     /** Returns whether the node stays out of the cluster, because it waits for the others or fetches from them. */
-    public boolean isHealing() {
-        return !healer.isRunning();
+    public boolean isRepairing() {
+        return !nodeRepair.isRunning();
     }
 
     /** Returns what the node has checked and repaired. */
     public RepairCounts repairs() {
-        return healer.counts();
+        return nodeRepair.counts();
     }
 
     /** Changes how the node checks its files in the background. */
     public void change(ScrubOptions scrub) {
-        healer.change(scrub);
+        nodeRepair.change(scrub);
     }
 
     /**
@@ -227,7 +227,7 @@ public final class SequencerNode implements AutoCloseable {
     public void awaitStarted() throws InterruptedException {
         while (!reported.await(START_POLL_MILLIS, TimeUnit.MILLISECONDS)) {
             ConsensusCounters state = counters;
-            if (end.get() == null && (closing || isHealing() || (state != null && state.hasStarted()))) {
+            if (end.get() == null && (closing || isRepairing() || (state != null && state.hasStarted()))) {
                 return;
             }
         }
@@ -271,7 +271,7 @@ public final class SequencerNode implements AutoCloseable {
 
     /** Returns how many connections and archive requests were rejected because of a missing secret or right. */
     public long refused() {
-        return signedTransport.refused() + healer.refused();
+        return signedTransport.refused() + nodeRepair.refused();
     }
 
     /** Returns the directory of the media driver, for clients and readers on this machine. */
@@ -302,7 +302,7 @@ public final class SequencerNode implements AutoCloseable {
     public void close() {
         closing = true;
         errors.closing(true);
-        healer.close();
+        nodeRepair.close();
         closeComponents();
     }
 
@@ -388,7 +388,7 @@ public final class SequencerNode implements AutoCloseable {
         container = ClusteredServiceContainer.launch(contexts.service(service));
         relay = options.isAlone() ? null : contexts.startRelay();
         maintenance = new NodeMaintenance(options, keys, state::snapshots, counts, errors, this::end);
-        maintenance.start(healer::isCopied);
+        maintenance.start(nodeRepair::isCopied);
         clockWatch.resume();
         maintenance.repeat(() -> clockWatch.check(isServing()));
         int restored = NextTimeline.of(options.directory());
@@ -447,11 +447,11 @@ public final class SequencerNode implements AutoCloseable {
         }
     }
 
-    /** Lets the healer run the node's parts. */
-    private final class AeronParts implements Parts {
+    /** Lets {@link NodeRepair} run the node's components. */
+    private final class AeronComponents implements NodeComponents {
         private final ServiceOf service;
 
-        AeronParts(ServiceOf service) {
+        AeronComponents(ServiceOf service) {
             this.service = service;
         }
 

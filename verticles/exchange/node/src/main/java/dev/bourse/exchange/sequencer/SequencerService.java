@@ -333,7 +333,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     }
 
     @Override
-    public boolean excuses(long number) {
+    public boolean waivesChecksum(long number) {
         if (number <= unverifiedUntil) {
             LOG.warn("output {} differs from its checksum, and exchange.unverified-until lets it pass", number);
         }

@@ -112,7 +112,7 @@ final class SystemCalls {
         return shared(
                 recentReports,
                 new SurveyQuery.Status(SystemMap.METERS),
-                question -> survey.ask(question, ProcessReport.class));
+                query -> survey.ask(query, ProcessReport.class));
     }
 
     private Future<Reply> latency(Fields parameters) {
@@ -126,7 +126,7 @@ final class SystemCalls {
         return shared(
                 recentLatencies,
                 new SurveyQuery.Latency(seconds, SystemMap.METERS),
-                question -> survey.ask(question, LatencyReport.class)
+                query -> survey.ask(query, LatencyReport.class)
                         .compose(reports -> reply(() -> SystemLatency.of(now(), seconds, reports))));
     }
 
@@ -137,14 +137,14 @@ final class SystemCalls {
                                 ErrorCode.INVALID_PARAMETER,
                                 "hop must be one of " + FlowHop.words() + ", but is '" + name + "'")
                         .field("hop"));
-        SurveyQuery.Bursts question =
-                HopBursts.question(hop, now(), (int) parameters.whole("seconds", 1, MAX_SECONDS, 10));
-        return survey.ask(question, SurveyQuery.Bursts.Answer.class)
-                .compose(answers -> reply(() -> HopBursts.of(question, answers)));
+        SurveyQuery.Bursts query =
+                HopBursts.query(hop, now(), (int) parameters.whole("seconds", 1, MAX_SECONDS, 10));
+        return survey.ask(query, SurveyQuery.Bursts.Answer.class)
+                .compose(answers -> reply(() -> HopBursts.of(query, answers)));
     }
 
-    private Future<List<ListedBreach>> breaches(SurveyQuery question) {
-        return survey.ask(question, SurveyQuery.Breaches.Answer.class)
+    private Future<List<ListedBreach>> breaches(SurveyQuery query) {
+        return survey.ask(query, SurveyQuery.Breaches.Answer.class)
                 .map(answers -> answers.stream()
                         .flatMap(answer -> answer.breaches().stream()
                                 .map(breach -> new ListedBreach(
@@ -183,11 +183,11 @@ final class SystemCalls {
     }
 
     private <T> Future<T> shared(
-            Map<SurveyQuery, Future<T>> recent, SurveyQuery question, Function<SurveyQuery, Future<T>> ask) {
+            Map<SurveyQuery, Future<T>> recent, SurveyQuery query, Function<SurveyQuery, Future<T>> ask) {
         return recent.computeIfAbsent(
-                question,
-                first -> ask.apply(question)
-                        .onComplete(answered -> vertx.setTimer(SHARED_MILLIS, due -> recent.remove(question))));
+                query,
+                first -> ask.apply(query)
+                        .onComplete(answered -> vertx.setTimer(SHARED_MILLIS, due -> recent.remove(query))));
     }
 
     /** A worker makes the document, because this event loop also serves the orders. */

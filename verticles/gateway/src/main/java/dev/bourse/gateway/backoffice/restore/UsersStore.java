@@ -123,7 +123,7 @@ public final class UsersStore implements CheckedStore {
 
         Future<?> run() {
             Future<?> done = foreign
-                    ? database.disown(exchange.model().accounts().stream()
+                    ? database.removeDataOf(exchange.model().accounts().stream()
                             .map(Account::id)
                             .filter(id ->
                                     id != Accounts.EXCHANGE || exchange.model().highestAccount() > 0)
@@ -133,22 +133,22 @@ public final class UsersStore implements CheckedStore {
                 // Each turn keeps thousands of users that need nothing off the stack.
                 done = done.compose(before ->
                                 Future.<Void>future(turn -> gateway.context().runOnContext(turn::complete)))
-                        .compose(turn -> mend(user));
+                        .compose(turn -> repair(user));
             }
             return done.compose(mended -> exchange.caughtUp()).compose(current -> finish());
         }
 
-        private Future<?> mend(User user) {
+        private Future<?> repair(User user) {
             if (user.membership().isPresent()) {
                 // The number of a lost firm is not given again. That of another exchange means other people.
                 boolean lost =
                         exchange.model().account(user.membership().get().firm()).isEmpty();
                 return lost || foreign ? detach(user) : Future.succeededFuture();
             }
-            return user.claim().<Future<?>>map(claim -> mend(user, claim)).orElseGet(Future::succeededFuture);
+            return user.claim().<Future<?>>map(claim -> repair(user, claim)).orElseGet(Future::succeededFuture);
         }
 
-        private Future<?> mend(User user, AccountClaim claim) {
+        private Future<?> repair(User user, AccountClaim claim) {
             Optional<Account> account = exchange.model().account(claim.account());
             if (account.isEmpty()) {
                 return exchange.submit(exchange.commands().open(claim.account()))

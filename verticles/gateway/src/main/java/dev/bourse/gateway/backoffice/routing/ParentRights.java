@@ -34,7 +34,7 @@ final class ParentRights {
     }
 
     /** The reason if the order may not trade. */
-    Optional<ErrorCode> objection(ParentInstruction order) {
+    Optional<ErrorCode> refusalOf(ParentInstruction order) {
         ParentInstruction.Owner owner = order.owner();
         if (users.user(owner.user()).filter(user -> mayTrade(user, owner)).isEmpty()) {
             return Optional.of(ErrorCode.NOT_ALLOWED);

@@ -83,7 +83,7 @@ final class ParentRunner {
                     change.accept(order);
                     return Optional.empty();
                 })
-                .compose(changed -> hurry(id));
+                .compose(changed -> stepNow(id));
     }
 
     Future<?> cancel(long id, String reason) {
@@ -91,7 +91,7 @@ final class ParentRunner {
     }
 
     /** Takes a step before the scheduler would. If it fails, the scheduler repeats it and reports the failure. */
-    Future<?> hurry(long id) {
+    Future<?> stepNow(long id) {
         return read(id).compose(this::step).otherwiseEmpty();
     }
 

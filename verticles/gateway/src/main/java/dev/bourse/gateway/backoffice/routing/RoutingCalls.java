@@ -130,13 +130,13 @@ final class RoutingCalls {
                 new TreeMap<>(body.all()).toString(),
                 ParentJson.write(order),
                 now());
-        rights.objection(order.instruction()).ifPresent(code -> {
+        rights.refusalOf(order.instruction()).ifPresent(code -> {
             throw Problem.of(code);
         });
         return store.add(draft, maxOpen)
                 .compose(added -> added.repeated()
                         ? document(added.id()).map(json -> Reply.ok(json.put("repeated", true)))
-                        : runner.hurry(added.id())
+                        : runner.stepNow(added.id())
                                 .compose(stepped -> document(added.id()))
                                 .map(Reply::created)
                                 // The order exists, so the client must not get an error that says that nothing was

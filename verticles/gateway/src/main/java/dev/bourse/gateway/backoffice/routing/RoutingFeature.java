@@ -36,7 +36,7 @@ public final class RoutingFeature implements Feature {
         venues = new Venues(own, Map.of(VenueQuotes.BOURSE, own), books, options, clock);
         records = new DecisionRecords(secret);
         rights = new ParentRights(gateway.users(), gateway.accounts(), exchange::model, gateway.clock());
-        runner = new ParentRunner(store, venues, records, rights::objection, clock, gateway.telemetry());
+        runner = new ParentRunner(store, venues, records, rights::refusalOf, clock, gateway.telemetry());
         scheduler =
                 new ParentScheduler(gateway.vertx(), store, runner, exchange::isCurrent, clock, gateway.telemetry());
         gateway.telemetry()

@@ -22,5 +22,5 @@ public interface MarketStore extends CheckedStore {
     Future<?> leaveTimeline(State found, long nowMillis, int highestAccount, int skippedAccounts, long skippedIds);
 
     /** Removes the destinations and parent orders of accounts whose numbers now mean other people. */
-    Future<?> disown(Collection<Integer> accounts);
+    Future<?> removeDataOf(Collection<Integer> accounts);
 }

@@ -154,7 +154,7 @@ final class DemoCalls implements SimulatedAccounts {
         String name = IdentityCalls.newName(request.body(), gateway.users());
         String password = IdentityCalls.newPassword(request.body(), "password");
         return passwords
-                .hashOfStranger("password", password, name)
+                .hashForRegistration("password", password, name)
                 .compose(hash -> changes.change(user, newest -> {
                     requireUnnamed(newest);
                     // Another user may have taken the name in the meantime.

@@ -102,7 +102,7 @@ final class IdentityCalls {
                     .retryAfter(3_600);
         }
         return passwords
-                .hashOfStranger("password", password, name)
+                .hashForRegistration("password", password, name)
                 .compose(hash -> changes.create(User.registered(
                         name, clock.millis(), hash, request.address().counted().toString())))
                 .map(added -> Reply.created(new JsonObject().put("user", name).put("role", Role.TRADER.word())));

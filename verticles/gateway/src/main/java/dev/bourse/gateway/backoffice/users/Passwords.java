@@ -35,7 +35,7 @@ final class Passwords {
     }
 
     /** As {@link #hashNew}, for a registration, which can only use half of the places. */
-    Future<String> hashOfStranger(String field, String password, String user) {
+    Future<String> hashForRegistration(String field, String password, String user) {
         return hashNew(field, password, user, maxWaiting - maxWaiting / 2);
     }
 

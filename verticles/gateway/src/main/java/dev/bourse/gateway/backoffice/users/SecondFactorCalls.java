@@ -3,7 +3,7 @@ package dev.bourse.gateway.backoffice.users;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
-import dev.bourse.gateway.identity.Codes;
+import dev.bourse.gateway.identity.SecondFactorCodes;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.order.Fields;
@@ -23,13 +23,13 @@ import java.util.List;
 final class SecondFactorCalls {
     private final Users users;
     private final UserChanges changes;
-    private final Codes codes;
+    private final SecondFactorCodes codes;
     private final SecondFactors factors;
     private final IdentityCalls identity;
     private final Clock clock;
 
     SecondFactorCalls(
-            Users users, UserChanges changes, Codes codes, SecondFactors factors, IdentityCalls identity, Clock clock) {
+            Users users, UserChanges changes, SecondFactorCodes codes, SecondFactors factors, IdentityCalls identity, Clock clock) {
         this.users = users;
         this.changes = changes;
         this.codes = codes;
@@ -56,7 +56,7 @@ final class SecondFactorCalls {
 
     private Future<Reply> enrol(Request request) {
         return identity.checkPassword(request).map(user -> {
-            Codes.Enrolment enrolment = codes.enrol(user, clock.millis());
+            SecondFactorCodes.Enrolment enrolment = codes.enrol(user, clock.millis());
             return Reply.ok(new JsonObject()
                     .put("secret", enrolment.secret())
                     .put("uri", enrolment.uri())

@@ -4,10 +4,10 @@ import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.call.SecondFactorCheck;
-import dev.bourse.gateway.identity.Codes;
-import dev.bourse.gateway.identity.Codes.Attempt;
-import dev.bourse.gateway.identity.Codes.Verdict;
 import dev.bourse.gateway.identity.SecondFactor;
+import dev.bourse.gateway.identity.SecondFactorCodes;
+import dev.bourse.gateway.identity.SecondFactorCodes.Attempt;
+import dev.bourse.gateway.identity.SecondFactorCodes.Verdict;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.access.Role;
@@ -41,14 +41,14 @@ final class SecondFactors implements SecondFactorCheck {
 
     private final Users users;
     private final UserChanges changes;
-    private final Codes codes;
+    private final SecondFactorCodes codes;
     private final Clock clock;
     /** The factors of users who have tried to sign in while the database did not answer. */
     private final Map<String, SecondFactor> unstored = new HashMap<>();
 
     private boolean storing;
 
-    SecondFactors(Users users, UserChanges changes, Codes codes, Clock clock) {
+    SecondFactors(Users users, UserChanges changes, SecondFactorCodes codes, Clock clock) {
         this.users = users;
         this.changes = changes;
         this.codes = codes;
@@ -143,14 +143,14 @@ final class SecondFactors implements SecondFactorCheck {
     }
 
     private static Future<Void> answer(boolean right) {
-        return right ? Future.succeededFuture() : Future.failedFuture(Codes.wrong());
+        return right ? Future.succeededFuture() : Future.failedFuture(SecondFactorCodes.wrong());
     }
 
     private static Future<Void> withoutFactor(String code) {
         return code.isEmpty()
                 ? Future.succeededFuture()
                 : Future.failedFuture(Problem.of(ErrorCode.NO_SECOND_FACTOR, "You have no second factor. Send no code")
-                        .field(Codes.HEADER));
+                        .field(SecondFactorCodes.HEADER));
     }
 
     private static String text(Call call, Request request) {

@@ -8,8 +8,8 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.SecondFactorCheck;
-import dev.bourse.gateway.identity.Codes;
 import dev.bourse.gateway.identity.FirmMembership;
+import dev.bourse.gateway.identity.SecondFactorCodes;
 import dev.bourse.gateway.identity.Sessions;
 import dev.bourse.gateway.identity.Signatures;
 import dev.bourse.gateway.identity.User;
@@ -47,7 +47,7 @@ public final class UsersFeature implements Feature {
     private final Sessions sessions;
     private final Signatures signatures;
     private final Passwords passwords;
-    private final Codes codes;
+    private final SecondFactorCodes codes;
     private final SecondFactors factors;
     private final UserCalls userCalls;
     private final IdentityCalls identity;
@@ -77,7 +77,7 @@ public final class UsersFeature implements Feature {
                 options.passwords().cost(),
                 options.passwords().maxWaiting(),
                 telemetry);
-        codes = new Codes(secret, length -> {
+        codes = new SecondFactorCodes(secret, length -> {
             byte[] bytes = new byte[length];
             random.nextBytes(bytes);
             return bytes;

@@ -18,14 +18,14 @@ public record HopBursts(String hop, long start, long windowMicros, int peak, Lis
     private static final long WINDOW_MICROS = BurstWindows.WINDOW_NANOS / 1_000;
 
     /** Asks for the complete windows of the last seconds. */
-    public static SurveyQuery.Bursts question(FlowHop hop, long nowMicros, int seconds) {
+    public static SurveyQuery.Bursts query(FlowHop hop, long nowMicros, int seconds) {
         int windows = (int) (TimeUnit.SECONDS.toMicros(seconds) / WINDOW_MICROS);
         return new SurveyQuery.Bursts(hop.word(), nowMicros / WINDOW_MICROS - windows, windows);
     }
 
     /** Adds up the answers. */
-    public static HopBursts of(SurveyQuery.Bursts question, List<SurveyQuery.Bursts.Answer> answers) {
-        int[] sums = new int[question.windows()];
+    public static HopBursts of(SurveyQuery.Bursts query, List<SurveyQuery.Bursts.Answer> answers) {
+        int[] sums = new int[query.windows()];
         for (SurveyQuery.Bursts.Answer answer : answers) {
             for (int window = 0; window < answer.counts().size(); window++) {
                 sums[window] += answer.counts().get(window);
@@ -33,6 +33,6 @@ public record HopBursts(String hop, long start, long windowMicros, int peak, Lis
         }
         List<Integer> counts = Arrays.stream(sums).boxed().toList();
         return new HopBursts(
-                question.hop(), question.firstWindow() * WINDOW_MICROS, WINDOW_MICROS, Collections.max(counts), counts);
+                query.hop(), query.firstWindow() * WINDOW_MICROS, WINDOW_MICROS, Collections.max(counts), counts);
     }
 }

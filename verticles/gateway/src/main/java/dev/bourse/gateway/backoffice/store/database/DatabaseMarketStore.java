@@ -66,7 +66,7 @@ record DatabaseMarketStore(Tables tables, String address) implements MarketStore
     }
 
     @Override
-    public Future<?> disown(Collection<Integer> accounts) {
+    public Future<?> removeDataOf(Collection<Integer> accounts) {
         return tables.execute(DISOWN, Tuple.tuple().addArrayOfInteger(accounts.toArray(Integer[]::new)));
     }
 

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the short answers of queries. */
-final class Answers {
-    private Answers() {}
+final class QueryValues {
+    private QueryValues() {}
 
     /** The first column of all rows. */
     static List<String> texts(Statement statement, String query) throws SQLException {

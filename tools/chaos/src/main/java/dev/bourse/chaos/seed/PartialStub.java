@@ -13,7 +13,7 @@ import java.util.function.Function;
  * Implements a library's large interface with a model that has only the methods that Bourse calls. Any other call is an
  * {@link AssertionError}, so that a model never answers what it does not know.
  */
-public final class Partial {
+public final class PartialStub {
     private static final ClassValue<Map<Method, Optional<Method>>> METHODS = new ClassValue<>() {
         @Override
         protected Map<Method, Optional<Method>> computeValue(Class<?> model) {
@@ -21,7 +21,7 @@ public final class Partial {
         }
     };
 
-    private Partial() {}
+    private PartialStub() {}
 
     /** Passes each call to the model's method with the same name and parameters, or else to a default method. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals", "ReferenceEquality"})
@@ -47,7 +47,7 @@ public final class Partial {
                 default -> throw new AssertionError(model.getClass().getSimpleName() + " does not model " + called);
             };
         };
-        return (T) Proxy.newProxyInstance(Partial.class.getClassLoader(), new Class<?>[] {type}, handler);
+        return (T) Proxy.newProxyInstance(PartialStub.class.getClassLoader(), new Class<?>[] {type}, handler);
     }
 
     private static Optional<Method> find(Class<?> model, Method called) {

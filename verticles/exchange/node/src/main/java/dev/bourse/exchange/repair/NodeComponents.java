@@ -2,8 +2,8 @@ package dev.bourse.exchange.repair;
 
 import io.aeron.cluster.ElectionState;
 
-/** The parts of a node that use its files: archive, consensus module and service. They can run many times. */
-public interface Parts {
+/** The components of a node that use its files: archive, consensus module and service. They can run many times. */
+public interface NodeComponents {
     /** Starts the parts. Blocks. */
     void launch();
 

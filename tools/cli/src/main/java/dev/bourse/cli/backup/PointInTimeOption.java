@@ -7,8 +7,8 @@ import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 
 /** Reads the option {@code --at} of the commands that look at the past. */
-public final class Moments {
-    private Moments() {}
+public final class PointInTimeOption {
+    private PointInTimeOption() {}
 
     /** Returns the time of a text. One that is invalid or in the future becomes a fault of the settings. */
     public static Instant time(Settings own, String text, Instant now) {

@@ -18,17 +18,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when the {@link Parts} of a node run. Before they start, it checks the node's files and asks the other nodes.
+ * Decides when the {@link NodeComponents} of a node run. Before they start, it checks the node's files and asks the other nodes.
  * If the node lacks something, it fetches that first, and until then the node neither votes nor counts for a majority.
  * While the parts run, it checks the files in the background, and stops the parts if the node needs a copy after all.
  *
  * <p>It works on one thread, twice a second. It counts these ticks and not time, so a pause of the process is no
  * timeout. Thread-safe.
  */
-public final class Healer implements AutoCloseable {
+public final class NodeRepair implements AutoCloseable {
     static final int TICKS_A_SECOND = 2;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Healer.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NodeRepair.class);
     /** For so long, a damaged node stays to let others repair their files from it, and waits for a leader. */
     private static final int PATIENCE_TICKS = 15 * TICKS_A_SECOND;
 
@@ -40,7 +40,7 @@ public final class Healer implements AutoCloseable {
     private static final String RESTORE = "Restore the node from a backup (docs/operate/repair.md)";
 
     private final Member self;
-    private final Parts parts;
+    private final NodeComponents components;
     private final NodeFolder folder;
     private final RepairCounts counts = new RepairCounts();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
@@ -62,10 +62,10 @@ public final class Healer implements AutoCloseable {
 
     private record Checked(FolderCheck check, FolderCheck.Finding finding) {}
 
-    /** Creates a healer that has not started. */
-    public Healer(Member self, Parts parts) {
+    /** Does nothing until it is started. */
+    public NodeRepair(Member self, NodeComponents components) {
         this.self = self;
-        this.parts = parts;
+        this.components = components;
         folder = new NodeFolder(self.directory());
     }
 
@@ -83,7 +83,7 @@ public final class Healer implements AutoCloseable {
     }
 
     /**
-     * Launches the parts if the node can start with what it has. Otherwise that happens later, on the healer's thread.
+     * Launches the components if the node can start with what it has. Otherwise that happens later, on the repair thread.
      *
      * @throws StartFailure if the only node is damaged, or a secret differs from that of the other nodes
      */
@@ -123,9 +123,9 @@ public final class Healer implements AutoCloseable {
     }
 
     /** Returns why the node does not follow a leader, or nothing if it does or leads. */
-    public Optional<String> hindrance() {
+    public Optional<String> blockedBy() {
         Running now = running;
-        return now == null ? Optional.of(activity) : now.hindrance();
+        return now == null ? Optional.of(activity) : now.blockedBy();
     }
 
     /** Returns whether another node copies from this one, so that old files should be kept for now. */
@@ -148,7 +148,7 @@ public final class Healer implements AutoCloseable {
         }
     }
 
-    /** Ends the healer's work. The parts go on, and are not launched again. */
+    /** Stops repairing. The components keep running, and are not launched again. */
     @Override
     public void close() {
         closed = true;
@@ -178,7 +178,7 @@ public final class Healer implements AutoCloseable {
         } catch (IOException | RuntimeException | Error failed) {
             if (!closed) {
                 thread.shutdown();
-                parts.end(failed);
+                components.end(failed);
             }
         }
     }
@@ -191,7 +191,7 @@ public final class Healer implements AutoCloseable {
             return;
         }
         FolderCheck.Finding found = state.finding();
-        Report own = report(found);
+        NodeReport own = report(found);
         PeerSurvey survey = survey(own);
         if (patient && patch(found)) {
             checked = null;
@@ -225,9 +225,9 @@ public final class Healer implements AutoCloseable {
     }
 
     /** A node that can start prefers a sound copy if its outputs are damaged, or if it could not catch up before. */
-    private boolean awaitsBetterFiles(PeerSurvey survey, Report own, boolean patient) throws IOException {
-        if ((own.condition() != Report.Condition.FLAWED && !wasStuck)
-                || survey.reports().stream().noneMatch(report -> report.condition() == Report.Condition.SOUND)
+    private boolean awaitsBetterFiles(PeerSurvey survey, NodeReport own, boolean patient) throws IOException {
+        if ((own.condition() != NodeReport.Condition.FLAWED && !wasStuck)
+                || survey.reports().stream().noneMatch(report -> report.condition() == NodeReport.Condition.SOUND)
                 || waitedTicks++ > PATIENCE_TICKS) {
             return false;
         }
@@ -341,8 +341,8 @@ public final class Healer implements AutoCloseable {
         waitedTicks = 0;
         wasStuck = false;
         activity = "starting";
-        parts.launch();
-        running = new Running(new RunningFolder(folder, state.check().seal(), parts));
+        components.launch();
+        running = new Running(new RunningFolder(folder, state.check().seal(), components));
     }
 
     /** Stops to tell the others about files that are about to change. */
@@ -358,10 +358,10 @@ public final class Healer implements AutoCloseable {
      * Asks the other nodes. A journal of another origin is not replaced by a copy, because it may be the only record of
      * what a restore has lost.
      */
-    private PeerSurvey survey(Report own) {
+    private PeerSurvey survey(NodeReport own) {
         PeerSurvey survey = PeerSurvey.take(self);
         requireSameSecrets(survey);
-        Optional<Report> other = survey.otherOrigin(own);
+        Optional<NodeReport> other = survey.otherOrigin(own);
         if (other.isPresent()) {
             throw new StartFailure(self.directory() + " does not belong to the other nodes: it has "
                     + own.head().describeOrigin() + ", and node " + other.get().node() + " has "
@@ -387,14 +387,14 @@ public final class Healer implements AutoCloseable {
         LOG.warn("node {}: {}", self.node(), sentence);
     }
 
-    private Report report(FolderCheck.Finding found) {
-        Report.Condition condition = found.damage() != null
-                ? Report.Condition.DAMAGED
+    private NodeReport report(FolderCheck.Finding found) {
+        NodeReport.Condition condition = found.damage() != null
+                ? NodeReport.Condition.DAMAGED
                 : found.isEmpty()
-                        ? Report.Condition.EMPTY
-                        : found.outputs() != null ? Report.Condition.FLAWED : Report.Condition.SOUND;
-        return new Report(
-                self.node(), condition, Report.Role.NONE, 0, JournalHead.ofNode(self.directory()), found.inventory());
+                        ? NodeReport.Condition.EMPTY
+                        : found.outputs() != null ? NodeReport.Condition.FLAWED : NodeReport.Condition.SOUND;
+        return new NodeReport(
+                self.node(), condition, NodeReport.Role.NONE, 0, JournalHead.ofNode(self.directory()), found.inventory());
     }
 
     /** One run of the parts. */
@@ -411,11 +411,11 @@ public final class Healer implements AutoCloseable {
 
         Running(RunningFolder lists) {
             this.lists = lists;
-            damage = new DamageWatch(self, lists, parts, counts, Healer.this::repaired);
+            damage = new DamageWatch(self, lists, components, counts, NodeRepair.this::repaired);
         }
 
         void tick() {
-            Parts.Progress progress = parts.progress();
+            NodeComponents.Progress progress = components.progress();
             try {
                 Damage lasting = damage.tick(progress, scrub);
                 if (lasting != null && self.members() > 1 && survey(report()).canSpare(self.node())) {
@@ -441,14 +441,14 @@ public final class Healer implements AutoCloseable {
         /** Finds out why the node follows no leader. */
         private void rejoin() throws IOException {
             PeerSurvey survey = survey(report());
-            Report own = report();
+            NodeReport own = report();
             caughtUp = own.committed() >= leaderCommitted;
-            leaderCommitted = survey.leader().map(Report::committed).orElse(Long.MAX_VALUE);
+            leaderCommitted = survey.leader().map(NodeReport::committed).orElse(Long.MAX_VALUE);
             behind = survey.leader().isEmpty() ? -1 : Math.max(0, leaderCommitted - own.committed());
             // A node that is loading its snapshot has not committed anything.
             boolean stands = behind >= 0
                     && own.committed() == committed
-                    && !parts.progress().equals(Parts.Progress.NONE);
+                    && !components.progress().equals(NodeComponents.Progress.NONE);
             stuckTicks = stands ? stuckTicks + TICKS_A_SECOND : 0;
             committed = own.committed();
             if (survey.hasLeftBehind(own)) {
@@ -465,12 +465,12 @@ public final class Healer implements AutoCloseable {
             running = null;
             withdraw();
             close();
-            parts.stop();
+            components.stop();
         }
 
         void close() {
             try {
-                lists.protect(parts.progress(), false);
+                lists.protect(components.progress(), false);
             } catch (IOException unreadable) {
                 LOG.debug("node {} cannot seal its lists", self.node(), unreadable);
             }
@@ -481,18 +481,18 @@ public final class Healer implements AutoCloseable {
          * Aeron ends a catch-up only at a moment when the follower has all that the leader has sent. Under steady load
          * that can take long, while the follower already stores, acknowledges and applies each command.
          */
-        Report.Role role(Parts.Progress progress) {
+        NodeReport.Role role(NodeComponents.Progress progress) {
             if (progress.isElected()) {
-                return progress.leader() ? Report.Role.LEADER : Report.Role.FOLLOWER;
+                return progress.leader() ? NodeReport.Role.LEADER : NodeReport.Role.FOLLOWER;
             }
             return caughtUp && progress.election() == ElectionState.FOLLOWER_CATCHUP
-                    ? Report.Role.FOLLOWER
-                    : Report.Role.NONE;
+                    ? NodeReport.Role.FOLLOWER
+                    : NodeReport.Role.NONE;
         }
 
-        Optional<String> hindrance() {
-            Parts.Progress progress = parts.progress();
-            if (role(progress) != Report.Role.NONE) {
+        Optional<String> blockedBy() {
+            NodeComponents.Progress progress = components.progress();
+            if (role(progress) != NodeReport.Role.NONE) {
                 return Optional.empty();
             }
             String what = switch (progress.election()) {
@@ -503,13 +503,13 @@ public final class Healer implements AutoCloseable {
             return Optional.of(what + " (" + progress.election() + ")");
         }
 
-        Report report() throws IOException {
-            Parts.Progress progress = parts.progress();
+        NodeReport report() throws IOException {
+            NodeComponents.Progress progress = components.progress();
             Inventory inventory = lists.inventory();
-            Report.Condition condition = inventory == null
-                    ? Report.Condition.EMPTY
-                    : counts.damagedFiles() > 0 ? Report.Condition.FLAWED : Report.Condition.SOUND;
-            return new Report(
+            NodeReport.Condition condition = inventory == null
+                    ? NodeReport.Condition.EMPTY
+                    : counts.damagedFiles() > 0 ? NodeReport.Condition.FLAWED : NodeReport.Condition.SOUND;
+            return new NodeReport(
                     self.node(),
                     condition,
                     role(progress),
@@ -521,7 +521,7 @@ public final class Healer implements AutoCloseable {
 
     private final class Answers implements PeerServer.Served {
         @Override
-        public Report report() throws IOException {
+        public NodeReport report() throws IOException {
             Running now = running;
             Checked state = checked;
             if (now != null) {
@@ -530,12 +530,12 @@ public final class Healer implements AutoCloseable {
             if (state == null) {
                 throw new IOException("the node is checking its files");
             }
-            return Healer.this.report(state.finding());
+            return NodeRepair.this.report(state.finding());
         }
 
         @Override
         public void suspect(long recording, long position) {
-            Healer.this.suspect(recording, position);
+            NodeRepair.this.suspect(recording, position);
         }
     }
 }

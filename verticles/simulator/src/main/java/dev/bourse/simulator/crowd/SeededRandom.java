@@ -10,7 +10,7 @@ import java.security.NoSuchAlgorithmException;
  * the part's name. So one part says nothing about the seed or another part, and a part that draws more numbers does not
  * change the others.
  */
-final class Dice {
+final class SeededRandom {
     private static final double SUM_TO_NORMAL = Math.sqrt(3) / 65_536;
 
     private long first;
@@ -18,7 +18,7 @@ final class Dice {
     private long third;
     private long fourth;
 
-    Dice(long seed, String name) {
+    SeededRandom(long seed, String name) {
         try {
             ByteBuffer hash = ByteBuffer.wrap(
                     MessageDigest.getInstance("SHA-256").digest((seed + " " + name).getBytes(StandardCharsets.UTF_8)));

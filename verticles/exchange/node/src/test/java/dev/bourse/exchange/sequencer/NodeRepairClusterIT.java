@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three real nodes in this process. The failure suite does the same with processes that it kills. */
 @Tag("long")
-class HealingClusterIT {
+class NodeRepairClusterIT {
     private static final int NODES = 3;
 
     @TempDir

@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Holds a place of a {@link FairPool} while asynchronous work lasts. */
-public final class Places {
-    private Places() {}
+public final class PoolPermits {
+    private PoolPermits() {}
 
     /**
      * Starts the work in its turn, on the caller's context. Frees its place when it has completed, failed or thrown.

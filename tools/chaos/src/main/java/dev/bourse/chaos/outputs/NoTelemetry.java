@@ -1,17 +1,17 @@
 package dev.bourse.chaos.outputs;
 
-import dev.bourse.chaos.seed.Partial;
+import dev.bourse.chaos.seed.PartialStub;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Hop;
 import dev.bourse.platform.telemetry.Telemetry;
 import java.util.function.DoubleSupplier;
 
 /** Metrics that nobody reads. A real registry would cost more than the rest of a run. */
-final class Unmeasured implements Counter {
-    private Unmeasured() {}
+final class NoTelemetry implements Counter {
+    private NoTelemetry() {}
 
     static Telemetry telemetry() {
-        return Partial.of(Telemetry.class, new Unmeasured());
+        return PartialStub.of(Telemetry.class, new NoTelemetry());
     }
 
     Counter counter(String name, String meaning, String... tags) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param committed position up to which it has applied the journal, 0 if it does not run
  * @param head says which exchange and which restore its journal comes from
  */
-record Report(
+record NodeReport(
         int node,
         Condition condition,
         Role role,
@@ -86,14 +86,14 @@ record Report(
         return bytes.toByteArray();
     }
 
-    static Report decode(int node, byte[] bytes) throws IOException {
+    static NodeReport decode(int node, byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         Condition condition = Condition.values()[in.readByte()];
         Role role = Role.values()[in.readByte()];
         long committed = in.readLong();
         JournalHead head = JournalHead.parse(in.readUTF());
         if (!in.readBoolean()) {
-            return new Report(node, condition, role, committed, head, null);
+            return new NodeReport(node, condition, role, committed, head, null);
         }
         long vote = in.readLong();
         List<RecordingLogEntry> entries = RecordingLogEntry.all(in.readNBytes(in.readInt()));
@@ -101,7 +101,7 @@ record Report(
         for (int left = in.readInt(); left > 0; left--) {
             recordings.add(new CatalogEntry(in.readNBytes(in.readInt())));
         }
-        return new Report(node, condition, role, committed, head, new Inventory(entries, recordings, vote));
+        return new NodeReport(node, condition, role, committed, head, new Inventory(entries, recordings, vote));
     }
 
     private static void write(DataOutputStream out, byte[] bytes) throws IOException {

@@ -5,7 +5,7 @@ import dev.bourse.simulator.OrderFlow;
 import java.util.Arrays;
 
 /** Who acts next: a binary heap of all actors by their times. Of two with the same time, the older one is first. */
-final class Agenda {
+final class ActorQueue {
     /** A part of the crowd that acts at times of its own choice. */
     abstract static class Actor {
         private long time = OrderFlow.NEVER;

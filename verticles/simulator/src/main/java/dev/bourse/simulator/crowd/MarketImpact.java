@@ -7,7 +7,7 @@ package dev.bourse.simulator.crowd;
  * <p>It depends only on the net quantity of all outsiders together, and the book is always steeper than it. So neither
  * many small orders nor many accounts can move the price for less than the way back yields.
  */
-final class Footprint {
+final class MarketImpact {
     /** The parts, as shares of the distance that the same quantity reaches into the book. */
     private static final double LASTING = 0.42;
 
@@ -19,7 +19,7 @@ final class Footprint {
     private double recent;
     private long time;
 
-    Footprint(BookShape shape) {
+    MarketImpact(BookShape shape) {
         this.shape = shape;
     }
 

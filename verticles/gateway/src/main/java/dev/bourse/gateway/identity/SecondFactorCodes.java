@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * <p>Six digits can be guessed, so wrong ones slow down their source: the session, the key or the kind of sign-in. A
  * thief with one of these therefore does not stop the owner. A recovery code has 80 bits, and never has to wait.
  */
-public final class Codes {
+public final class SecondFactorCodes {
     /** The header in which a request has its code. */
     public static final String HEADER = "Bourse-Code";
 
@@ -75,7 +75,7 @@ public final class Codes {
      * @param secret the gateways' secret, from which the keys are derived
      * @param random gives the requested number of random bytes
      */
-    public Codes(Secret secret, IntFunction<byte[]> random) {
+    public SecondFactorCodes(Secret secret, IntFunction<byte[]> random) {
         key = EncryptionKey.of(secret, "second-factors");
         hashes = secret.derive("recovery-codes");
         this.random = random;

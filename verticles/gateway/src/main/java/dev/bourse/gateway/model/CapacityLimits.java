@@ -4,7 +4,7 @@ import dev.bourse.exchange.protocol.CapacitiesSetDecoder;
 import dev.bourse.exchange.risk.Capacities;
 
 /** The {@link Capacities} of the exchange at one time. */
-public record Maxima(
+public record CapacityLimits(
         int orders,
         int ordersPerSide,
         int ordersPerAccount,
@@ -13,10 +13,10 @@ public record Maxima(
         int idsPerSecond,
         int idSeconds) {
     /** What a model has that was loaded from a snapshot before version 3. */
-    static final Maxima UNKNOWN = new Maxima(0, 0, 0, 0, 0, 0, 0);
+    static final CapacityLimits UNKNOWN = new CapacityLimits(0, 0, 0, 0, 0, 0, 0);
 
-    static Maxima of(Capacities capacities) {
-        return new Maxima(
+    static CapacityLimits of(Capacities capacities) {
+        return new CapacityLimits(
                 capacities.orders(),
                 capacities.ordersPerSide(),
                 capacities.ordersPerAccount(),
@@ -27,8 +27,8 @@ public record Maxima(
     }
 
     /** The capacities in an output. */
-    public static Maxima of(CapacitiesSetDecoder set) {
-        return new Maxima(
+    public static CapacityLimits of(CapacitiesSetDecoder set) {
+        return new CapacityLimits(
                 set.orders(),
                 set.ordersPerSide(),
                 set.ordersPerAccount(),

@@ -11,7 +11,7 @@ import java.util.Map;
  * access tokens are still valid, as a signed text. The numbers are those of the shared changes, so the services can ask
  * any gateway. Not thread-safe.
  */
-final class EndedList {
+final class EndedSessionList {
     /** The number of a session that ended here, while the change is not stored yet. */
     static final long NOT_STORED = 0;
     /** How long a signed text is reused. */
@@ -28,7 +28,7 @@ final class EndedList {
 
     private record Ended(long untilMillis, long number) {}
 
-    EndedList(String issuer, SigningKey key, Sessions.Terms terms) {
+    EndedSessionList(String issuer, SigningKey key, Sessions.Terms terms) {
         this.issuer = issuer;
         this.key = key;
         accessMillis = terms.access().toMillis();

@@ -8,11 +8,11 @@ import dev.bourse.market.message.SignalReason;
 import dev.bourse.market.message.StateField;
 
 /** Adds the inputs that decide no class, but belong into a {@link SignalReason}. Usual values are left out. */
-final class Circumstances {
+final class ReasonContext {
     /** One and a half times the usual volume. */
     private static final long HIGH_VOLUME = 150_0000;
 
-    private Circumstances() {}
+    private ReasonContext() {}
 
     /** Adds for how long the price is the highest or the lowest. In the first minutes of a day, that says nothing. */
     static void ofPrice(StateView state, Scale scale, Rule.Inputs inputs) {

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three healers with real files and connections. The test plays their parts, and gives them their ticks. */
-class HealerTest {
-    private static final int SECOND = Healer.TICKS_A_SECOND;
+class NodeRepairTest {
+    private static final int SECOND = NodeRepair.TICKS_A_SECOND;
 
     @TempDir
     Path directory;
@@ -42,7 +42,7 @@ class HealerTest {
 
     @AfterEach
     void close() {
-        nodes.forEach(node -> node.healer.close());
+        nodes.forEach(node -> node.nodeRepair.close());
     }
 
     @Test
@@ -51,7 +51,7 @@ class HealerTest {
         Node first = start(0);
         Node second = start(1);
         tick(SECOND);
-        assertThat(first.healer.hindrance().orElseThrow()).contains("begins when all 3 nodes answer");
+        assertThat(first.nodeRepair.blockedBy().orElseThrow()).contains("begins when all 3 nodes answer");
         assertThat(second.launches).isZero();
 
         start(2);
@@ -67,12 +67,12 @@ class HealerTest {
         start(0);
         Node empty = start(1);
         tick(SECOND);
-        assertThat(empty.healer.hindrance().orElseThrow()).contains("(node 0 has a journal, 1 silent)");
+        assertThat(empty.nodeRepair.blockedBy().orElseThrow()).contains("(node 0 has a journal, 1 silent)");
 
         Node third = start(2);
         tick(20 * SECOND);
 
-        assertThat(empty.healer.hindrance().orElseThrow()).contains("node 0 has a journal, node 2 is empty");
+        assertThat(empty.nodeRepair.blockedBy().orElseThrow()).contains("node 0 has a journal, node 2 is empty");
         assertThat(List.of(empty.launches, third.launches)).containsOnly(0);
         assertThat(empty.ends).isEmpty();
     }
@@ -109,7 +109,7 @@ class HealerTest {
         assertSameFiles(2, 0);
         assertThat(SetAside.folderOf(folder(2)).resolve("000001/archive/1-0.rec"))
                 .exists();
-        assertThat(leader.healer.isCopied()).isTrue();
+        assertThat(leader.nodeRepair.isCopied()).isTrue();
     }
 
     @Test
@@ -190,7 +190,7 @@ class HealerTest {
         tick(SECOND);
 
         assertThat(damaged.launches).isZero();
-        assertThat(damaged.healer.counts().repairs()).isZero();
+        assertThat(damaged.nodeRepair.counts().repairs()).isZero();
     }
 
     @Test
@@ -200,17 +200,17 @@ class HealerTest {
         Node node = start(0).lead(files);
         TestFolder.flip(files.journalFile(files.end() - FILE), 100, 1);
         TestFolder.flip(files.newestSnapshotFile(), 100, 1);
-        node.healer.change(new ScrubOptions(2L * FILE, Duration.ofSeconds(1)));
+        node.nodeRepair.change(new ScrubOptions(2L * FILE, Duration.ofSeconds(1)));
         tick(2 * SECOND);
-        assertThat(node.healer.counts().scrubbedBytes()).isBetween(1L, 4L * FILE);
-        assertThat(node.healer.counts().damagedFiles()).isEqualTo(2);
+        assertThat(node.nodeRepair.counts().scrubbedBytes()).isBetween(1L, 4L * FILE);
+        assertThat(node.nodeRepair.counts().damagedFiles()).isEqualTo(2);
         assertThat(node.snapshots).isPositive();
 
         traded(1).write();
         start(1);
         tick(10 * SECOND);
 
-        assertThat(node.healer.counts().damagedFiles()).isZero();
+        assertThat(node.nodeRepair.counts().damagedFiles()).isZero();
         assertThat(node.launches).isOne();
         assertSameFiles(0, 1);
     }
@@ -223,9 +223,9 @@ class HealerTest {
         TestFolder second = traded(1).write();
         start(1).lead(second);
         TestFolder.flip(files.outputsFile(0), 100, 1);
-        node.healer.suspect(0, 64);
+        node.nodeRepair.suspect(0, 64);
         tick(11 * SECOND);
-        assertThat(node.healer.counts().damagedFiles()).isOne();
+        assertThat(node.nodeRepair.counts().damagedFiles()).isOne();
         assertThat(node.launches).isOne();
 
         TestFolder third = traded(2).write();
@@ -283,7 +283,7 @@ class HealerTest {
         assertThat(List.of(first, second)).allSatisfy(node -> {
             assertThat(node.ends).isEmpty();
             assertThat(node.launches).isOne();
-            assertThat(node.healer.counts().copies()).isZero();
+            assertThat(node.nodeRepair.counts().copies()).isZero();
         });
     }
 
@@ -296,7 +296,7 @@ class HealerTest {
         Node empty = start(2);
         tick(SECOND);
 
-        assertThat(empty.healer.hindrance().orElseThrow()).contains("different restores");
+        assertThat(empty.nodeRepair.blockedBy().orElseThrow()).contains("different restores");
     }
 
     @Test
@@ -361,25 +361,25 @@ class HealerTest {
         Files.createDirectories(folder(number));
         Node node = new Node(member(number));
         nodes.add(node);
-        node.healer.open();
+        node.nodeRepair.open();
         return node;
     }
 
     private void tick(int times) {
         for (int i = 0; i < times; i++) {
-            nodes.stream().filter(node -> node.ends.isEmpty()).forEach(node -> node.healer.tick());
+            nodes.stream().filter(node -> node.ends.isEmpty()).forEach(node -> node.nodeRepair.tick());
         }
     }
 
-    private static final class Node implements Parts {
-        final Healer healer;
+    private static final class Node implements NodeComponents {
+        final NodeRepair nodeRepair;
         final List<String> ends = new ArrayList<>();
         int launches;
         int snapshots;
         private volatile Progress progress = Progress.NONE;
 
         Node(Member member) {
-            healer = new Healer(member, this);
+            nodeRepair = new NodeRepair(member, this);
         }
 
         Node lead(TestFolder files) {

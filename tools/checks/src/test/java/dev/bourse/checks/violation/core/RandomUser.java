@@ -2,7 +2,7 @@ package dev.bourse.checks.violation.core;
 
 import java.util.Random;
 
-final class DiceRoller {
+final class RandomUser {
     int roll() {
         return new Random().nextInt(6);
     }
