@@ -82,7 +82,7 @@ describe('the running system', () => {
 
   it('tells the program of a trader the latency of each hop of an order and of a tick @live', async () => {
     const { api } = await newTrader();
-    // The simulated traders pass no door of the gateway.
+    // The simulated traders bypass the gateway's APIs.
     await api.place({ symbol: 'AERO01', side: 'buy', quantity: 1, price: '1.00' });
     const measured = async (): Promise<unknown[]> =>
       (await api.system.latency(60)).hops.filter(({ hop, nanos }) => hop !== 'web.frame' && nanos.max > 0);
