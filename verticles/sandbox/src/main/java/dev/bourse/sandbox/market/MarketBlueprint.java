@@ -1,7 +1,7 @@
 package dev.bourse.sandbox.market;
 
 import dev.bourse.exchange.message.CommandWriter;
-import dev.bourse.gateway.market.MarketDefinition;
+import dev.bourse.gateway.backoffice.market.MarketDefinition;
 import dev.bourse.gateway.order.Commands;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.replay.MarketRecording;
