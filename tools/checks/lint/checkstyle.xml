@@ -118,6 +118,11 @@
     <property name="checks" value="ParameterNumber"/>
     <property name="files" value="[\\/]exchange[\\/]core[\\/]|[\\/]bench[\\/]peer[\\/]"/>
   </module>
+  <!-- Each of these methods writes the output of its name, which the schema describes. -->
+  <module name="SuppressionSingleFilter">
+    <property name="checks" value="MissingJavadocMethod"/>
+    <property name="files" value="[\\/]exchange[\\/]core[\\/]output[\\/]"/>
+  </module>
   <!-- It waits for an event, and the time is only the limit. -->
   <module name="SuppressionSingleFilter">
     <property name="id" value="Sleep"/>

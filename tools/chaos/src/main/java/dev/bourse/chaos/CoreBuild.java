@@ -1,7 +1,7 @@
 package dev.bourse.chaos;
 
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.launch.Application;
 import java.io.ByteArrayOutputStream;
@@ -9,6 +9,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,7 @@ record CoreBuild(String name, String classPath) {
     static final CoreBuild THIS = new CoreBuild("this build", System.getProperty("java.class.path"));
 
     private static final int EXPECTED_ORDERS = 10_000;
-    private static final String FEES = "verticles/exchange/core/src/main/java/dev/bourse/exchange/core/Fees.java";
+    private static final String FEES = "verticles/exchange/core/src/main/java/dev/bourse/exchange/core/money/Fees.java";
     private static final String VERSION = "shared/market/src/main/java/dev/bourse/market/snapshot/DataVersion.java";
     private static final String BEFORE_FEE = "long rest = orders.feeRest(order);";
 
@@ -110,11 +111,14 @@ record CoreBuild(String name, String classPath) {
         try {
             Class<?> type = loader().loadClass(ExchangeCore.class.getName());
             Object core = type.getConstructor(int.class).newInstance(EXPECTED_ORDERS);
-            Method apply =
-                    type.getMethod("apply", DirectBuffer.class, int.class, int.class, long.class, OutputConsumer.class);
+            Method apply = Stream.of(type.getMethods())
+                    .filter(method -> method.getName().equals("apply"))
+                    .findFirst()
+                    .orElseThrow();
+            Class<?> consumer = apply.getParameterTypes()[4];
             return (command, offset, length, time, output) -> {
                 try {
-                    apply.invoke(core, command, offset, length, time, output);
+                    apply.invoke(core, command, offset, length, time, adapt(output, consumer));
                 } catch (ReflectiveOperationException failed) {
                     throw new IllegalStateException("the core of " + name + " has failed", failed);
                 }
@@ -126,7 +130,15 @@ record CoreBuild(String name, String classPath) {
         }
     }
 
-    /** Loads all of Bourse anew, except for the one type through which the core answers. */
+    /** Each build has its own type for the consumer of outputs. */
+    private static Object adapt(OutputConsumer output, Class<?> consumer) {
+        return Proxy.newProxyInstance(consumer.getClassLoader(), new Class<?>[] {consumer}, (proxy, method, given) -> {
+            output.onOutput((DirectBuffer) given[0], (int) given[1], (int) given[2]);
+            return null;
+        });
+    }
+
+    /** Loads all of Bourse anew. */
     private ClassLoader loader() throws IOException {
         List<URL> urls = new ArrayList<>();
         for (String entry : classPath.split(File.pathSeparator, -1)) {
@@ -135,7 +147,7 @@ record CoreBuild(String name, String classPath) {
         return new URLClassLoader(urls.toArray(URL[]::new), CoreBuild.class.getClassLoader()) {
             @Override
             protected Class<?> loadClass(String type, boolean resolve) throws ClassNotFoundException {
-                if (!type.startsWith("dev.bourse.") || type.equals(OutputConsumer.class.getName())) {
+                if (!type.startsWith("dev.bourse.") ) {
                     return super.loadClass(type, resolve);
                 }
                 Class<?> loaded = findLoadedClass(type);

@@ -3,7 +3,7 @@ package dev.bourse.chaos;
 import dev.bourse.exchange.client.AnswerListener;
 import dev.bourse.exchange.client.ExchangeAnswer;
 import dev.bourse.exchange.client.SequencerSession;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.Function;

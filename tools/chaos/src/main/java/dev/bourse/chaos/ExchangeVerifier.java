@@ -1,6 +1,6 @@
 package dev.bourse.chaos;
 
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

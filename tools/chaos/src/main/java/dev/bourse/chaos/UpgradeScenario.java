@@ -40,7 +40,7 @@ final class UpgradeScenario implements TestEnvironment {
                 : CoreBuild.changed(
                         folder.resolve("next-version"),
                         CoreBuild.nextVersion(),
-                        CoreBuild.halfFees("state.version.since(" + (DataVersion.NEWEST + 1) + ")"));
+                        CoreBuild.halfFees("version.since(" + (DataVersion.NEWEST + 1) + ")"));
     }
 
     /** @param release the folder of an unpacked release, from which to upgrade to this build */
@@ -67,7 +67,7 @@ final class UpgradeScenario implements TestEnvironment {
 
         // This build agrees with all that the node has recorded, and disagrees with the leader afterwards.
         long applied = metric(run, run.leader(), COMMANDS);
-        CoreBuild.Change change = CoreBuild.halfFees("state.numbering.commandNumber > " + applied);
+        CoreBuild.Change change = CoreBuild.halfFees("numbering.commandNumber > " + applied);
         refused(run, node, CoreBuild.changed(folder.resolve("changed-future"), change), "has another checksum");
         start(run, node, later);
     }

@@ -2,7 +2,7 @@ package dev.bourse.simulator;
 
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.CoreView;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.core.PlannedMarket;
 import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.matching.OrderBook;

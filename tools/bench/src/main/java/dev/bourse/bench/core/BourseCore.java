@@ -1,7 +1,7 @@
 package dev.bourse.bench.core;
 
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import org.agrona.DirectBuffer;
 
 /** The exchange core on the calling thread. It can read ahead for batches of commands, as a node does. */

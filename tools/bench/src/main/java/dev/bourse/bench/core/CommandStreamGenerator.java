@@ -2,7 +2,7 @@ package dev.bourse.bench.core;
 
 import dev.bourse.bench.process.ChildJvm;
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.simulation.SimulatedSession;

@@ -1,7 +1,7 @@
 package dev.bourse.bench.simulate;
 
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.simulator.CommandTap;
 import dev.bourse.simulator.OutputObserver;

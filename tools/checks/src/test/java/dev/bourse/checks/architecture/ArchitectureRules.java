@@ -73,7 +73,7 @@ final class ArchitectureRules {
      */
     private static final List<String> EXCHANGE_CORE = List.of(
             "account",
-            "core",
+            "core..",
             "driver",
             "envelope",
             "matching",

@@ -7,6 +7,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import dev.bourse.checks.Repository;
 import java.io.IOException;
 import java.io.Serializable;
@@ -19,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Applies the rules of the architecture to all production code. {@link ArchitectureRulesTest} tests the rules. */
 class ArchitectureTest {
     private static final String ROOT = "dev.bourse";
+    private static final String EXCHANGE_CORE = ROOT + ".exchange.core";
     private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(classFolders("classes"));
 
     private final ArchitectureRules rules = new ArchitectureRules(ROOT, Packages::isWiring, Packages.WIRING_IN_CORE);
@@ -169,7 +174,7 @@ class ArchitectureTest {
                 // Single products and a hash, which are no sums.
                 "market.arithmetic.WideDivision",
                 "exchange.account.Money",
-                "exchange.core.ClientId",
+                "exchange.core.sequence.ClientId",
                 "files.format.Digits",
                 // Bars keep the words of their sums in their own fields and bytes, because there are millions of them.
                 "state.bar.MutableBar",
@@ -210,6 +215,49 @@ class ArchitectureTest {
     @Test
     void exchangeCoreDependsOnNeitherClientNorNode() {
         rules.exchangeCoreDependsOnNeitherClientNorNode().check(CLASSES);
+    }
+
+    @Test
+    void aLayerOfTheExchangeCoreDependsOnlyOnThoseBelowIt() {
+        List<String> layers = Stream.of(
+                        "sequence", "table", "output", "money", "order", "admission", "action", "phase", "command")
+                .map(layer -> EXCHANGE_CORE + "." + layer)
+                .toList();
+        assertThat(packages().stream().map(name -> ROOT + "." + name))
+                .filteredOn(name -> name.startsWith(EXCHANGE_CORE + "."))
+                .containsExactlyInAnyOrderElementsOf(layers);
+
+        for (int i = 0; i < layers.size(); i++) {
+            Stream<String> above = Stream.concat(layers.stream().skip(i + 1L), Stream.of(EXCHANGE_CORE));
+            ArchRuleDefinition.noClasses()
+                    .that()
+                    .resideInAPackage(layers.get(i))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(above.toArray(String[]::new))
+                    .check(CLASSES);
+        }
+    }
+
+    /** The tables are left out, because their records link to each other, like an order and its position. */
+    @Test
+    void noClassOfTheExchangeCoreIsInACycle() {
+        SliceAssignment byFile = new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                String name = type.getName();
+                return name.startsWith(EXCHANGE_CORE + ".") && !name.startsWith(EXCHANGE_CORE + ".table.")
+                        ? SliceIdentifier.of(name.replaceFirst("\\$.*", ""))
+                        : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "the classes of the exchange core";
+            }
+        };
+
+        SlicesRuleDefinition.slices().assignedFrom(byFile).should().beFreeOfCycles().check(CLASSES);
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.bourse.cli.backup;
 
 import dev.bourse.cli.backup.LossLists.Change;
 import dev.bourse.cli.backup.LossLists.PricedQuantity;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.protocol.AllocatedDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;

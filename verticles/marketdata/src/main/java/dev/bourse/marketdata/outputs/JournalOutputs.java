@@ -1,7 +1,7 @@
 package dev.bourse.marketdata.outputs;
 
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.journal.JournalException;
 import dev.bourse.exchange.journal.JournalReader;
 import dev.bourse.exchange.output.FollowedOutputs;

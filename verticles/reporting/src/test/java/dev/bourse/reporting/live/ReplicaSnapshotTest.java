@@ -3,7 +3,7 @@ package dev.bourse.reporting.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.simulation.SimulatedSession;
 import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.snapshot.SnapshotWriter;

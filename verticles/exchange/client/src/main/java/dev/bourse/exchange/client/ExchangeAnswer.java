@@ -1,6 +1,6 @@
 package dev.bourse.exchange.client;
 
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.envelope.AnswerDecoder;
 import dev.bourse.exchange.envelope.MessageHeaderDecoder;
 import dev.bourse.exchange.envelope.Repeat;

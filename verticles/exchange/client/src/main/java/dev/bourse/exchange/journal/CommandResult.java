@@ -1,7 +1,7 @@
 package dev.bourse.exchange.journal;
 
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.session.Messages;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;

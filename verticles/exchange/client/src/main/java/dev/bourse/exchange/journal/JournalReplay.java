@@ -1,7 +1,7 @@
 package dev.bourse.exchange.journal;
 
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,6 +1,6 @@
 package dev.bourse.exchange.output;
 
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 

@@ -158,6 +158,12 @@ public final class Accounts {
         return (int) ledger.get(account + Ledger.FIRM);
     }
 
+    /** Returns the number of the firm of an account that exists, or 0 if it has none. */
+    public int firmIdOf(int accountId) {
+        int firm = firm(find(accountId));
+        return firm == Ledger.NONE ? 0 : accountId(firm);
+    }
+
     /** Returns the record that counts an account's share of the tables: that of its firm, or its own. */
     public int holder(int account) {
         return ledger.holder(account);

@@ -1,6 +1,11 @@
 package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.account.Ledger;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.Market;
+import dev.bourse.exchange.core.table.OrderRecords;
+import dev.bourse.exchange.core.table.Schedule;
+import dev.bourse.exchange.core.table.Symbols;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
 import dev.bourse.exchange.matching.SelfTradePrevention;
@@ -25,11 +30,11 @@ import dev.bourse.exchange.state.Timelines;
 /** The current state of a core. Use it on the core's thread. */
 final class CoreExchangeState implements ExchangeState {
     private final CoreState state;
-    private final CoreView view;
+    
 
-    CoreExchangeState(CoreState state, CoreView view) {
+    CoreExchangeState(CoreState state) {
         this.state = state;
-        this.view = view;
+        
     }
 
     @Override
@@ -50,14 +55,15 @@ final class CoreExchangeState implements ExchangeState {
     @Override
     public void visit(ExchangeStateVisitor visitor) {
         visitor.version(state.version.number());
-        visitor.market(state.phases.isHalted());
+        visitor.market(state.markets.isHalted());
         visitor.capacities(state.capacities);
         if (state.transfers.isFrozen()) {
             visitor.marketFrozen();
         }
-        for (int i = 0; i < view.assetCount(); i++) {
-            int id = view.assetId(i);
-            visitor.asset(id, view.assetSymbol(id), view.assetDecimals(id));
+        for (int i = 0; i < state.assets.count(); i++) {
+            int id = state.assets.assetId(i);
+            String symbol = Symbols.text(state.assets.symbolFirst(id), state.assets.symbolLast(id));
+            visitor.asset(id, symbol, state.assets.decimals(id));
             visitor.approvalLimit(id, state.assets.approvalLimit(id));
         }
         for (int id = 0; id < state.markets.count(); id++) {
@@ -66,7 +72,7 @@ final class CoreExchangeState implements ExchangeState {
         visitInstruments(visitor);
         state.actions.all().forEach(visitor::action);
         state.fees.visit(visitor);
-        for (int id = 0; id < view.accountEnd(); id++) {
+        for (int id = 0; id < state.accounts.ledger().accountEnd(); id++) {
             int account = state.accounts.find(id);
             if (account != Ledger.NONE) {
                 visitor.account(account(id, account));
@@ -88,7 +94,7 @@ final class CoreExchangeState implements ExchangeState {
                 visitor.balance(account, asset, available, held);
             }
         });
-        state.shorts.visit(visitor);
+        state.shortPositions.visit(visitor);
         state.transfers.list().forEach(visitor::transfer);
         for (int i = 0; i < state.instruments.count(); i++) {
             OrderBook book = state.instruments.at(i).book;
@@ -126,7 +132,7 @@ final class CoreExchangeState implements ExchangeState {
         long market = of.book.guard().market();
         ExchangeInstrument.Builder instrument = new ExchangeInstrument.Builder();
         instrument.id = of.id;
-        instrument.symbol = view.instrumentSymbol(of.id);
+        instrument.symbol = of.symbol();
         instrument.base = of.baseAssetId;
         instrument.quote = of.quoteAssetId;
         instrument.lotBaseUnits = of.lotBaseUnits;

@@ -1,100 +1,118 @@
 package dev.bourse.exchange.core;
 
-import dev.bourse.exchange.account.Accounts;
-import dev.bourse.exchange.account.Assets;
-import dev.bourse.exchange.account.Balances;
-import dev.bourse.exchange.account.BlockTrades;
-import dev.bourse.exchange.account.DaySums;
-import dev.bourse.exchange.account.Ledger;
-import dev.bourse.exchange.account.Money;
-import dev.bourse.exchange.matching.OrderBook;
-import dev.bourse.exchange.matching.OrderStore;
-import dev.bourse.exchange.matching.Side;
-import dev.bourse.exchange.protocol.Flag;
-import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.exchange.risk.AccountLimits;
-import dev.bourse.exchange.risk.Capacities;
-import dev.bourse.exchange.risk.Exposures;
-import dev.bourse.exchange.risk.RiskRules;
-import dev.bourse.exchange.risk.Shares;
-import dev.bourse.exchange.schema.CoreSchema;
+import dev.bourse.exchange.core.action.Adjustments;
+import dev.bourse.exchange.core.action.CorporateActions;
+import dev.bourse.exchange.core.admission.BoundChecks;
+import dev.bourse.exchange.core.admission.DryRun;
+import dev.bourse.exchange.core.admission.KeyAdmission;
+import dev.bourse.exchange.core.admission.OptionAdmission;
+import dev.bourse.exchange.core.admission.OrderAdmission;
+import dev.bourse.exchange.core.admission.OrderCommands;
+import dev.bourse.exchange.core.admission.ReplaceAdmission;
+import dev.bourse.exchange.core.admission.ShortAdmission;
+import dev.bourse.exchange.core.command.AccountCommands;
+import dev.bourse.exchange.core.command.CalendarCommands;
+import dev.bourse.exchange.core.command.CommandReader;
+import dev.bourse.exchange.core.command.Firms;
+import dev.bourse.exchange.core.command.FixSessions;
+import dev.bourse.exchange.core.command.MarketCommands;
+import dev.bourse.exchange.core.command.ReadAhead;
+import dev.bourse.exchange.core.command.TickCommands;
+import dev.bourse.exchange.core.command.TimelineCommands;
+import dev.bourse.exchange.core.command.TradeAmendments;
+import dev.bourse.exchange.core.money.AllocationCommands;
+import dev.bourse.exchange.core.money.BalanceAdjustments;
+import dev.bourse.exchange.core.money.Fees;
+import dev.bourse.exchange.core.money.FirmRisk;
+import dev.bourse.exchange.core.money.KeyRisk;
+import dev.bourse.exchange.core.money.OrderMoney;
+import dev.bourse.exchange.core.money.ShortPositions;
+import dev.bourse.exchange.core.money.TransferCommands;
+import dev.bourse.exchange.core.order.Brackets;
+import dev.bourse.exchange.core.order.CancelTimers;
+import dev.bourse.exchange.core.order.ContingentStops;
+import dev.bourse.exchange.core.order.Exits;
+import dev.bourse.exchange.core.order.Listings;
+import dev.bourse.exchange.core.order.Margins;
+import dev.bourse.exchange.core.order.MassCancels;
+import dev.bourse.exchange.core.order.Matching;
+import dev.bourse.exchange.core.order.Settlement;
+import dev.bourse.exchange.core.order.TermChanges;
+import dev.bourse.exchange.core.output.CommandOutputs;
+import dev.bourse.exchange.core.phase.CircuitBreaker;
+import dev.bourse.exchange.core.phase.Phases;
+import dev.bourse.exchange.core.phase.Timers;
+import dev.bourse.exchange.core.phase.TradingDays;
+import dev.bourse.exchange.core.sequence.VersionOffers;
+import dev.bourse.exchange.snapshot.StateHash;
 import dev.bourse.market.snapshot.Snapshot;
 
-/** The complete state of the core, which its parts share. Not thread-safe. */
-final class CoreState {
-    final VersionInForce version = new VersionInForce(CoreSchema.CORE);
-    final OutputNumbering numbering = new OutputNumbering(version);
-    final VersionOffers offers = new VersionOffers(numbering, version, this::switched);
-    final Assets assets = new Assets();
-    final Accounts accounts = new Accounts();
-    final Balances balances = new Balances(accounts);
-    final AccountLimits accountLimits = new AccountLimits(accounts.ledger());
-    final Exposures exposures = new Exposures(accounts.ledger());
-    final Capacities capacities = new Capacities();
-    final RiskRules rules = new RiskRules(accounts, accountLimits, exposures, capacities);
-    final Instruments instruments = new Instruments();
-    final Retention orderIdRetention =
-            new Retention(numbering, accounts.ledger(), Ledger.ORDER_IDS, 1, Retention.LATEST);
-    final ClientIds clientOrderIds;
-    final KeyRisk keyRisk = new KeyRisk(this);
-    final CoreTransfers transfers;
-    final Announcements announcements = new Announcements();
-    final BalanceAdjustments balanceAdjustments = new BalanceAdjustments(this);
-    final DaySums daySums = new DaySums();
-    final Firms firms = new Firms(this);
-    final FirmRisk firmRisk = new FirmRisk(this);
-    final BlockTrades blockTrades = new BlockTrades();
-    final TradeAmendments amendments = new TradeAmendments(this);
-    final ShortPositions shortPositions = new ShortPositions(this);
-    final Shorts shorts = new Shorts(this);
-    final ShortAdmission shortAdmission = new ShortAdmission(this);
-    final AllocationRecords allocations;
-    final OrderRecords orders;
-    final Expiries expiries;
-    final ContingentOrders contingent;
-    final Exits exits = new Exits(this);
-    final Contingencies contingencies = new Contingencies(this);
-    final TermChanges termChanges = new TermChanges(this);
-    final CancelTimers cancelTimers;
-    final Fees fees;
-    final OrderMoney money;
-    final Settlement settlement;
-    final Invariants invariants;
-    final Markets markets;
-    final CorporateActions actions;
-    final Phases phases = new Phases(this);
-    final RandomEnds randomEnds = new RandomEnds();
-    final CircuitBreaker breaker = new CircuitBreaker(this);
-    final Backlog backlog = new Backlog(this);
-    final Identity identity = new Identity(this);
+/**
+ * All parts of a core, wired layer by layer on top of its tables. A part can only be given those above it in this file,
+ * so none is in a cycle. Only the classes of this package see the whole. Not thread-safe.
+ */
+final class CoreState extends CoreTables {
+    // Money
+    final Fees fees = new Fees(version, numbering, assets, accounts, orders);
+    final OrderMoney money = new OrderMoney(balances, exposures, orders, contingent, fees);
+    final KeyRisk keyRisk = new KeyRisk(numbering, accounts, capacities, orders);
+    final ShortPositions shortPositions = new ShortPositions(accounts, balances, instruments, store, orders);
+    final FirmRisk firmRisk = new FirmRisk(numbering, accounts, balances, exposures, rules, blockTrades, orders, shortPositions);
+    final BalanceAdjustments balanceAdjustments = new BalanceAdjustments(numbering, assets, accounts, balances, exitPositions, shortPositions);
+    final TransferCommands transferCommands = new TransferCommands(numbering, assets, accounts, balances, daySums, holdings, markets, announcements, identity, transfers, balanceAdjustments);
+    final AllocationCommands allocationCommands = new AllocationCommands(numbering, accounts, balances, exposures, blockTrades, holdings, instruments, identity, allocations, exitPositions, firmRisk, balanceAdjustments);
+
+    // Orders
+    final TermChanges termChanges = new TermChanges(numbering, orders, expiries, contingent);
+    final Settlement settlement = new Settlement(version, numbering, accounts, balances, accountLimits, exposures, holdings, index, markets, phaseTimers, store, orders, expiries, exitPositions, contingent, fees, money, keyRisk, shortPositions, firmRisk, termChanges);
+    final Listings listings = new Listings(accounts, balances, instruments, phaseTimers, store, orders, settlement);
+    final ContingentStops stops = new ContingentStops(store, orders, contingent, settlement);
+    final Exits exits = new Exits(version, numbering, accounts, balances, exposures, backlog, store, orders, exitPositions, contingent, settlement, stops);
+    final Brackets brackets = new Brackets(accounts, exposures, orders, contingent, fees, money, shortPositions, settlement, exits);
+    final Matching matching = new Matching(version, backlog, exitPositions, contingent, settlement, stops, exits, brackets);
+    final Margins margins = new Margins(numbering, assets, accounts, balances, instruments, store, orders, contingent, shortPositions, balanceAdjustments, settlement);
+    final MassCancels massCancels = new MassCancels(numbering, accounts, exposures, instruments, store, orders, expiries, contingent, settlement);
+    final CancelTimers cancelTimers = new CancelTimers(numbering, accounts, capacities, massCancels);
+
+    // Admission
+    final ShortAdmission shortAdmission = new ShortAdmission(accounts, balances, store, orders, shortPositions, firmRisk, exits);
+    final BoundChecks bounds = new BoundChecks(balances, orders, termChanges, shortAdmission);
+    final OptionAdmission options = new OptionAdmission(accounts, fees, cancelTimers);
+    final OrderAdmission admission = new OrderAdmission(version, numbering, accounts, balances, accountLimits, exposures, capacities, rules, holdings, clientOrderIds, orders, contingent, fees, firmRisk, exits, shortAdmission, bounds, options);
+    final ReplaceAdmission change = new ReplaceAdmission(version, numbering, accounts, balances, exposures, rules, orders, contingent, fees, money, shortPositions, firmRisk, termChanges, exits, shortAdmission, bounds);
+    final KeyAdmission key = new KeyAdmission(version, orders, keyRisk, termChanges);
+    final DryRun dryRun = new DryRun(numbering, accounts, fees);
+    final OrderCommands orderCommands = new OrderCommands(version, numbering, accounts, accountLimits, instruments, orders, contingent, keyRisk, termChanges, settlement, exits, shortAdmission, admission, change, key, dryRun);
+
+    // Corporate actions
+    final Adjustments adjustments = new Adjustments(numbering, assets, accounts, balances, exposures, blockTrades, instruments, store, orders, contingent, money, keyRisk, shortPositions, balanceAdjustments, transferCommands, allocationCommands, settlement);
+    final CorporateActions actions = new CorporateActions(numbering, assets, instruments, markets, identity, adjustments);
+
+    // Trading phases
+    final Phases phases = new Phases(version, numbering, instruments, markets, randomEnds, phaseTimers, store, settlement, exits, matching);
+    final CircuitBreaker breaker = new CircuitBreaker(numbering, instruments, index, markets, phases);
+    final TradingDays days = new TradingDays(numbering, instruments, markets, store, shortPositions, settlement, massCancels, actions, phases, breaker);
+    final Timers timers = new Timers(numbering, markets, phaseTimers, backlog, announcements, expiries, transferCommands, margins, massCancels, cancelTimers, phases, breaker, days);
+
+    // Commands
+    final AccountCommands accountCommands = new AccountCommands(numbering, assets, accounts, balances, accountLimits, capacities, shortPositions);
+    final TickCommands tickCommands = new TickCommands(numbering, orders, contingent, money, settlement);
+    final MarketCommands marketCommands = new MarketCommands(version, numbering, assets, capacities, instruments, markets, identity, orderIdRetention, store, listings, actions, phases, breaker, tickCommands);
+    final CalendarCommands calendars = new CalendarCommands(numbering, markets, days, timers);
+    final TimelineCommands timelineCommands = new TimelineCommands(numbering, balances, identity, transfers, orders, settlement);
+    final Firms firms = new Firms(numbering, accounts, capacities, identity);
     final FixSessions fixSessions = new FixSessions(numbering);
-
-    /** The orders of all books. */
-    final OrderStore store;
-
-    /** Whether the money is play money, NULL_VAL until the market is declared. */
-    Flag simulated = Flag.NULL_VAL;
+    final TradeAmendments amendments = new TradeAmendments(numbering, accounts, balances, exposures, blockTrades, instruments, identity, shortPositions, balanceAdjustments, settlement, breaker);
+    final VersionOffers offers = new VersionOffers(numbering, version, this::switched);
+    final CommandOutputs commandOutputs = new CommandOutputs(numbering);
+    final CommandReader commands = new CommandReader(version, numbering, randomEnds, identity, fees, transferCommands, allocationCommands, margins, massCancels, cancelTimers, orderCommands, actions, breaker, days, accountCommands, marketCommands, calendars, timelineCommands, firms, fixSessions, amendments, offers, commandOutputs, this::hash);
+    final ReadAhead readAhead = new ReadAhead(accounts, exposures, instruments, clientOrderIds, store, orders);
 
     CoreState(int expectedOrders, int keptIds) {
-        orderIdRetention.setPeriods(capacities.idSeconds());
-        clientOrderIds = ClientIds.ofOrders(numbering, orderIdRetention, keptIds);
-        transfers = new CoreTransfers(numbering, accounts.ledger(), keptIds);
-        allocations = new AllocationRecords(numbering, accounts.ledger(), keptIds);
-        store = OrderStore.numbered(expectedOrders, OrderRecords.NUMBER_BITS);
-        store.followVersion(version::number);
-        orders = new OrderRecords(accounts, clientOrderIds, store, expectedOrders);
-        expiries = new Expiries(orders);
-        contingent = new ContingentOrders(orders, accounts, exits);
-        cancelTimers = new CancelTimers(this);
-        fees = new Fees(this);
-        money = new OrderMoney(this);
-        settlement = new Settlement(this, money);
-        invariants = new Invariants(this);
-        markets = new Markets(this);
-        actions = new CorporateActions(this);
-        store.setMaxOrders(capacities.orders());
+        super(expectedOrders, keptIds);
     }
 
+    /** Derives the state that a newer version adds. */
     private void switched(int previous) {
         if (previous < 3) {
             amendments.begin();
@@ -102,116 +120,15 @@ final class CoreState {
         }
     }
 
-    /** Does what a command leaves for its end. A cancellation for lack of collateral can let an exit resume. */
-    void settle() {
-        numbering.sideEffect = true;
-        do {
-            exits.settle();
-            breaker.check();
-            shorts.settle();
-        } while (exits.hasChanges());
-        exits.renewBudget();
-        numbering.sideEffect = false;
+    /** Returns a hash of everything that a snapshot has. */
+    long hash() {
+        StateHash hash = new StateHash();
+        transfer(hash);
+        return hash.value();
     }
 
-    /** Returns the time of the next change that needs no command, or {@link Long#MAX_VALUE}. */
-    long nextMoment() {
-        long ofOrders = Math.min(backlog.first(), Math.min(expiries.first(), cancelTimers.first()));
-        return Math.min(
-                Math.min(ofOrders, announcements.first()),
-                Math.min(markets.first(), Math.min(phases.first(), breaker.first())));
-    }
-
-    /**
-     * Reads the records that a new order of an account needs. The CPU then loads distant cache lines at the same time,
-     * and not one after another. The result has no meaning.
-     */
-    long readAhead(int account, int accountId, int holding) {
-        return accounts.ledger().readAccountAhead(account)
-                + accounts.ledger().get(account + Ledger.HOLDINGS)
-                + exposures.readAhead(accountId, holding);
-    }
-
-    /** Reads the records that an open order needs. The result has no meaning. */
-    long readAhead(int order) {
-        return accounts.ledger().readAccountAhead(orders.account(order))
-                + accounts.ledger().readHoldingAhead(orders.exposure(order))
-                + orders.readAhead(order)
-                + store.readQueueAhead(order);
-    }
-
-    /**
-     * Returns why an account cannot get an asset that it never had or an instrument that it never traded, or NULL_VAL.
-     */
-    RejectReason checkHoldings(int account) {
-        // The first order of an account in an instrument may create three holdings: one for each asset and one for the
-        // instrument.
-        int used = accounts.ledger().holdings() + blockTrades.count() + 2;
-        return checkShare(account, Ledger.HOLDINGS, used, capacities.holdings());
-    }
-
-    /** Returns why an account cannot add to a table, or NULL_VAL. A word of its holder counts what it has there. */
-    RejectReason checkShare(int account, int word, int used, int capacity) {
-        int holder = accounts.holder(account);
-        int divisor = accounts.isFirm(holder) ? Shares.OF_FIRM : Shares.OF_ACCOUNT;
-        return Shares.check(accounts.ledger().get(holder + word), used, capacity, divisor);
-    }
-
-    /** Returns the exposure of an account or a firm in an instrument, and creates it if it is new. */
-    int exposure(int account, CoreInstrument instrument) {
-        int accountId = accounts.accountId(account);
-        if (accounts.isBlock(account) && exposures.find(accountId, instrument.holding) == Exposures.NONE) {
-            // A trade cannot be refused, so its two sums take their room now.
-            blockTrades.add(BlockTrades.key(accountId, instrument.id, true), 0, 0, 0);
-            blockTrades.add(BlockTrades.key(accountId, instrument.id, false), 0, 0, 0);
-            accounts.ledger().add(accounts.holder(account) + Ledger.HOLDINGS, 2);
-        }
-        int firm = accounts.firm(account);
-        return exposures.add(
-                accountId,
-                instrument.holding,
-                balances.balance(account, instrument.baseAssetId),
-                balances.balance(account, instrument.quoteAssetId),
-                firm == Ledger.NONE ? Exposures.NONE : exposure(firm, instrument));
-    }
-
-    /**
-     * Returns the value of an order for the risk limits. An auction has no collar, so a sell with any limit is worth at
-     * least the market price there.
-     */
-    long valueAtRisk(CoreInstrument instrument, boolean inAuction, boolean buy, long lots, long value) {
-        if (!inAuction || buy || !version.since(3)) {
-            return value;
-        }
-        long atMarket = instrument.value(Math.max(0, instrument.book.guard().market()), lots);
-        return atMarket == Money.OVERFLOW ? Money.MAX : Math.max(value, atMarket);
-    }
-
-    /** Returns whether a stop order needs its sender's consent, because it would trigger as soon as it is accepted. */
-    boolean triggersAtOnce(CoreInstrument instrument, boolean buy, long stopPrice) {
-        return version.since(3) && instrument.book.preview().triggers(buy ? Side.BUY : Side.SELL, stopPrice);
-    }
-
-    /** Returns the number of the firm of an account that exists, or 0. */
-    int firmIdOf(int accountId) {
-        int firm = accounts.firm(accounts.find(accountId));
-        return firm == Ledger.NONE ? 0 : accounts.accountId(firm);
-    }
-
-    /** Creates an instrument with an empty book, and adds it. */
-    CoreInstrument list(CoreInstrument.Listing listing) {
-        CoreInstrument instrument = new CoreInstrument(
-                listing,
-                new OrderBook(listing.id(), store, settlement),
-                balances.balance(accounts.find(Accounts.EXCHANGE), listing.quoteAssetId()),
-                instruments.holding(listing.id(), listing.baseAssetId()));
-        instruments.add(instrument);
-        return instrument;
-    }
-
-    /**
-     * Saves or loads everything: first counters and tables, then each instrument with its book. Equal states give equal
-     * numbers, whether a core has applied all commands or was loaded.
+    /** Saves or loads everything: first counters and tables, then each instrument with its book, then what refers to
+     * instruments and orders. Equal states give equal numbers, whether a core has applied all commands or was loaded.
      */
     void transfer(Snapshot snapshot) {
         version.transfer(snapshot);
@@ -226,7 +143,6 @@ final class CoreState {
         if (snapshot.isLoading()) {
             store.setMaxOrders(capacities.orders());
         }
-        simulated = Flag.get((short) snapshot.integer("simulated", simulated.value()));
         identity.transfer(snapshot);
         assets.transfer(snapshot);
         accounts.ledger().transfer(snapshot);
@@ -242,9 +158,10 @@ final class CoreState {
         expiries.transfer(snapshot);
         markets.transfer(snapshot);
         actions.transfer(snapshot);
-        phases.transfer(snapshot);
-        transferInstruments(snapshot);
+        markets.transferHalt(snapshot);
+        listings.transfer(snapshot);
         contingent.transfer(snapshot, instruments);
+        exits.transfer(snapshot);
         shortPositions.transfer(snapshot);
         cancelTimers.transfer(snapshot);
         fees.transfer(snapshot);
@@ -252,22 +169,7 @@ final class CoreState {
         breaker.transfer(snapshot);
         keyRisk.transfer(snapshot);
         money.transfer(snapshot);
-        backlog.transfer(snapshot);
+        backlog.transfer(snapshot, instruments);
         fixSessions.transfer(snapshot);
-    }
-
-    private void transferInstruments(Snapshot snapshot) {
-        snapshot.objects(
-                "instruments",
-                instruments.all(),
-                CoreInstrument.Listing.class,
-                CoreInstrument::listing,
-                this::list,
-                instrument -> {
-                    instrument.transfer(snapshot, orders);
-                    if (snapshot.isLoading()) {
-                        phases.loaded(instrument);
-                    }
-                });
     }
 }

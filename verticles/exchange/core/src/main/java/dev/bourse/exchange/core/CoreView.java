@@ -2,13 +2,14 @@ package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.account.Ledger;
+import dev.bourse.exchange.core.table.Market;
+import dev.bourse.exchange.core.table.Symbols;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.Timelines;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,14 +20,16 @@ import java.util.Optional;
  */
 public final class CoreView {
     private final CoreState state;
+    private final Invariants invariants;
 
-    CoreView(CoreState state) {
+    CoreView(CoreState state, Invariants invariants) {
         this.state = state;
+        this.invariants = invariants;
     }
 
     /** Returns the state from which readers of outputs can start. The state is read when it is visited. */
     public ExchangeState exchangeState() {
-        return new CoreExchangeState(state, this);
+        return new CoreExchangeState(state);
     }
 
     /** Returns the id of the exchange and its timelines. */
@@ -39,7 +42,7 @@ public final class CoreView {
      * the whole state.
      */
     public Optional<String> violation() {
-        return Optional.ofNullable(state.invariants.violation());
+        return Optional.ofNullable(invariants.violation());
     }
 
     /** Returns the version of the rules and formats that is in force. */
@@ -72,8 +75,7 @@ public final class CoreView {
 
     /** Returns an instrument's symbol. */
     public String instrumentSymbol(int instrumentId) {
-        CoreInstrument instrument = state.instruments.get(instrumentId);
-        return symbol(instrument.symbolFirst, instrument.symbolLast);
+        return state.instruments.get(instrumentId).symbol();
     }
 
     /** Returns an instrument's book, which must not be changed. */
@@ -98,7 +100,7 @@ public final class CoreView {
 
     /** Returns an asset's symbol. */
     public String assetSymbol(int assetId) {
-        return symbol(state.assets.symbolFirst(assetId), state.assets.symbolLast(assetId));
+        return Symbols.text(state.assets.symbolFirst(assetId), state.assets.symbolLast(assetId));
     }
 
     /** Returns an asset's decimals. */
@@ -134,7 +136,7 @@ public final class CoreView {
 
     /** Returns the time of the next change that needs no command in microseconds, or {@link Long#MAX_VALUE}. */
     public long nextMoment() {
-        return state.nextMoment();
+        return state.timers.first();
     }
 
     /** Returns whether auctions could have a random end, but lack their secret. */
@@ -162,7 +164,7 @@ public final class CoreView {
 
     /** Returns whether the money is play money, or NULL_VAL until the market is declared. */
     public Flag simulated() {
-        return state.simulated;
+        return state.identity.simulated();
     }
 
     /** Returns until when each market is scheduled. */
@@ -221,17 +223,5 @@ public final class CoreView {
     private int balance(int accountId, int assetId) {
         int account = state.accounts.find(accountId);
         return account == Ledger.NONE ? Balances.NONE : state.balances.find(account, assetId);
-    }
-
-    static String symbol(long first, long last) {
-        byte[] bytes = new byte[2 * Long.BYTES];
-        int length = 0;
-        for (int i = 0; i < bytes.length; i++) {
-            byte character = (byte) ((i < Long.BYTES ? first : last) >>> (Byte.SIZE * (i % Long.BYTES)));
-            if (character != 0) {
-                bytes[length++] = character;
-            }
-        }
-        return new String(bytes, 0, length, StandardCharsets.US_ASCII);
     }
 }

@@ -1,9 +1,9 @@
 package dev.bourse.exchange.core;
 
-import dev.bourse.exchange.protocol.BeginTimelineDecoder;
-import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.exchange.core.sequence.CommandSubject;
+import dev.bourse.exchange.core.table.ClientIds;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.exchange.snapshot.StateHash;
 import dev.bourse.market.snapshot.Snapshot;
 import org.agrona.DirectBuffer;
 
@@ -25,12 +25,10 @@ import org.agrona.DirectBuffer;
  */
 public final class ExchangeCore {
     final CoreState state;
-    private final CommandReader reader;
-    private final CommandOutputs outputs;
+    private final Invariants invariants;
     private final CoreView view;
-    private final ReadAhead ahead;
+    
     private final CommandSubject subject = new CommandSubject();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     /** Not part of the state and never read. It prevents the compiler from removing the reads of {@code readAhead}. */
     @SuppressWarnings("UnusedVariable")
     private long readAhead;
@@ -46,10 +44,9 @@ public final class ExchangeCore {
     /** Creates an exchange that knows another number of latest client order ids and transfer references. */
     ExchangeCore(int expectedOrders, int keptIds) {
         state = new CoreState(expectedOrders, keptIds);
-        outputs = new CommandOutputs(state.numbering);
-        reader = new CommandReader(state, outputs, this::stateHash);
-        view = new CoreView(state);
-        ahead = new ReadAhead(state);
+        invariants = new Invariants(state);
+        view = new CoreView(state, invariants);
+        
     }
 
     /**
@@ -73,33 +70,44 @@ public final class ExchangeCore {
      *     know. The core is then unusable
      */
     public void apply(DirectBuffer buffer, int offset, int length, long timestampMicros, OutputConsumer output) {
-        OutputNumbering numbering = state.numbering;
-        numbering.beginCommand(timestampMicros, output);
-        if (state.nextMoment() <= numbering.timestamp && !beginsTimeline(buffer, offset, length)) {
-            reader.passTime();
-            state.backlog.runSlice();
-            state.settle();
+        state.numbering.beginCommand(timestampMicros, output);
+
+        // What became due while the exchange was down belongs to the new timeline, so it waits for the next command.
+        if (state.timers.first() <= state.numbering.timestamp && !state.commands.beginsTimeline(buffer, offset, length)) {
+            state.timers.run();
+            state.matching.runSlice();
+            settle();
         }
-        subject.set(0, 0, 0);
-        subject.clientId.clear();
-        int templateId = 0;
-        RejectReason reason = RejectReason.MALFORMED;
-        if (length >= MessageHeaderDecoder.ENCODED_LENGTH) {
-            header.wrap(buffer, offset);
-            templateId = header.templateId();
-            reason = reader.read(buffer, offset, length, header, subject);
+
+        // The command is checked and executed. If it reaches a book, each trade is paid and reported at once.
+        subject.clear();
+        RejectReason reason = state.commands.read(buffer, offset, length, subject);
+
+        // Stops and brackets follow these trades, and may trade again.
+        if (subject.matched) {
+            state.matching.afterMatching(state.instruments.get(subject.instrumentId));
         }
         if (reason != RejectReason.NULL_VAL) {
-            outputs.rejected(templateId, reason, subject);
+            state.commandOutputs.rejected(reason, subject);
         }
-        state.settle();
-        assert state.invariants.holdAfterCommand();
+
+        settle();
+        assert invariants.holdAfterCommand();
     }
 
-    /** What became due while the exchange was down belongs to the new timeline, so it waits for the next command. */
-    private boolean beginsTimeline(DirectBuffer buffer, int offset, int length) {
-        return length >= MessageHeaderDecoder.ENCODED_LENGTH
-                && header.wrap(buffer, offset).templateId() == BeginTimelineDecoder.TEMPLATE_ID;
+    /**
+     * Brings exits, the circuit breaker and collateral in line with the new positions and prices. An order that is
+     * cancelled for lack of collateral can let an exit resume, so this may take several rounds.
+     */
+    private void settle() {
+        try (var _ = state.numbering.sideEffects()) {
+            do {
+                state.matching.fitExits();
+                state.breaker.check();
+                state.margins.settle();
+            } while (state.exitPositions.hasChanges());
+        }
+        state.matching.renewBudget();
     }
 
     /**
@@ -110,12 +118,12 @@ public final class ExchangeCore {
      * apply them. If there are more than {@value ReadAhead#MAX_COMMANDS} commands, only the first ones are read ahead.
      */
     public void readAhead(DirectBuffer buffer, int offset, int length) {
-        ahead.read(buffer, offset, length);
+        state.readAhead.read(buffer, offset, length);
     }
 
     /** Reads the records that the commands of all {@link #readAhead} calls since the last call need. */
     public void readFurtherAhead() {
-        readAhead += ahead.readNoted();
+        readAhead += state.readAhead.readNoted();
     }
 
     /** Returns the number of the last command, which is also the number of applied commands. */
@@ -133,7 +141,7 @@ public final class ExchangeCore {
      * of an exit. There can be many of them before and after the result of the command.
      */
     public boolean writesSideEffect() {
-        return state.numbering.sideEffect;
+        return state.numbering.writesSideEffect();
     }
 
     /** Returns the time of the last command in microseconds. */
@@ -157,8 +165,6 @@ public final class ExchangeCore {
 
     /** Returns a hash of the complete state. Equal states have equal hashes. Reads the whole state. */
     public long stateHash() {
-        StateHash hash = new StateHash();
-        state.transfer(hash);
-        return hash.value();
+        return state.hash();
     }
 }

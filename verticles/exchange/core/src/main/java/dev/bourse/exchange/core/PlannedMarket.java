@@ -1,5 +1,7 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.core.table.Market;
+
 /**
  * The time until which a market is scheduled.
  *

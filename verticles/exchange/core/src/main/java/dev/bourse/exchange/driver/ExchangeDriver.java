@@ -2,7 +2,7 @@ package dev.bourse.exchange.driver;
 
 import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.market.snapshot.ByteSnapshot;

@@ -1,5 +1,7 @@
 package dev.bourse.exchange.risk;
 
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.protocol.RejectReason;
 
 /**
@@ -46,5 +48,16 @@ public final class Shares {
             return RejectReason.NULL_VAL;
         }
         return used >= capacity ? RejectReason.CAPACITY : RejectReason.SHARE_USED;
+    }
+
+    /**
+     * Like {@link #check(long, long, long, int)}, for the holder of an account.
+     *
+     * @param account the address of the account
+     * @param counter the word of the {@link Ledger} that counts the holder's entries in this table
+     */
+    public static RejectReason check(Accounts accounts, int account, int counter, int used, int capacity) {
+        int holder = accounts.holder(account);
+        return check(accounts.ledger().get(holder + counter), used, capacity, accounts.isFirm(holder) ? OF_FIRM : OF_ACCOUNT);
     }
 }

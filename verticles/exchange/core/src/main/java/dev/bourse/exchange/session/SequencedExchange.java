@@ -2,13 +2,13 @@ package dev.bourse.exchange.session;
 
 import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.core.OutputConsumer;
 import dev.bourse.exchange.envelope.ChecksumsDecoder;
 import dev.bourse.exchange.envelope.CommandBatchDecoder;
 import dev.bourse.exchange.envelope.MessageHeaderDecoder;
 import dev.bourse.exchange.envelope.MessageHeaderEncoder;
 import dev.bourse.exchange.envelope.Refusal;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.protocol.SessionChangedDecoder;
 import dev.bourse.exchange.protocol.SnapshotMarkedDecoder;
 import dev.bourse.exchange.snapshot.StateHash;

@@ -1,7 +1,7 @@
 package dev.bourse.exchange.simulation;
 
-import dev.bourse.exchange.core.OutputConsumer;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;

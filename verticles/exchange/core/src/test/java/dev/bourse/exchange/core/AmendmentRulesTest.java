@@ -9,6 +9,7 @@ import static dev.bourse.exchange.core.TestExchange.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.core.table.RecentTrades;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.message.CommandWriter;
@@ -368,7 +369,7 @@ class AmendmentRulesTest {
             }
         }
         assertThat(amended).isGreaterThan(20);
-        assertThat(exchange.core.state.invariants.violation()).isNull();
+        assertThat(exchange.core.view().violation()).isEmpty();
     }
 
     /** Bob offers, and Alice buys. */

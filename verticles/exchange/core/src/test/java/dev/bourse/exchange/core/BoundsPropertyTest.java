@@ -4,6 +4,7 @@ import static dev.bourse.exchange.core.TestExchange.ACME_USD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.core.HostileCommands.Flood;
+import dev.bourse.exchange.core.order.Exits;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.matching.Side;

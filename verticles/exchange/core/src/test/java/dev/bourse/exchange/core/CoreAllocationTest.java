@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.PlaceOrderWithOptionsEncoder;

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.simulation.SimulatedSession;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.bourse.exchange.core;
 
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.FeeSchedule;
+import dev.bourse.exchange.core.command.FixSessions;
 import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.SessionCommands;

@@ -10,6 +10,7 @@ import static dev.bourse.exchange.protocol.Side.BUY;
 import static dev.bourse.exchange.protocol.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.exchange.core.order.Exits;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.OrderType;

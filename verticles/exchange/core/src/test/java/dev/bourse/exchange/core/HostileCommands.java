@@ -5,6 +5,7 @@ import static dev.bourse.exchange.core.TestExchange.ACME_USD;
 import static dev.bourse.exchange.core.TestExchange.USD;
 
 import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.core.order.Exits;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;

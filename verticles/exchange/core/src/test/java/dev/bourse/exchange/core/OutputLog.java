@@ -1,5 +1,6 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.message.OutputConsumer;
 import java.io.ByteArrayOutputStream;
 import org.agrona.DirectBuffer;
 

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.core;
 
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;

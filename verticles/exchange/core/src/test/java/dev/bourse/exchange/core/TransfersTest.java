@@ -13,6 +13,8 @@ import static dev.bourse.exchange.protocol.TransferState.REFUSED;
 import static dev.bourse.exchange.protocol.TransferState.SENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.exchange.core.money.TransferCommands;
+import dev.bourse.exchange.core.table.Announcements;
 import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;

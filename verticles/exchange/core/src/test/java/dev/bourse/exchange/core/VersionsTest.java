@@ -3,6 +3,8 @@ package dev.bourse.exchange.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.exchange.core.sequence.VersionInForce;
+import dev.bourse.exchange.core.sequence.VersionOffers;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;

@@ -2,7 +2,7 @@ package dev.bourse.exchange.archive;
 
 import dev.bourse.exchange.archive.ArchiveContents.Snapshot;
 import dev.bourse.exchange.core.CoreView;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.envelope.OutputBatchDecoder;
 import dev.bourse.exchange.output.ClusterLogReader;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;

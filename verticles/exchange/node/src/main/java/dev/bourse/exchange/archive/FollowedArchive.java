@@ -1,7 +1,7 @@
 package dev.bourse.exchange.archive;
 
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.OutputReplay;
 import dev.bourse.exchange.state.ExchangeState;

@@ -1,6 +1,6 @@
 package dev.bourse.exchange.replay;
 
-import dev.bourse.exchange.core.OutputConsumer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.message.MessageText;
 import java.io.PrintWriter;
 import org.agrona.DirectBuffer;

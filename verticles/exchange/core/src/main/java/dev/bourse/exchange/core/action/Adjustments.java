@@ -1,0 +1,364 @@
+package dev.bourse.exchange.core.action;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Assets;
+import dev.bourse.exchange.account.Balances;
+import dev.bourse.exchange.account.BlockTrades;
+import dev.bourse.exchange.account.Ledger;
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.core.money.AllocationCommands;
+import dev.bourse.exchange.core.money.BalanceAdjustments;
+import dev.bourse.exchange.core.money.KeyRisk;
+import dev.bourse.exchange.core.money.OrderMoney;
+import dev.bourse.exchange.core.money.ShortPositions;
+import dev.bourse.exchange.core.money.TransferCommands;
+import dev.bourse.exchange.core.order.Settlement;
+import dev.bourse.exchange.core.output.MarketOutputs;
+import dev.bourse.exchange.core.output.OrderOutputs;
+import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.table.ContingentOrders;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.Instruments;
+import dev.bourse.exchange.core.table.OrderRecords;
+import dev.bourse.exchange.matching.BookImage;
+import dev.bourse.exchange.matching.OrderImage;
+import dev.bourse.exchange.matching.OrderStore;
+import dev.bourse.exchange.matching.Side;
+import dev.bourse.exchange.protocol.ActionKind;
+import dev.bourse.exchange.protocol.AdjustmentCause;
+import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.risk.Exposures;
+import dev.bourse.exchange.risk.InstrumentLimits;
+import dev.bourse.exchange.state.Adjustment;
+import dev.bourse.exchange.state.CorporateAction;
+import dev.bourse.exchange.state.CorporateAction.Terms;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Passes a split or a dividend through the state: the prices, limits and orders of all instruments that trade the
+ * asset, and all its balances. The work grows with the numbers of accounts and orders, and only an operator can cause
+ * it. Not thread-safe.
+ */
+public final class Adjustments {
+    private static final BigInteger MAX = BigInteger.valueOf(Money.MAX);
+
+    private final Assets assets;
+    private final Accounts accounts;
+    private final Balances balances;
+    private final Exposures exposures;
+    private final BlockTrades blockTrades;
+    private final Instruments instruments;
+    private final OrderStore store;
+    private final OrderRecords orders;
+    private final ContingentOrders contingent;
+    private final OrderMoney money;
+    private final KeyRisk keyRisk;
+    private final ShortPositions shortPositions;
+    private final BalanceAdjustments balanceAdjustments;
+    private final TransferCommands transferCommands;
+    private final AllocationCommands allocationCommands;
+    private final Settlement settlement;
+
+    private final ActionOutputs outputs;
+    private final OrderOutputs orderOutputs;
+    private final MarketOutputs marketOutputs;
+    
+    
+
+    /** What a holder gets: more or fewer units of the asset, and money. A short account has the other signs. */
+    private record Entitlement(int account, BigInteger units, BigInteger money) {}
+
+    public Adjustments(
+            OutputNumbering numbering,
+            Assets assets,
+            Accounts accounts,
+            Balances balances,
+            Exposures exposures,
+            BlockTrades blockTrades,
+            Instruments instruments,
+            OrderStore store,
+            OrderRecords orders,
+            ContingentOrders contingent,
+            OrderMoney money,
+            KeyRisk keyRisk,
+            ShortPositions shortPositions,
+            BalanceAdjustments balanceAdjustments,
+            TransferCommands transferCommands,
+            AllocationCommands allocationCommands,
+            Settlement settlement) {
+        this.assets = assets;
+        this.accounts = accounts;
+        this.balances = balances;
+        this.exposures = exposures;
+        this.blockTrades = blockTrades;
+        this.instruments = instruments;
+        this.store = store;
+        this.orders = orders;
+        this.contingent = contingent;
+        this.money = money;
+        this.keyRisk = keyRisk;
+        this.shortPositions = shortPositions;
+        this.balanceAdjustments = balanceAdjustments;
+        this.transferCommands = transferCommands;
+        this.allocationCommands = allocationCommands;
+        this.settlement = settlement;
+        outputs = new ActionOutputs(numbering);
+        orderOutputs = new OrderOutputs(numbering, orders);
+        marketOutputs = new MarketOutputs(numbering);
+        
+        
+    }
+
+    /** Returns why a split or a dividend could not take effect now, or NULL_VAL. */
+    RejectReason check(CoreInstrument instrument, Terms terms) {
+        RejectReason reason =
+                terms.kind() == ActionKind.SPLIT ? checkSplit(instrument, terms) : checkDividend(instrument, terms);
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        BigInteger units = big(assets.total(instrument.baseAssetId));
+        BigInteger money = big(assets.total(instrument.quoteAssetId));
+        for (Entitlement each : entitlements(instrument, terms)) {
+            units = units.add(each.units().abs());
+            money = money.add(each.money().abs());
+        }
+        return units.max(money).compareTo(MAX) > 0 ? RejectReason.AMOUNT_OVERFLOW : RejectReason.NULL_VAL;
+    }
+
+    /**
+     * Lets an action take effect that has passed {@link #check}.
+     *
+     * @param announce runs after all that is cancelled, and before all that is adjusted
+     */
+    void apply(CoreInstrument named, CorporateAction action, Runnable announce) {
+        Terms terms = action.terms();
+        Adjustment ofAsset = adjustment(named, terms, named);
+        List<AdjustedOrder> books = instrumentsOf(named)
+                .map(instrument -> new AdjustedOrder(orders, contingent,  instrument, adjustment(named, terms, instrument)))
+                .filter(book -> book.adjustment.isSplit() || book.adjustment.priceCut() > 0)
+                .toList();
+        books.forEach(this::cancelOrders);
+        if (ofAsset.isSplit()) {
+            transferCommands.cancelUnsent(named.baseAssetId);
+            allocationCommands.cancelGiveUps(named.baseAssetId);
+        }
+        List<Entitlement> entitlements = entitlements(named, terms);
+        announce.run();
+        books.forEach(book -> adjustInstrument(action, book));
+        instrumentsOf(named).forEach(settlement::finalizeTrades);
+        // What is held must fit into the balance after each step.
+        if (!ofAsset.isReverse()) {
+            entitlements.forEach(each -> book(named, action, each));
+        }
+        books.forEach(book -> adjustOrders(action, book));
+        if (ofAsset.isSplit()) {
+            transferCommands.split(named.baseAssetId, ofAsset);
+        }
+        if (ofAsset.isReverse()) {
+            entitlements.forEach(each -> book(named, action, each));
+        }
+    }
+
+    private RejectReason checkSplit(CoreInstrument instrument, Terms terms) {
+        if (Math.min(terms.newShares(), terms.oldShares()) < 1
+                || Math.max(terms.newShares(), terms.oldShares()) > CorporateAction.MAX_SHARES
+                || terms.newShares() == terms.oldShares()
+                || instruments.isQuote(instrument.baseAssetId)) {
+            return RejectReason.INVALID_SPLIT;
+        }
+        boolean fractions = terms.newShares() % terms.oldShares() != 0;
+        return fractions && marketPrice(instrument) == 0 ? RejectReason.ACTION_NEEDS_PRICE : RejectReason.NULL_VAL;
+    }
+
+    private static RejectReason checkDividend(CoreInstrument instrument, Terms terms) {
+        long price = marketPrice(instrument);
+        boolean valid = terms.amount() > 0
+                && (price == 0 || adjustment(instrument, terms, instrument).priceCut() < price);
+        return valid ? RejectReason.NULL_VAL : RejectReason.INVALID_DIVIDEND;
+    }
+
+    private Stream<CoreInstrument> instrumentsOf(CoreInstrument named) {
+        return instruments.all().stream().filter(other -> other.baseAssetId == named.baseAssetId);
+    }
+
+    /**
+     * A dividend lowers prices by whole ticks, rounded up, and not at all if it is less than a tick. In another quote
+     * asset, it is the same part of the market price.
+     */
+    private static Adjustment adjustment(CoreInstrument named, Terms terms, CoreInstrument of) {
+        if (terms.kind() == ActionKind.SPLIT) {
+            return new Adjustment(terms.newShares(), terms.oldShares(), 0);
+        }
+        boolean sameMoney = of.quoteAssetId == named.quoteAssetId;
+        CoreInstrument inTicksOf = sameMoney ? of : named;
+        BigInteger ticks =
+                product(terms.amount(), inTicksOf.tickDivisor, sameMoney ? of.lotBaseUnits : marketPrice(of));
+        BigInteger divisor = product(
+                CorporateAction.DIVIDEND_SCALE,
+                inTicksOf.tickQuoteUnits,
+                sameMoney ? named.lotBaseUnits : marketPrice(named));
+        boolean none = divisor.signum() == 0 || ticks.compareTo(divisor) < 0;
+        return new Adjustment(
+                1,
+                1,
+                none ? 0 : floor(ticks.negate(), divisor).negate().min(MAX).longValue());
+    }
+
+    /** Returns what the holders get, sorted by account. Money is rounded down, so a short account pays rounded up. */
+    private List<Entitlement> entitlements(CoreInstrument named, Terms terms) {
+        List<Entitlement> found = new ArrayList<>();
+        for (int id = 0; id < accounts.ledger().accountEnd(); id++) {
+            int account = accounts.find(id);
+            long owned = account == Ledger.NONE ? 0 : balances.total(balances.find(account, named.baseAssetId));
+            if (owned != 0 && !accounts.isFirm(account)) {
+                store.step();
+                found.add(entitlement(named, terms, account, owned));
+            }
+        }
+        return found;
+    }
+
+    private static Entitlement entitlement(CoreInstrument named, Terms terms, int account, long owned) {
+        if (terms.kind() == ActionKind.DIVIDEND) {
+            BigInteger divisor = product(named.lotBaseUnits, CorporateAction.DIVIDEND_SCALE);
+            return new Entitlement(account, BigInteger.ZERO, floor(product(owned, terms.amount()), divisor));
+        }
+        BigInteger[] wholeAndRest = product(owned, terms.newShares()).divideAndRemainder(big(terms.oldShares()));
+        BigInteger worth = wholeAndRest[1].multiply(product(marketPrice(named), named.tickQuoteUnits));
+        return new Entitlement(
+                account,
+                wholeAndRest[0].subtract(big(owned)),
+                floor(worth, product(terms.newShares(), named.lotBaseUnits, named.tickDivisor)));
+    }
+
+    private void book(CoreInstrument named, CorporateAction action, Entitlement entitlement) {
+        boolean split = action.terms().kind() == ActionKind.SPLIT;
+        int account = entitlement.account();
+        balanceAdjustments.adjust(
+                account,
+                named.baseAssetId,
+                entitlement.units().longValue(),
+                0,
+                AdjustmentCause.SPLIT,
+                named,
+                action.id());
+        balanceAdjustments.adjust(
+                account,
+                named.quoteAssetId,
+                entitlement.money().longValue(),
+                0,
+                split ? AdjustmentCause.FRACTION : AdjustmentCause.DIVIDEND,
+                named,
+                action.id());
+    }
+
+    private void cancelOrders(AdjustedOrder order) {
+        CoreInstrument instrument = order.instrument;
+        settlement.begin(instrument, CancelReason.CORPORATE_ACTION);
+        for (long orderId : openOrders(instrument, Side.BUY)) {
+            if (!order.calculate(orderId)) {
+                instrument.book.cancel(orderId, order.image.accountId);
+            }
+        }
+    }
+
+    private void adjustInstrument(CorporateAction action, AdjustedOrder prices) {
+        CoreInstrument instrument = prices.instrument;
+        BookImage book = new BookImage();
+        instrument.book.copyTo(book);
+        book.lastPrice = prices.marketPrice(book.lastPrice);
+        book.marketPrice = prices.marketPrice(book.marketPrice);
+        book.referencePrice = prices.marketPrice(book.referencePrice);
+        book.tradedLow = prices.marketPrice(book.tradedLow);
+        book.tradedHigh = prices.marketPrice(book.tradedHigh);
+        instrument.book.restore(book);
+        outputs.instrumentAdjusted(action.id(), instrument, prices.adjustment);
+        shortPositions.adjusted(instrument);
+        if (prices.adjustment.isSplit()) {
+            splitLimits(instrument, prices.adjustment);
+            splitSums(instrument, prices.adjustment);
+        }
+    }
+
+    private void splitLimits(CoreInstrument instrument, Adjustment split) {
+        InstrumentLimits limits = instrument.limits;
+        if (limits.maxOrderQuantity() > 0 || limits.maxPosition() > 0 || limits.maxDayVolume() > 0) {
+            marketOutputs.limitsBefore(limits);
+            limits.set(
+                    split.limit(limits.maxOrderQuantity()),
+                    limits.maxOrderValue(),
+                    split.limit(limits.maxPosition()),
+                    split.limit(limits.maxDayVolume()));
+            marketOutputs.limitsSet(limits, instrument.id);
+        }
+    }
+
+    /** Converts the lots that accounts and firms have traded today, and those that block accounts can allocate. */
+    private void splitSums(CoreInstrument instrument, Adjustment split) {
+        for (int id = 0; id < accounts.ledger().accountEnd(); id++) {
+            int exposure = exposures.find(id, instrument.holding);
+            if (exposure != Exposures.NONE) {
+                long traded = exposures.traded(exposure);
+                exposures.addTraded(exposure, split.quantity(traded) - traded);
+            }
+        }
+        blockTrades.split(instrument.id, split::quantity);
+    }
+
+    /**
+     * Each order goes to the end of its new level, in the order of priority, so that all keep their rank. The side
+     * whose prices move away from the other comes first, so that no reader sees a crossed book.
+     */
+    private void adjustOrders(CorporateAction action, AdjustedOrder order) {
+        CoreInstrument instrument = order.instrument;
+        OrderImage image = order.image;
+        for (long orderId : openOrders(instrument, order.adjustment.isReverse() ? Side.SELL : Side.BUY)) {
+            long before = store.openInAll(orders.find(orderId));
+            order.calculate(orderId);
+            instrument.book.rewriteOrder(image);
+            if (orders.hasOptions(image.user)) {
+                LongUnaryOperator prices = order.hasChanged() ? order::marketPrice : LongUnaryOperator.identity();
+                contingent.adjusted(instrument, image.user, order.options, image.remaining(), prices);
+            }
+            if (order.hasChanged()) {
+                money.adjust(instrument, image.user, image.price, before, image.remaining());
+                keyRisk.adjusted(image.user, order.adjustment, image.remaining());
+                outputs.orderAdjusted(action, instrument.id, order, orders.held(image.user));
+            }
+            if (order.hasMoved()) {
+                orderOutputs.rested(image.user, image.price, image.displayed, image.remaining(), false);
+            }
+        }
+    }
+
+    private static long[] openOrders(CoreInstrument instrument, Side first) {
+        LongStream.Builder ids = LongStream.builder();
+        for (Side side : List.of(first, first.opposite())) {
+            instrument.book.visitOrders(side, order -> ids.add(order.orderId));
+            instrument.book.visitWaiting(side, order -> ids.add(order.orderId));
+        }
+        return ids.build().toArray();
+    }
+
+    private static long marketPrice(CoreInstrument instrument) {
+        return Math.max(0, instrument.book.guard().market());
+    }
+
+    private static BigInteger floor(BigInteger dividend, BigInteger divisor) {
+        return dividend.subtract(dividend.mod(divisor)).divide(divisor);
+    }
+
+    private static BigInteger product(long... factors) {
+        return LongStream.of(factors).mapToObj(BigInteger::valueOf).reduce(BigInteger.ONE, BigInteger::multiply);
+    }
+
+    private static BigInteger big(long number) {
+        return BigInteger.valueOf(number);
+    }
+}

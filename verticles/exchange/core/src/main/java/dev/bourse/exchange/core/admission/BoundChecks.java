@@ -1,0 +1,115 @@
+package dev.bourse.exchange.core.admission;
+
+import dev.bourse.exchange.account.Balances;
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.core.order.TermChanges;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.OrderRecords;
+import dev.bourse.exchange.matching.OrderTerms;
+import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.risk.Bounds;
+
+/**
+ * Checks new and changed orders against the {@link Bounds} of their instrument. Each check returns the reason for a
+ * rejection, or NULL_VAL. Not thread-safe.
+ */
+public final class BoundChecks {
+    private final Balances balances;
+    private final OrderRecords orders;
+    private final TermChanges termChanges;
+    private final ShortAdmission shortAdmission;
+
+    private long minPeak;
+
+    public BoundChecks(Balances balances, OrderRecords orders, TermChanges termChanges, ShortAdmission shortAdmission) {
+        this.balances = balances;
+        this.orders = orders;
+        this.termChanges = termChanges;
+        this.shortAdmission = shortAdmission;
+    }
+
+    /** @param value value of the order in quote units. For a market order, this is what the book has for it */
+    RejectReason checkNew(OrderIntent order, int account, CoreInstrument instrument, long value) {
+        if (value < instrument.bounds().minOrderValue()
+                && !(order.isMarket() && isEnoughAtMarket(instrument, order.quantity))
+                && !isWholePosition(account, instrument, -1, order.buy, order.quantity)) {
+            return RejectReason.MIN_ORDER_VALUE;
+        }
+        if (order.hasOptions && order.options.isTrailing()) {
+            int open = instrument.hasTriggers()
+                    ? instrument.triggers().trailingStops.get(order.accountId)
+                    : 0;
+            if (open >= instrument.bounds().maxTrailingStops()) {
+                return RejectReason.MAX_TRAILING_STOPS;
+            }
+        }
+        return checkPeak(instrument, order.displayQuantity, order.price, order.quantity);
+    }
+
+    /**
+     * What stays open after a change must be allowed as a new order. An iceberg order can always be reduced, though.
+     *
+     * @param price the price at which the order is valued after the change, or 0 if it has none
+     * @param lots open quantity after the change
+     */
+    RejectReason checkChange(int order, OrderTerms before, CoreInstrument instrument, long price, long lots) {
+        long minValue = instrument.bounds().minOrderValue();
+        if (minValue != 0
+                && price != 0
+                && instrument.value(price, lots) < minValue
+                && !isWholePosition(orders.account(order), instrument, order, orders.isBuy(order), lots)) {
+            return RejectReason.MIN_ORDER_VALUE;
+        }
+        long newPeak = termChanges.peak();
+        if (newPeak != 0) {
+            return checkPeak(instrument, newPeak, price, lots);
+        }
+        boolean reduces = price == before.price && lots <= before.remaining;
+        return reduces ? RejectReason.NULL_VAL : checkPeak(instrument, before.displayQuantity, price, lots);
+    }
+
+    /** Returns the bound that caused the last rejection, or {@code otherwise} for other reasons. */
+    long allowed(RejectReason reason, CoreInstrument instrument, long otherwise) {
+        return switch (reason) {
+            case MIN_ORDER_VALUE -> instrument.bounds().minOrderValue();
+            case MIN_DISPLAY_QUANTITY -> minPeak;
+            case STOP_WOULD_TRIGGER -> instrument.book.lastPrice();
+            case MAX_TRAILING_STOPS -> instrument.bounds().maxTrailingStops();
+            case MAX_TRADES -> instrument.bounds().maxTrades();
+            default -> otherwise;
+        };
+    }
+
+    private RejectReason checkPeak(CoreInstrument instrument, long peak, long price, long lots) {
+        if (peak == 0) {
+            return RejectReason.NULL_VAL;
+        }
+        minPeak = instrument.bounds().minPeak(lots, instrument.value(price, 1));
+        long ofMinValue =
+                Math.ceilDiv(instrument.exact(instrument.bounds().minOrderValue()), instrument.exactValue(price, 1));
+        minPeak = Math.max(minPeak, Math.min(lots, ofMinValue));
+        return peak < minPeak ? RejectReason.MIN_DISPLAY_QUANTITY : RejectReason.NULL_VAL;
+    }
+
+    /** A market order is not too small only because the book is thin. */
+    private static boolean isEnoughAtMarket(CoreInstrument instrument, long lots) {
+        long market = instrument.book.guard().market();
+        long value = market < 1 ? Money.OVERFLOW : instrument.value(market, lots);
+        return value == Money.OVERFLOW || value >= instrument.bounds().minOrderValue();
+    }
+
+    /**
+     * Nobody is left with a remainder that cannot be sold or covered. An account can have only one such order.
+     *
+     * @param order the order that is changed, or -1
+     */
+    private boolean isWholePosition(int account, CoreInstrument instrument, int order, boolean buy, long lots) {
+        if (buy) {
+            return shortAdmission.coversAll(account, instrument, order, lots);
+        }
+        int balance = balances.find(account, instrument.baseAssetId);
+        long free = balances.available(balance) + (order < 0 ? 0 : orders.held(order));
+        return lots == instrument.lots(balances.total(balance)) && lots <= instrument.lots(free);
+    }
+}

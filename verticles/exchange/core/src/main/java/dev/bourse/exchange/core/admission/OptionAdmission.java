@@ -1,0 +1,104 @@
+package dev.bourse.exchange.core.admission;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.core.money.Fees;
+import dev.bourse.exchange.core.order.CancelTimers;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.OrderRequest;
+import dev.bourse.exchange.matching.SelfTradePrevention;
+import dev.bourse.exchange.matching.SweepEstimate;
+import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.risk.FieldChecks;
+import dev.bourse.exchange.risk.PriceChecks;
+
+/**
+ * Admits the options of a new order, and calculates what they leave open: the quantity for an amount of money, and the
+ * first stop price of a trailing stop. Not thread-safe.
+ */
+public final class OptionAdmission {
+    private final Accounts accounts;
+    private final Fees fees;
+    private final CancelTimers cancelTimers;
+
+    private final SweepEstimate estimate = new SweepEstimate();
+
+    public OptionAdmission(Accounts accounts, Fees fees, CancelTimers cancelTimers) {
+        this.accounts = accounts;
+        this.fees = fees;
+        this.cancelTimers = cancelTimers;
+    }
+
+    /** Completes the order and its request. Returns the reason for a rejection, or NULL_VAL. */
+    RejectReason complete(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
+        OrderOptions options = order.options;
+        if (options.connectionId() != 0 && !cancelTimers.isRunning(order.accountId, options.connectionId())) {
+            return RejectReason.CONNECTION_EXPIRED;
+        }
+        RejectReason reason = FieldChecks.checkOptions(order);
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        if (options.spansFirm()) {
+            request.group = accounts.firmIdOf(order.accountId);
+            if (request.group == 0 || order.selfTradePrevention == SelfTradePrevention.NONE) {
+                return RejectReason.INVALID_SELF_TRADE_SCOPE;
+            }
+        }
+        long last = instrument.book.lastPrice();
+        if (options.isTrailing() && order.stopPrice == 0 && last != OrderBook.NO_PRICE) {
+            order.stopPrice = options.trailingStop(order.buy, last, instrument.book.grid());
+            request.stopPrice = order.stopPrice;
+        }
+        reason = PriceChecks.checkWithOptions(instrument.book, order);
+        if (reason == RejectReason.NULL_VAL && options.amount() != 0) {
+            order.quantity = lotsForAmount(order, instrument, request);
+            request.quantity = order.quantity;
+            reason = order.quantity == 0 ? RejectReason.INVALID_ORDER_AMOUNT : reason;
+        }
+        return reason;
+    }
+
+    /**
+     * Returns why the bracket of a new order could not get its exit order, or NULL_VAL. Check it last. The quantity and
+     * the lowest price can come from the book, and an order that cannot trade anyway must not reveal iceberg orders.
+     */
+    RejectReason checkExit(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
+        if (!order.buy && !order.hasPrice() && order.options.isBracket()) {
+            instrument.book.preview().estimate(request, estimate);
+            if (estimate.quantity != 0 && !PriceChecks.paysForExit(estimate.worstPrice, order.options)) {
+                return RejectReason.INVALID_BRACKET;
+            }
+        }
+        return checkExit(order.options, order.quantity, instrument);
+    }
+
+    /** Returns why the exit order of a bracket is too large, or NULL_VAL. */
+    static RejectReason checkExit(OrderOptions options, long lots, CoreInstrument instrument) {
+        return instrument.value(options.highestExitPrice(), lots) == Money.OVERFLOW
+                ? RejectReason.VALUE_OVERFLOW
+                : RejectReason.NULL_VAL;
+    }
+
+    /** A buy costs at most the amount with its fee. A sell is worth at most the amount at its price, without fee. */
+    private long lotsForAmount(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
+        long amount = order.options.amount();
+        int account = accounts.find(order.accountId);
+        long value = order.buy
+                ? fees.affordable(account, instrument, amount, order.hasPrice() || order.isMarketInAuction())
+                : amount;
+        long ticks = instrument.exact(value) / instrument.tickQuoteUnits;
+        if (order.isMarketInAuction()) {
+            long price = instrument.auctionPrice(order.buy);
+            return price == 0 ? 0 : ticks / price;
+        }
+        if (order.isMarket()) {
+            instrument.book.preview().estimateUpTo(request, ticks, estimate);
+            return estimate.quantity;
+        }
+        return ticks / (order.hasPrice() ? order.highestPrice() : order.stopPrice);
+    }
+}

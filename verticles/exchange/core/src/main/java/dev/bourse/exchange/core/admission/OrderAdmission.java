@@ -1,0 +1,394 @@
+package dev.bourse.exchange.core.admission;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Balances;
+import dev.bourse.exchange.account.Ledger;
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.core.money.Fees;
+import dev.bourse.exchange.core.money.FirmRisk;
+import dev.bourse.exchange.core.money.ShortPositions;
+import dev.bourse.exchange.core.order.Exits;
+import dev.bourse.exchange.core.sequence.ClientId;
+import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.sequence.VersionInForce;
+import dev.bourse.exchange.core.table.ClientIds;
+import dev.bourse.exchange.core.table.ContingentOrders;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.Holdings;
+import dev.bourse.exchange.core.table.OrderRecords;
+import dev.bourse.exchange.matching.OrderRequest;
+import dev.bourse.exchange.matching.Phase;
+import dev.bourse.exchange.matching.Side;
+import dev.bourse.exchange.matching.SweepEstimate;
+import dev.bourse.exchange.matching.TimeInForce;
+import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.risk.AccountLimits;
+import dev.bourse.exchange.risk.Capacities;
+import dev.bourse.exchange.risk.Exposures;
+import dev.bourse.exchange.risk.FieldChecks;
+import dev.bourse.exchange.risk.PriceChecks;
+import dev.bourse.exchange.risk.RiskRules;
+import dev.bourse.exchange.risk.Shares;
+
+/**
+ * Admits a new order to its book. It looks up the client order id, the account, the phase and the capacities, applies
+ * the checks of the package {@code risk}, and calculates the amount to hold. The state does not change. The book itself
+ * rejects post-only and fill-or-kill orders that it cannot accept, and then changes nothing either. Not thread-safe.
+ *
+ * <p>For a market buy, the amount is the estimated cost of its trades with the taker fee. The actual cost is the same,
+ * or lower if the order meets orders of its own account. In an auction, it is the cost at
+ * {@link CoreInstrument#auctionPrice}, or the order's funds if they are higher.
+ */
+public final class OrderAdmission {
+    private final VersionInForce version;
+    private final OutputNumbering numbering;
+    private final Accounts accounts;
+    private final Balances balances;
+    private final AccountLimits accountLimits;
+    private final Exposures exposures;
+    private final Capacities capacities;
+    private final RiskRules rules;
+    private final Holdings holdings;
+    private final ClientIds clientOrderIds;
+    private final OrderRecords orders;
+    private final ContingentOrders contingent;
+    private final Fees fees;
+    private final FirmRisk firmRisk;
+    private final Exits exits;
+    private final ShortAdmission shortAdmission;
+    private final BoundChecks bounds;
+    private final OptionAdmission options;
+
+    private final TickChecks ticks = new TickChecks();
+    private final SweepEstimate estimate = new SweepEstimate();
+    /** Not part of the state and never read. It prevents the compiler from removing the reads ahead. */
+    @SuppressWarnings("UnusedVariable")
+    private long readAhead;
+
+    private long held;
+    private int account;
+    private int exposure;
+
+    public OrderAdmission(
+            VersionInForce version,
+            OutputNumbering numbering,
+            Accounts accounts,
+            Balances balances,
+            AccountLimits accountLimits,
+            Exposures exposures,
+            Capacities capacities,
+            RiskRules rules,
+            Holdings holdings,
+            ClientIds clientOrderIds,
+            OrderRecords orders,
+            ContingentOrders contingent,
+            Fees fees,
+            FirmRisk firmRisk,
+            Exits exits,
+            ShortAdmission shortAdmission,
+            BoundChecks bounds,
+            OptionAdmission options) {
+        this.version = version;
+        this.numbering = numbering;
+        this.accounts = accounts;
+        this.balances = balances;
+        this.accountLimits = accountLimits;
+        this.exposures = exposures;
+        this.capacities = capacities;
+        this.rules = rules;
+        this.holdings = holdings;
+        this.clientOrderIds = clientOrderIds;
+        this.orders = orders;
+        this.contingent = contingent;
+        this.fees = fees;
+        this.firmRisk = firmRisk;
+        this.exits = exits;
+        this.shortAdmission = shortAdmission;
+        this.bounds = bounds;
+        this.options = options;
+    }
+
+    /** Returns the amount to hold for the order that passed the checks. */
+    long held() {
+        return held;
+    }
+
+    /** Returns the address of the account. */
+    int account() {
+        return account;
+    }
+
+    /** Returns the account's exposure in the instrument, or {@link Exposures#NONE} before its first order there. */
+    int exposure() {
+        return exposure;
+    }
+
+    /** Returns the allowed value, if a limit caused the rejection. */
+    long allowed(RejectReason reason, OrderIntent order, CoreInstrument instrument) {
+        if (reason == RejectReason.EXCEEDS_POSITION) {
+            return exits.position(account, instrument, order.buy);
+        }
+        if (reason == RejectReason.OFF_TICK) {
+            return ticks.step();
+        }
+        return reason == RejectReason.PRICE_COLLAR
+                ? PriceChecks.worst(instrument.book, order.buy, order.stopPrice)
+                : bounds.allowed(reason, instrument, firmRisk.limit(reason, account, instrument));
+    }
+
+    /** Returns the reason for a rejection, or NULL_VAL. */
+    RejectReason check(OrderIntent order, ClientId clientOrderId, CoreInstrument instrument, OrderRequest request) {
+        account = accounts.find(order.accountId);
+        readAhead += accounts.ledger().readAccountAhead(account)
+                + accounts.ledger().get(account + Ledger.HOLDINGS)
+                + exposures.readAhead(order.accountId, instrument.holding);
+        // This check comes first. A repeated order is then reported as a duplicate, even if its account can no longer
+        // trade.
+        order.inAuction = instrument.book.phase().collects() || order.timeInForce.isForAuction();
+        RejectReason reason = checkId(clientOrderId);
+        if (reason == RejectReason.NULL_VAL) {
+            reason = accounts.checkTrading(account, order.accountId);
+        }
+        if (instrument.checksTicks && reason == RejectReason.NULL_VAL) {
+            reason = checkTicks(order, instrument);
+        }
+        if (reason == RejectReason.NULL_VAL && order.hasOptions) {
+            reason = completeOptions(order, instrument, request);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = FieldChecks.check(order, numbering.timestamp, version.number());
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkPhase(instrument, order);
+        }
+        if (reason == RejectReason.NULL_VAL && order.stopPrice != 0) {
+            reason = checkTrigger(order, instrument);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkRoom(order, instrument);
+        }
+        if (reason == RejectReason.NULL_VAL
+                && !clientOrderId.isNone()
+                && !clientOrderIds.admits(account, capacities.idsPerSecond())) {
+            reason = RejectReason.CLIENT_ID_RATE;
+        }
+        return reason == RejectReason.NULL_VAL ? checkRisk(order, instrument, request) : reason;
+    }
+
+    private RejectReason checkTicks(OrderIntent order, CoreInstrument instrument) {
+        RejectReason reason = TickChecks.checkDivisor(instrument, order.tickDivisor);
+        return reason == RejectReason.NULL_VAL
+                ? ticks.check(instrument, order.price, order.stopPrice, order.options)
+                : reason;
+    }
+
+    /** The phase comes first, because the quantity for an amount can depend on the book. */
+    private RejectReason completeOptions(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
+        RejectReason reason = checkPhase(instrument, order);
+        return reason == RejectReason.NULL_VAL ? options.complete(order, instrument, request) : reason;
+    }
+
+    private RejectReason checkTrigger(OrderIntent order, CoreInstrument instrument) {
+        return version.since(3) && instrument.triggersAtOnce(order.buy, order.stopPrice) && !order.options.triggersAtOnce()
+                ? RejectReason.STOP_WOULD_TRIGGER
+                : RejectReason.NULL_VAL;
+    }
+
+    private RejectReason checkId(ClientId id) {
+        if (id.isNone()) {
+            return RejectReason.NULL_VAL;
+        }
+        if (!id.isText()) {
+            return RejectReason.INVALID_CLIENT_ORDER_ID;
+        }
+        return clientOrderIds.find(id) == ClientIds.NONE
+                ? RejectReason.NULL_VAL
+                : RejectReason.DUPLICATE_CLIENT_ORDER_ID;
+    }
+
+    private RejectReason checkPhase(CoreInstrument instrument, OrderIntent order) {
+        Phase phase = instrument.book.phase();
+        if (!order.inAuction && phase == Phase.CONTINUOUS) {
+            return RejectReason.NULL_VAL;
+        }
+        if (phase != Phase.CONTINUOUS && !phase.collects()) {
+            return instrument.delisted ? RejectReason.INSTRUMENT_DELISTED : RejectReason.PHASE_REFUSES_ORDERS;
+        }
+        // The proceeds of a short sale pay for the exit of its bracket, and an auction does not promise any.
+        boolean market =
+                order.isMarket() && version.since(3) && !(order.sellsShort() && order.options.isBracket());
+        boolean stays = order.timeInForce.rests() || (market && order.timeInForce == TimeInForce.IOC);
+        boolean canWait = order.isStop() || order.timeInForce.isForAuction() || (stays && order.minimumQuantity == 0);
+        return canWait ? RejectReason.NULL_VAL : RejectReason.PHASE_REFUSES_ORDER_TYPE;
+    }
+
+    /**
+     * Returns why the exchange or a side of the book has no room for the account, or NULL_VAL. Orders that leave no
+     * open order need no room. An open order with options counts twice, which keeps room for its options and for the
+     * exit order of a bracket.
+     */
+    private RejectReason checkRoom(OrderIntent order, CoreInstrument instrument) {
+        int exits = order.hasOptions && order.options.isBracket() ? 1 : 0;
+        if (!order.timeInForce.rests() && !order.isStop() && !order.inAuction && exits == 0) {
+            return RejectReason.NULL_VAL;
+        }
+        int holder = accounts.holder(account);
+        int held = accounts.openOrders(holder);
+        int open = orders.count() + contingent.count() + exits;
+        int smallest = Math.min(capacities.orders(), capacities.ordersPerSide());
+        if (Shares.admits(held, open, smallest, Shares.OF_ACCOUNT)) {
+            return RejectReason.NULL_VAL;
+        }
+        RejectReason reason = Shares.check(held, open, capacities.orders(), divisor(holder));
+        if (reason == RejectReason.NULL_VAL && (order.buy || exits != 0)) {
+            reason = checkRoom(instrument, Side.BUY, holder);
+        }
+        return reason == RejectReason.NULL_VAL && (!order.buy || exits != 0)
+                ? checkRoom(instrument, Side.SELL, holder)
+                : reason;
+    }
+
+    /** The holder's orders on both sides count, but not more than the side has. */
+    private RejectReason checkRoom(CoreInstrument instrument, Side side, int holder) {
+        int reserved = instrument.hasTriggers() ? instrument.triggers().reservedForExits(side) : 0;
+        int used = instrument.book.orderCount(side) + instrument.book.waitingCount(side) + reserved;
+        int ofHolder = exposures.find(accounts.accountId(holder), instrument.holding);
+        int held = Math.min(used, exposures.openOrders(ofHolder));
+        return Shares.check(held, used, capacities.ordersPerSide(), divisor(holder));
+    }
+
+    private int divisor(int holder) {
+        if (accountLimits.openOrdersIn(AccountLimits.setOf(holder, /* ofFirm= */ false)) > 0) {
+            return Shares.GRANTED;
+        }
+        return holder == account ? Shares.OF_ACCOUNT : Shares.OF_FIRM;
+    }
+
+    private RejectReason checkRisk(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
+        long value = value(order, instrument, request);
+        if (value < 0) {
+            return RejectReason.VALUE_OVERFLOW;
+        }
+        long atRisk = order.inAuction && !order.buy && version.since(3)
+                ? instrument.valueOfSellInAuction(order.quantity, value)
+                : value;
+        RejectReason reason = rules.checkSize(account, instrument.limits, order.quantity, atRisk);
+        if (reason == RejectReason.NULL_VAL) {
+            reason = rules.checkOpenOrders(account);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = rules.checkRate(account, numbering.timestamp);
+        }
+        if (reason == RejectReason.NULL_VAL
+                && !order.timeInForce.isForAuction()
+                && PriceChecks.isOutsideCollar(instrument.book, order.buy, order.price, order.stopPrice)) {
+            reason = RejectReason.PRICE_COLLAR;
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkFunds(order, instrument, value);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = bounds.checkNew(order, account, instrument, value);
+        }
+        int firm = accounts.firm(account);
+        if (firm != Ledger.NONE && reason == RejectReason.NULL_VAL) {
+            reason = firmRisk.checkNew(firm, instrument, order.buy, order.quantity, atRisk);
+        }
+        return reason == RejectReason.NULL_VAL && order.hasOptions
+                ? options.checkExit(order, instrument, request)
+                : reason;
+    }
+
+    /** Returns the value of the order in quote units without fee, or {@link Money#OVERFLOW}. */
+    private long value(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
+        if (order.hasPrice()) {
+            return instrument.value(order.highestPrice(), order.quantity);
+        }
+        if (order.isBudget()) {
+            return order.funds > Money.MAX / instrument.tickDivisor ? Money.OVERFLOW : order.funds;
+        }
+        if (order.isMarketInAuction()) {
+            return valueInAuction(order, instrument);
+        }
+        if (order.isMarket()) {
+            instrument.book.preview().estimate(request, estimate);
+            return instrument.value(estimate.value, 1);
+        }
+        return instrument.value(order.stopPrice, order.quantity);
+    }
+
+    /** Before the first price, a buy may name any funds, and holds all that it can if nothing hints at a price. */
+    private long valueInAuction(OrderIntent order, CoreInstrument instrument) {
+        long price = instrument.auctionPrice(order.buy);
+        long funds = order.funds;
+        if (order.buy && price == 0 && funds == 0) {
+            funds = Math.max(0, balances.available(balances.find(account, instrument.quoteAssetId)));
+        }
+        if (order.buy && (price == 0 || funds != 0) && instrument.book.guard().market() < 1) {
+            price = instrument.book.grid().lowest();
+        }
+        long least = instrument.value(price, order.quantity);
+        return least < 0 || funds > Money.MAX
+                ? Money.OVERFLOW
+                : Math.max(least, fees.affordable(account, instrument, funds, /* hasLimit= */ true));
+    }
+
+    private RejectReason checkFunds(OrderIntent order, CoreInstrument instrument, long value) {
+        exposure = exposures.find(order.accountId, instrument.holding);
+        RejectReason noRoom = exposure == Exposures.NONE ? holdings.checkRoom(account) : RejectReason.NULL_VAL;
+        if (noRoom != RejectReason.NULL_VAL) {
+            return noRoom;
+        }
+        int base = exposure == Exposures.NONE
+                ? balances.find(account, instrument.baseAssetId)
+                : exposures.baseBalance(exposure);
+        // The position limit only applies to buys, so a sell does not need the number of owned lots.
+        long ownLots = order.buy ? instrument.lots(balances.total(base)) : 0;
+        RejectReason reason =
+                rules.checkExposure(account, instrument.limits, exposure, order.buy, order.quantity, ownLots);
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        if (order.hasOptions && order.options.reducesOnly()) {
+            reason = exits.admit(order, account, instrument);
+            if (reason != RejectReason.NULL_VAL) {
+                return reason;
+            }
+        }
+        return order.buy ? checkMoney(order, instrument, value) : checkShares(order, instrument, base);
+    }
+
+    /** A sell may use the shares that only exits hold. */
+    private RejectReason checkShares(OrderIntent order, CoreInstrument instrument, int base) {
+        held = order.suspended ? 0 : instrument.baseUnits(order.quantity);
+        if (held < 0) {
+            return RejectReason.VALUE_OVERFLOW;
+        }
+        if (order.sellsShort()) {
+            long worth = ShortPositions.saleValue(instrument, order.price, order.stopPrice, order.quantity);
+            return shortAdmission.checkSale(account, instrument, -1, order.quantity, worth);
+        }
+        long missing = held - balances.available(base);
+        return missing <= 0 || order.suspended || missing <= exits.releasable(account, instrument, -1)
+                ? RejectReason.NULL_VAL
+                : RejectReason.INSUFFICIENT_SHARES;
+    }
+
+    private RejectReason checkMoney(OrderIntent order, CoreInstrument instrument, long value) {
+        held = fees.cost(account, instrument, value, order.hasPrice() || order.isMarketInAuction());
+        if (held < 0 || instrument.baseUnits(order.quantity) < 0) {
+            return RejectReason.VALUE_OVERFLOW;
+        }
+        if (order.isMarket() && order.funds != 0 && held > order.funds) {
+            return RejectReason.INSUFFICIENT_FUNDS;
+        }
+        if (accounts.isWatched(account)) {
+            return shortAdmission.checkBuy(account, instrument, -1, order.quantity, held);
+        }
+        int quote = exposure == Exposures.NONE
+                ? balances.find(account, instrument.quoteAssetId)
+                : exposures.quoteBalance(exposure);
+        return balances.available(quote) >= held ? RejectReason.NULL_VAL : RejectReason.INSUFFICIENT_FUNDS;
+    }
+}

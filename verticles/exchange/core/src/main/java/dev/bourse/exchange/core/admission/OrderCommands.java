@@ -1,0 +1,297 @@
+package dev.bourse.exchange.core.admission;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.core.money.KeyRisk;
+import dev.bourse.exchange.core.order.Exits;
+import dev.bourse.exchange.core.order.ProtocolReasons;
+import dev.bourse.exchange.core.order.Settlement;
+import dev.bourse.exchange.core.order.TermChanges;
+import dev.bourse.exchange.core.sequence.CommandSubject;
+import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.sequence.VersionInForce;
+import dev.bourse.exchange.core.table.ContingentOrders;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.IncomingOrder;
+import dev.bourse.exchange.core.table.Instruments;
+import dev.bourse.exchange.core.table.OrderRecords;
+import dev.bourse.exchange.matching.OrderRequest;
+import dev.bourse.exchange.matching.OrderTerms;
+import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.protocol.CancelOrderDecoder;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.PlaceOrderDecoder;
+import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
+import dev.bourse.exchange.protocol.ReplaceOrderWithKeyDecoder;
+import dev.bourse.exchange.protocol.SelfTradeScope;
+import dev.bourse.exchange.risk.AccountLimits;
+
+/**
+ * Executes commands that place, replace and cancel single orders. Each method returns the reason for a rejection, or
+ * NULL_VAL. Not thread-safe.
+ */
+public final class OrderCommands {
+    private final VersionInForce version;
+    private final OutputNumbering numbering;
+    private final Accounts accounts;
+    private final AccountLimits accountLimits;
+    private final Instruments instruments;
+    private final OrderRecords orders;
+    private final ContingentOrders contingent;
+    private final KeyRisk keyRisk;
+    private final TermChanges termChanges;
+    private final Settlement settlement;
+    private final Exits exits;
+    private final ShortAdmission shortAdmission;
+    private final OrderAdmission admission;
+    private final ReplaceAdmission change;
+    private final KeyAdmission key;
+    private final DryRun dryRun;
+
+    private final OrderIntent plain = new OrderIntent();
+    private final OrderIntent withOptions = new OrderIntent();
+    private final PlaceOrderDecoder plainFields = new PlaceOrderDecoder();
+    private final ReplaceOrderDecoder plainChange = new ReplaceOrderDecoder();
+    private final OrderRequest request = new OrderRequest();
+    private final OrderTerms terms = new OrderTerms();
+
+    /** Not part of the state and never read. It prevents the compiler from removing the reads ahead. */
+    @SuppressWarnings("UnusedVariable")
+    private long readAhead;
+
+    public OrderCommands(
+            VersionInForce version,
+            OutputNumbering numbering,
+            Accounts accounts,
+            AccountLimits accountLimits,
+            Instruments instruments,
+            OrderRecords orders,
+            ContingentOrders contingent,
+            KeyRisk keyRisk,
+            TermChanges termChanges,
+            Settlement settlement,
+            Exits exits,
+            ShortAdmission shortAdmission,
+            OrderAdmission admission,
+            ReplaceAdmission change,
+            KeyAdmission key,
+            DryRun dryRun) {
+        this.version = version;
+        this.numbering = numbering;
+        this.accounts = accounts;
+        this.accountLimits = accountLimits;
+        this.instruments = instruments;
+        this.orders = orders;
+        this.contingent = contingent;
+        this.keyRisk = keyRisk;
+        this.termChanges = termChanges;
+        this.settlement = settlement;
+        this.exits = exits;
+        this.shortAdmission = shortAdmission;
+        this.admission = admission;
+        this.change = change;
+        this.key = key;
+        this.dryRun = dryRun;
+        withOptions.hasOptions = true;
+    }
+
+    /** Places an order that has no options. */
+    public RejectReason place(PlaceOrderDecoder command, CommandSubject subject) {
+        plain.tickDivisor = 0;
+        return place(command, plain, /* dryRunFlag= */ 0, /* hasKey= */ false, subject);
+    }
+
+    /** Places an order that has options or an API key, or previews one. */
+    public RejectReason place(PlaceOrderWithOptionsDecoder command, CommandSubject subject) {
+        withOptions.options.read(command);
+        plainFields.wrap(
+                command.buffer(), command.offset(), PlaceOrderDecoder.BLOCK_LENGTH, PlaceOrderDecoder.SCHEMA_VERSION);
+        if (!key.set(command.keyId(), command.keyMaxOrderValue(), command.keyMaxDayValue(), command.keyCollarBps())) {
+            return RejectReason.INVALID_LIMIT;
+        }
+        if (command.triggerAtOnceRaw() > Flag.YES.value()
+                || command.reduceOnlyRaw() > Flag.YES.value()
+                || command.selfTradeScopeRaw() > SelfTradeScope.FIRM.value()) {
+            return RejectReason.MALFORMED;
+        }
+        boolean hasKey = command.keyId() != 0;
+        OrderIntent intent =
+                (hasKey || command.tickDivisor() != 0) && withOptions.options.isEmpty() ? plain : withOptions;
+        intent.tickDivisor = command.tickDivisor();
+        RejectReason reason = place(plainFields, intent, command.dryRunRaw(), hasKey, subject);
+        keyRisk.withdraw();
+        return reason;
+    }
+
+    private RejectReason place(
+            PlaceOrderDecoder command, OrderIntent intent, int dryRunFlag, boolean hasKey, CommandSubject subject) {
+        boolean readable = intent.read(command);
+        subject.set(intent.accountId, intent.instrumentId, 0);
+        subject.clientId.read(command.buffer(), command.offset() + PlaceOrderDecoder.clientOrderIdEncodingOffset());
+        if (!readable || dryRunFlag > 1 || (intent.timeInForce.isForAuction() && !version.since(3))) {
+            return RejectReason.MALFORMED;
+        }
+        CoreInstrument instrument = instruments.find(intent.instrumentId);
+        if (instrument == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        IncomingOrder.fill(request, orders.nextOrderId(), intent, instrument);
+        request.displayedOnly = dryRunFlag != 0;
+        RejectReason reason = admission.check(intent, subject.clientId, instrument, request);
+        request.suspended = intent.suspended;
+        if (reason == RejectReason.NULL_VAL && hasKey) {
+            reason = key.checkNew(admission.account(), instrument, intent, request, admission.held());
+            if (reason != RejectReason.NULL_VAL) {
+                subject.allowed = key.allowed();
+                return reason;
+            }
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = dryRunFlag == 0
+                    ? enter(intent, instrument, subject)
+                    : dryRun.run(
+                            instrument,
+                            request,
+                            admission.held(),
+                            intent.sellsShort() ? shortAdmission.collateral() : 0);
+        }
+        if (reason != RejectReason.NULL_VAL) {
+            subject.allowed = admission.allowed(reason, intent, instrument);
+        }
+        return reason;
+    }
+
+    private RejectReason enter(OrderIntent intent, CoreInstrument instrument, CommandSubject subject) {
+        settlement.begin(instrument);
+        if (exits.areInTheWay(admission.account(), instrument, intent.buy, intent.quantity)
+                && !intent.suspended
+                && ProtocolReasons.of(instrument.book.preview().check(request)) == RejectReason.NULL_VAL) {
+            exits.makeRoom(admission.account(), instrument, intent.buy, intent.quantity, -1);
+        }
+        settlement
+                .incoming()
+                .place(intent, subject.clientId, admission.held(), admission.account(), admission.exposure());
+        subject.matched = true;
+        return ProtocolReasons.of(instrument.book.place(request));
+    }
+
+    /** Changes the limit, the quantity or the stop price of an order. */
+    public RejectReason replace(ReplaceOrderDecoder command, CommandSubject subject) {
+        RejectReason reason = replace(command, /* hasKey= */ false, /* tickDivisor= */ 0, subject);
+        termChanges.clear();
+        return reason;
+    }
+
+    /** Changes any terms of an order, within the limits of an API key. */
+    public RejectReason replace(ReplaceOrderWithKeyDecoder command, CommandSubject subject) {
+        if (!key.set(command.keyId(), command.keyMaxOrderValue(), command.keyMaxDayValue(), command.keyCollarBps())) {
+            return RejectReason.INVALID_LIMIT;
+        }
+        plainChange.wrap(
+                command.buffer(),
+                command.offset(),
+                ReplaceOrderDecoder.BLOCK_LENGTH,
+                ReplaceOrderDecoder.SCHEMA_VERSION);
+        RejectReason reason = termChanges.read(command)
+                ? replace(plainChange, command.keyId() != 0, command.tickDivisor(), subject)
+                : RejectReason.MALFORMED;
+        termChanges.clear();
+        keyRisk.withdraw();
+        return reason;
+    }
+
+    private RejectReason replace(ReplaceOrderDecoder command, boolean hasKey, int tickDivisor, CommandSubject subject) {
+        subject.clientId.read(command.buffer(), command.offset() + ReplaceOrderDecoder.clientOrderIdEncodingOffset());
+        int order = find(command.accountId(), command.orderId(), subject);
+        RejectReason reason = access(order, subject.accountId);
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        readAhead += orders.readAhead(order);
+        subject.instrumentId = orders.instrumentId(order);
+        CoreInstrument instrument = instruments.get(subject.instrumentId);
+        long orderId = orders.orderId(order);
+        instrument.book.find(orderId, terms);
+        reason = TickChecks.checkDivisor(instrument, tickDivisor);
+        reason = reason == RejectReason.NULL_VAL ? change.check(command, instrument, order, terms) : reason;
+        if (reason != RejectReason.NULL_VAL) {
+            subject.allowed = change.allowed(reason, instrument, order);
+            return reason;
+        }
+        reason = hasKey ? key.checkChange(instrument, order, terms, change) : reason;
+        if (reason != RejectReason.NULL_VAL) {
+            subject.allowed = key.allowed();
+            return reason;
+        }
+        int account = orders.account(order);
+        settlement.begin(instrument);
+        makeRoom(instrument, order, change.quantity() - terms.filled - terms.remaining);
+        settlement
+                .incoming()
+                .replace(terms.remaining, change.quantity(), change.stopPrice(), /* byCore= */ false);
+        reason = ProtocolReasons.of(
+                termChanges.peak() == 0
+                        ? instrument.book.replace(
+                                orderId, subject.accountId, change.price(), change.quantity(), change.stopPrice())
+                        : replaceWithPeak(instrument, orderId, subject.accountId));
+        if (reason == RejectReason.NULL_VAL) {
+            accountLimits.countOrder(account, numbering.timestamp);
+            subject.matched = true;
+        } else if (reason == RejectReason.PHASE_REFUSES_ORDER_TYPE
+                && version.since(3)
+                && !instrument.book.phase().collects()) {
+            return RejectReason.PHASE_REFUSES_ORDERS;
+        }
+        return reason;
+    }
+
+    /** Exits only give way to a change that the book will accept, because a rejected command changes nothing. */
+    private void makeRoom(CoreInstrument instrument, int order, long moreLots) {
+        int account = orders.account(order);
+        if (moreLots > 0
+                && exits.areInTheWay(account, instrument, orders.isBuy(order), moreLots)
+                && !contingent.isSuspended(order)
+                && instrument.book.mayGrow(orders.orderId(order), change.price())) {
+            exits.makeRoom(account, instrument, orders.isBuy(order), moreLots, order);
+        }
+    }
+
+    private dev.bourse.exchange.matching.RejectReason replaceWithPeak(
+            CoreInstrument instrument, long orderId, int accountId) {
+        terms.price = change.price();
+        terms.remaining = change.quantity() - terms.filled;
+        terms.stopPrice = change.stopPrice();
+        terms.displayQuantity = termChanges.peak();
+        return instrument.book.replaceIceberg(orderId, accountId, terms);
+    }
+
+    /** Cancels an order by its id or its client order id. */
+    public RejectReason cancel(CancelOrderDecoder command, CommandSubject subject) {
+        subject.clientId.read(command.buffer(), command.offset() + CancelOrderDecoder.clientOrderIdEncodingOffset());
+        int order = find(command.accountId(), command.orderId(), subject);
+        RejectReason reason = access(order, subject.accountId);
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        readAhead += orders.readAhead(order);
+        CoreInstrument instrument = instruments.get(orders.instrumentId(order));
+        settlement.begin(instrument);
+        return ProtocolReasons.of(instrument.book.cancel(orders.orderId(order), subject.accountId));
+    }
+
+    /** Returns the number of the order that a command identifies by order id or by client order id, or -1. */
+    private int find(int accountId, long orderId, CommandSubject subject) {
+        boolean named = orderId != CancelOrderDecoder.orderIdNullValue();
+        subject.set(accountId, 0, named ? orderId : 0);
+        return named ? orders.find(orderId) : orders.findByClient(subject.clientId);
+    }
+
+    private RejectReason access(int order, int accountId) {
+        if (order < 0) {
+            RejectReason account = accounts.checkOpen(accounts.find(accountId));
+            return account != RejectReason.NULL_VAL ? account : RejectReason.UNKNOWN_ORDER;
+        }
+        return orders.accountId(order) == accountId ? RejectReason.NULL_VAL : RejectReason.NOT_THE_OWNER;
+    }
+}

@@ -1,0 +1,352 @@
+package dev.bourse.exchange.core.admission;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Balances;
+import dev.bourse.exchange.account.Ledger;
+import dev.bourse.exchange.core.money.Fees;
+import dev.bourse.exchange.core.money.FirmRisk;
+import dev.bourse.exchange.core.money.OrderMoney;
+import dev.bourse.exchange.core.money.ShortPositions;
+import dev.bourse.exchange.core.order.Exits;
+import dev.bourse.exchange.core.order.TermChanges;
+import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.sequence.VersionInForce;
+import dev.bourse.exchange.core.table.ContingentOrders;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.OrderRecords;
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.OrderRequest;
+import dev.bourse.exchange.matching.OrderTerms;
+import dev.bourse.exchange.matching.OrderType;
+import dev.bourse.exchange.matching.TickTable;
+import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
+import dev.bourse.exchange.risk.Exposures;
+import dev.bourse.exchange.risk.PriceChecks;
+import dev.bourse.exchange.risk.RiskRules;
+
+/**
+ * Admits a change of an open order. It applies the checks of the package {@code risk}, and calculates the additional
+ * amount to hold. The state does not change. Not thread-safe.
+ */
+public final class ReplaceAdmission {
+    private static final long NONE = ReplaceOrderDecoder.priceNullValue();
+
+    private final VersionInForce version;
+    private final OutputNumbering numbering;
+    private final Accounts accounts;
+    private final Balances balances;
+    private final Exposures exposures;
+    private final RiskRules rules;
+    private final OrderRecords orders;
+    private final ContingentOrders contingent;
+    private final Fees fees;
+    private final OrderMoney money;
+    private final ShortPositions shortPositions;
+    private final FirmRisk firmRisk;
+    private final TermChanges changes;
+    private final Exits exits;
+    private final ShortAdmission shortAdmission;
+    private final BoundChecks bounds;
+
+    private final TickChecks ticks = new TickChecks();
+    
+    private long price;
+    private long quantity;
+    private long stopPrice;
+    /** The stop price around which the collar lies, or 0 for the market price. */
+    private long collarStop;
+    /** The highest limit that the order can get after the change. */
+    private long highestPrice;
+
+    /** Whether the order waits for its auction, which has no collar. */
+    private boolean parked;
+
+    public ReplaceAdmission(
+            VersionInForce version,
+            OutputNumbering numbering,
+            Accounts accounts,
+            Balances balances,
+            Exposures exposures,
+            RiskRules rules,
+            OrderRecords orders,
+            ContingentOrders contingent,
+            Fees fees,
+            OrderMoney money,
+            ShortPositions shortPositions,
+            FirmRisk firmRisk,
+            TermChanges changes,
+            Exits exits,
+            ShortAdmission shortAdmission,
+            BoundChecks bounds) {
+        this.version = version;
+        this.numbering = numbering;
+        this.accounts = accounts;
+        this.balances = balances;
+        this.exposures = exposures;
+        this.rules = rules;
+        this.orders = orders;
+        this.contingent = contingent;
+        this.fees = fees;
+        this.money = money;
+        this.shortPositions = shortPositions;
+        this.firmRisk = firmRisk;
+        this.changes = changes;
+        this.exits = exits;
+        this.shortAdmission = shortAdmission;
+        this.bounds = bounds;
+        
+    }
+
+    /** Returns the limit after the change. */
+    long price() {
+        return price;
+    }
+
+    /** Returns the highest price that a buy can pay after the change. */
+    long highestPrice() {
+        return highestPrice;
+    }
+
+    /** Returns the total quantity after the change. */
+    long quantity() {
+        return quantity;
+    }
+
+    /** Returns the stop price after the change. */
+    long stopPrice() {
+        return stopPrice;
+    }
+
+    /** Returns the allowed value, if a limit caused the rejection. */
+    long allowed(RejectReason reason, CoreInstrument instrument, int order) {
+        if (reason == RejectReason.EXCEEDS_POSITION) {
+            return exits.position(orders.account(order), instrument, orders.isBuy(order));
+        }
+        if (reason == RejectReason.OFF_TICK) {
+            return ticks.step();
+        }
+        return reason == RejectReason.PRICE_COLLAR
+                ? PriceChecks.worst(instrument.book, orders.isBuy(order), collarStop)
+                : bounds.allowed(
+                        reason, instrument, firmRisk.limit(reason, orders.account(order), instrument));
+    }
+
+    /** Returns the reason for a rejection, or NULL_VAL. */
+    RejectReason check(ReplaceOrderDecoder command, CoreInstrument instrument, int order, OrderTerms terms) {
+        RejectReason reason = accounts.checkTrading(orders.account(order), orders.accountId(order));
+        if (reason == RejectReason.NULL_VAL) {
+            reason = changes.check(order, terms);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = orders.hasOptions(order)
+                    ? checkWithOptions(command, instrument, order, terms)
+                    : checkFields(command, terms);
+        }
+        if (instrument.checksTicks && reason == RejectReason.NULL_VAL) {
+            reason = checkTicks(instrument, order);
+        }
+        long lots = quantity - terms.filled;
+        if (reason != RejectReason.NULL_VAL || lots <= 0) {
+            return reason;
+        }
+        if (terms.type == OrderType.MARKET) {
+            if (lots > terms.remaining && orders.hasFlag(order, OrderRecords.FUNDS)) {
+                return RejectReason.INSUFFICIENT_FUNDS;
+            }
+            highestPrice = orders.isBuy(order)
+                    ? money.priceAtMarket(instrument, order, terms.remaining, lots)
+                    : instrument.auctionPrice(false);
+        }
+        parked = terms.parked;
+        if (orders.hasOptions(order) && exceedsAmount(instrument, order, terms)) {
+            return RejectReason.EXCEEDS_ORDER_AMOUNT;
+        }
+        if (changes.peak() > quantity) {
+            return RejectReason.INVALID_DISPLAY_QUANTITY;
+        }
+        if (stopPrice != terms.stopPrice
+                && terms.type != OrderType.LIMIT
+                && !changes.triggersAtOnce()
+                && version.since(3)
+                && instrument.triggersAtOnce(orders.isBuy(order), stopPrice)) {
+            return RejectReason.STOP_WOULD_TRIGGER;
+        }
+        reason = checkRisk(command, instrument, order, terms);
+        return reason == RejectReason.NULL_VAL
+                ? bounds.checkChange(order, terms, instrument, valuedAt(instrument), lots)
+                : reason;
+    }
+
+    /** The limit of a stop leg moves with its stop price, and so can leave the grid. */
+    private RejectReason checkTicks(CoreInstrument instrument, int order) {
+        RejectReason reason = changes.changesBracket()
+                ? ticks.check(instrument, price, stopPrice, changes.optionsAfter(order))
+                : ticks.check(instrument, price, stopPrice);
+        return reason == RejectReason.NULL_VAL && orders.hasOptions(order)
+                ? ticks.check(instrument, contingent.get(order).options.ocoLimitAt(stopPrice), 0)
+                : reason;
+    }
+
+    /** As for a new order, the stop price gives the value if there is no limit, and without both the market does. */
+    private long valuedAt(CoreInstrument instrument) {
+        if (highestPrice != 0) {
+            return highestPrice;
+        }
+        return stopPrice != 0 || !version.since(3)
+                ? stopPrice
+                : Math.max(0, instrument.book.guard().market());
+    }
+
+    private RejectReason checkWithOptions(
+            ReplaceOrderDecoder command, CoreInstrument instrument, int order, OrderTerms terms) {
+        OrderOptions options = changes.optionsAfter(order);
+        boolean buy = orders.isBuy(order);
+        if (options.isOco()) {
+            terms.stopPrice = options.ocoStopPrice();
+        }
+        RejectReason reason = checkFields(command, terms);
+        if (reason == RejectReason.NULL_VAL && changes.changesTrail()) {
+            reason = followNewTrail(command, instrument, buy, options);
+        }
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        highestPrice = Math.max(price, options.ocoLimitAt(stopPrice));
+        if (price != terms.price || stopPrice != terms.stopPrice || changes.changesBracket()) {
+            reason = PriceChecks.checkOptions(instrument.book, buy, price, stopPrice, options);
+        }
+        if (reason != RejectReason.NULL_VAL || !version.since(3)) {
+            return reason;
+        }
+        if (options.isTrailing() && (changes.changesTrail() || stopPrice != terms.stopPrice)) {
+            changes.restartTrail(order);
+        }
+
+        return OptionAdmission.checkExit(options, quantity, instrument);
+    }
+
+    /** Without a stop price in the command, the order starts from the last price, and takes its limit along. */
+    private RejectReason followNewTrail(
+            ReplaceOrderDecoder command, CoreInstrument instrument, boolean buy, OrderOptions options) {
+        long last = instrument.book.lastPrice();
+        if (command.stopPrice() != NONE || last == OrderBook.NO_PRICE) {
+            return RejectReason.NULL_VAL;
+        }
+        TickTable grid = instrument.book.grid();
+        long trailing = options.trailingStop(buy, last, grid);
+        if (trailing < 1) {
+            return RejectReason.INVALID_STOP_PRICE;
+        }
+        if (command.price() == NONE && price != 0) {
+            long shifted = Math.max(grid.lowest(), price + (trailing - stopPrice));
+            price = buy ? grid.ceil(shifted) : grid.floor(shifted);
+        }
+        stopPrice = trailing;
+        collarStop = trailing;
+        return RejectReason.NULL_VAL;
+    }
+
+    /** The core does not know what the filled part has cost, so an order that has traded cannot grow. */
+    private boolean exceedsAmount(CoreInstrument instrument, int order, OrderTerms terms) {
+        OrderOptions options = contingent.get(order).options;
+        boolean grows = quantity > terms.filled + terms.remaining;
+        boolean rises = price != 0 && highestPrice > Math.max(terms.price, options.ocoLimitPrice());
+        if (options.amount() == 0 || !orders.isBuy(order) || !version.since(3) || !(grows || rises)) {
+            return false;
+        }
+        long value = instrument.value(highestPrice, quantity);
+        return (grows && terms.filled != 0)
+                || value < 0
+                || value > fees.affordable(orders.account(order), instrument, options.amount(), true);
+    }
+
+    private RejectReason checkFields(ReplaceOrderDecoder command, OrderTerms terms) {
+        price = command.price();
+        quantity = command.quantity();
+        stopPrice = command.stopPrice();
+        if (price == NONE && quantity == NONE && stopPrice == NONE && !changes.isNamed()) {
+            return RejectReason.NOTHING_TO_REPLACE;
+        }
+        RejectReason reason = PriceChecks.checkChange(terms, price, stopPrice);
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        if (quantity != NONE && (quantity < 1 || quantity > OrderRequest.MAX_QUANTITY)) {
+            return RejectReason.INVALID_QUANTITY;
+        }
+        price = price == NONE ? terms.price : price;
+        quantity = quantity == NONE ? terms.filled + terms.remaining : quantity;
+        stopPrice = stopPrice == NONE ? terms.stopPrice : stopPrice;
+        collarStop = terms.type == OrderType.LIMIT ? 0 : stopPrice;
+        highestPrice = price;
+        return RejectReason.NULL_VAL;
+    }
+
+    private RejectReason checkRisk(
+            ReplaceOrderDecoder command, CoreInstrument instrument, int order, OrderTerms terms) {
+        long lots = quantity - terms.filled;
+        long moreLots = lots - terms.remaining;
+        int account = orders.account(order);
+        boolean buy = orders.isBuy(order);
+        long value = instrument.value(valuedAt(instrument), quantity);
+        long required = money.required(instrument, order, highestPrice, lots);
+        if (value < 0 || required < 0 || instrument.baseUnits(lots) < 0) {
+            return RejectReason.VALUE_OVERFLOW;
+        }
+        boolean sellsInAuction = !buy && (parked || instrument.book.phase().collects());
+        long atRisk = sellsInAuction && version.since(3) ? instrument.valueOfSellInAuction(quantity, value) : value;
+        RejectReason reason = rules.checkSize(account, instrument.limits, quantity, atRisk);
+        if (reason == RejectReason.NULL_VAL) {
+            reason = rules.checkRate(account, numbering.timestamp);
+        }
+        if (reason == RejectReason.NULL_VAL
+                && needsCollar(command, terms, moreLots)
+                && !parked
+                && PriceChecks.isOutsideCollar(instrument.book, buy, price, collarStop)) {
+            reason = RejectReason.PRICE_COLLAR;
+        }
+        int exposure = orders.exposure(order);
+        if (reason == RejectReason.NULL_VAL && moreLots > 0) {
+            long ownLots = instrument.lots(balances.total(exposures.baseBalance(exposure)));
+            reason = rules.checkExposure(account, instrument.limits, exposure, buy, moreLots, ownLots);
+        }
+        int firm = accounts.firm(account);
+        if (firm != Ledger.NONE && reason == RejectReason.NULL_VAL) {
+            reason = firmRisk.checkChange(firm, instrument, buy, quantity, atRisk, moreLots);
+        }
+        if (reason == RejectReason.NULL_VAL && moreLots > 0 && version.since(3) && exits.isExit(order)) {
+            reason = exits.checkGrowth(order, instrument, lots, moreLots);
+        }
+        return reason == RejectReason.NULL_VAL ? checkFunds(instrument, order, lots, required) : reason;
+    }
+
+    private RejectReason checkFunds(CoreInstrument instrument, int order, long lots, long required) {
+        int account = orders.account(order);
+        int exposure = orders.exposure(order);
+        boolean buy = orders.isBuy(order);
+        if (buy && accounts.isWatched(account)) {
+            return shortAdmission.checkBuy(account, instrument, order, lots, required);
+        }
+        if (!buy && accounts.isWatched(account) && shortPositions.lots(order) != 0) {
+            long worth = ShortPositions.saleValue(instrument, price, stopPrice, lots);
+            return shortAdmission.checkSale(account, instrument, order, lots, worth);
+        }
+        int balance = buy ? exposures.quoteBalance(exposure) : exposures.baseBalance(exposure);
+        long more = required - orders.held(order);
+        long available = balances.available(balance);
+        if (more <= Math.max(0, available)
+                || (!buy && more <= available + exits.releasable(account, instrument, order))) {
+            return RejectReason.NULL_VAL;
+        }
+        return buy ? RejectReason.INSUFFICIENT_FUNDS : RejectReason.INSUFFICIENT_SHARES;
+    }
+
+    /** An order that only repeats its prices can be reduced wherever the market has gone, but it cannot grow there. */
+    private boolean needsCollar(ReplaceOrderDecoder command, OrderTerms terms, long moreLots) {
+        return version.since(3)
+                ? price != terms.price || stopPrice != terms.stopPrice || moreLots > 0
+                : command.price() != NONE || command.stopPrice() != NONE;
+    }
+}

@@ -1,0 +1,420 @@
+package dev.bourse.exchange.core.command;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Balances;
+import dev.bourse.exchange.account.BlockTrades;
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.core.money.BalanceAdjustments;
+import dev.bourse.exchange.core.money.ShortPositions;
+import dev.bourse.exchange.core.order.Margins;
+import dev.bourse.exchange.core.order.Settlement;
+import dev.bourse.exchange.core.output.MarketOutputs;
+import dev.bourse.exchange.core.phase.CircuitBreaker;
+import dev.bourse.exchange.core.sequence.CommandSubject;
+import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.Identity;
+import dev.bourse.exchange.core.table.Instruments;
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.PriceGuard;
+import dev.bourse.exchange.protocol.AdjustmentCause;
+import dev.bourse.exchange.protocol.AmendTradeDecoder;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TradeAmendedEncoder;
+import dev.bourse.exchange.risk.Exposures;
+import dev.bourse.exchange.state.AmendedTrades;
+import dev.bourse.exchange.state.ExchangeTrade;
+import dev.bourse.exchange.state.ExchangeTrade.Party;
+import dev.bourse.exchange.state.ExchangeTrade.Terms;
+import dev.bourse.exchange.state.TradeAmendment;
+import dev.bourse.market.snapshot.Snapshot;
+import java.math.BigInteger;
+import java.util.List;
+
+/**
+ * Cancels and corrects trades. Not thread-safe.
+ *
+ * <p>To store each trade for two days would cost every order memory and time. So the command brings the trade as it was
+ * matched, which the gateway copies from the outputs, and the core stores only what it has amended. Whatever a command
+ * claims, it only moves amounts between accounts, and creates none.
+ */
+public final class TradeAmendments {
+    /** The highest value and fee, so that no sum of them wraps. */
+    private static final long MAX_AMOUNT = Money.MAX / 8;
+
+    private final OutputNumbering numbering;
+    private final Accounts accounts;
+    private final Balances balances;
+    private final Exposures exposures;
+    private final BlockTrades blockTrades;
+    private final Instruments instruments;
+    private final Identity identity;
+    private final ShortPositions shortPositions;
+    private final BalanceAdjustments balanceAdjustments;
+    private final Settlement settlement;
+    private final CircuitBreaker breaker;
+
+    private final AmendedTrades amended = new AmendedTrades();
+    private final TradeAmendedEncoder encoder = new TradeAmendedEncoder();
+    private final MarketOutputs marketOutputs;
+
+    /** What happens to one side. */
+    private record Change(Party party, boolean buy, int account, long previousId, Terms before, Terms after) {
+        long lots() {
+            return after.quantity() - before.quantity();
+        }
+
+        long value() {
+            return after.value() - before.value();
+        }
+
+        long fee() {
+            return after.fee() - before.fee();
+        }
+    }
+
+    /** What an account gains of an asset, or loses if the amount is negative. */
+    private record Move(int account, int asset, long amount) {}
+
+    /** The last price and the close of the day before, each 0 if it stays. */
+    private record Prices(long last, long close) {}
+
+    public TradeAmendments(
+            OutputNumbering numbering,
+            Accounts accounts,
+            Balances balances,
+            Exposures exposures,
+            BlockTrades blockTrades,
+            Instruments instruments,
+            Identity identity,
+            ShortPositions shortPositions,
+            BalanceAdjustments balanceAdjustments,
+            Settlement settlement,
+            CircuitBreaker breaker) {
+        this.numbering = numbering;
+        this.accounts = accounts;
+        this.balances = balances;
+        this.exposures = exposures;
+        this.blockTrades = blockTrades;
+        this.instruments = instruments;
+        this.identity = identity;
+        this.shortPositions = shortPositions;
+        this.balanceAdjustments = balanceAdjustments;
+        this.settlement = settlement;
+        this.breaker = breaker;
+        marketOutputs = new MarketOutputs(numbering);
+    }
+
+    /** Returns the reason for a rejection, or NULL_VAL. */
+    RejectReason amend(AmendTradeDecoder command, CommandSubject subject) {
+        subject.set(0, command.instrumentId(), 0);
+        if (command.buyLiquidityRaw() > Liquidity.AUCTION.value() || !isText(command.reason())) {
+            return RejectReason.MALFORMED;
+        }
+        CoreInstrument instrument = instruments.find(command.instrumentId());
+        if (instrument == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        ExchangeTrade trade = ExchangeTrade.of(command);
+        RejectReason reason = checkTrade(trade, instrument, command, subject);
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkTerms(trade, instrument, command.newPrice(), command.newQuantity());
+        }
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        Change buyer = change(trade, /* buy= */ true, instrument, command);
+        Change seller = change(trade, /* buy= */ false, instrument, command);
+        reason = checkSide(buyer, instrument, subject);
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkSide(seller, instrument, subject);
+        }
+        List<Move> moves = moves(buyer, seller, instrument);
+        for (int i = 0; i < moves.size() && reason == RejectReason.NULL_VAL; i++) {
+            reason = checkCovered(moves.get(i), instrument, subject);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            book(moves, instrument, command);
+            Prices prices = restorePrices(instrument, trade.match(), command.newPrice());
+            apply(buyer, seller.party.account(), prices, command);
+            apply(seller, buyer.party.account(), prices, command);
+        }
+        return reason;
+    }
+
+    /** Lets the trades from now on be amended, which version 2 could not do. */
+    public void begin() {
+        for (CoreInstrument instrument : instruments.all()) {
+            instrument.trades.begin(settlement.lastMatch(), instrument.book.lastPrice());
+        }
+    }
+
+    public List<TradeAmendment> list() {
+        return amended.list();
+    }
+
+    /** Saves or loads the amendments that are remembered. */
+    public void transfer(Snapshot snapshot) {
+        amended.transfer(snapshot);
+    }
+
+    private RejectReason checkTrade(
+            ExchangeTrade trade, CoreInstrument instrument, AmendTradeDecoder command, CommandSubject subject) {
+        TradeAmendment last = amended.find(trade.match(), true).orElse(null);
+        if (trade.match() < 1
+                || trade.match() > settlement.lastMatch()
+                || !isPossible(trade.buyer(), instrument)
+                || !isPossible(trade.seller(), instrument)
+                || (last != null
+                        && (last.instrument() != instrument.id
+                                || last.account() != trade.buyer().account()))) {
+            return RejectReason.INVALID_TRADE;
+        }
+        int revision = last == null ? 0 : last.revision();
+        if (last != null
+                && last.terms().price() == command.newPrice()
+                && last.terms().quantity() == command.newQuantity()
+                && command.revision() == revision - 1) {
+            return RejectReason.AMENDMENT_REPEATED;
+        }
+        if (last != null && last.cancels()) {
+            return RejectReason.TRADE_CANCELLED;
+        }
+        if (command.revision() != revision) {
+            subject.allowed = revision;
+            return RejectReason.TRADE_REVISED;
+        }
+        return hasRoom(trade.match()) ? instrument.trades.check(trade.match()) : RejectReason.CAPACITY;
+    }
+
+    private boolean isPossible(Party party, CoreInstrument instrument) {
+        Terms terms = party.terms();
+        return exposures.find(party.account(), instrument.holding) != Exposures.NONE
+                && !accounts.isFirm(accounts.find(party.account()))
+                && terms.price() > 0
+                && terms.quantity() > 0
+                && isAmount(instrument.baseUnits(terms.quantity()))
+                && isAmount(terms.value())
+                && isAmount(Math.abs(terms.fee()));
+    }
+
+    /** A trade is remembered for as long as it can be amended, so that nothing goes back twice. */
+    private boolean hasRoom(long match) {
+        return amended.replacedBy(match)
+                .map(oldest -> instruments.get(oldest.instrument()).trades.check(oldest.match())
+                        != RejectReason.NULL_VAL)
+                .orElse(true);
+    }
+
+    private RejectReason checkTerms(ExchangeTrade trade, CoreInstrument instrument, long price, long lots) {
+        if (price == 0 && lots == 0) {
+            return RejectReason.NULL_VAL;
+        }
+        Terms now = amended.terms(trade, true);
+        if (price < 1
+                || lots < 1
+                || lots > trade.buyer().terms().quantity()
+                || (price == now.price() && lots == now.quantity())) {
+            return RejectReason.INVALID_CORRECTION;
+        }
+        if (price != now.price() && !instrument.book.grid().contains(price)) {
+            return RejectReason.OFF_TICK;
+        }
+        long value = instrument.value(price, lots);
+        return isAmount(value)
+                        && isAmount(Math.abs(fee(trade.buyer().terms(), value)))
+                        && isAmount(Math.abs(fee(trade.seller().terms(), value)))
+                ? RejectReason.NULL_VAL
+                : RejectReason.VALUE_OVERFLOW;
+    }
+
+    private Change change(ExchangeTrade trade, boolean buy, CoreInstrument instrument, AmendTradeDecoder command) {
+        Party party = buy ? trade.buyer() : trade.seller();
+        long value = instrument.value(command.newPrice(), command.newQuantity());
+        return new Change(
+                party,
+                buy,
+                accounts.find(party.account()),
+                amended.find(trade.match(), buy).map(TradeAmendment::id).orElse(party.execution()),
+                amended.terms(trade, buy),
+                new Terms(command.newPrice(), command.newQuantity(), value, fee(party.terms(), value)));
+    }
+
+    /** The fee keeps the share of the value that it had at the match. Rounds towards 0, and saturates. */
+    private static long fee(Terms matched, long value) {
+        return matched.value() == 0
+                ? 0
+                : BigInteger.valueOf(matched.fee())
+                        .multiply(BigInteger.valueOf(value))
+                        .divide(BigInteger.valueOf(matched.value()))
+                        .min(BigInteger.valueOf(Money.MAX))
+                        .max(BigInteger.valueOf(-Money.MAX))
+                        .longValue();
+    }
+
+    private RejectReason checkSide(Change side, CoreInstrument instrument, CommandSubject subject) {
+        subject.set(side.party.account(), instrument.id, 0);
+        RejectReason reason = accounts.checkOpen(side.account);
+        return reason == RejectReason.NULL_VAL
+                        && accounts.isBlock(side.account)
+                        && !isUnallocated(side, instrument)
+                ? RejectReason.TRADE_ALLOCATED
+                : reason;
+    }
+
+    /** The sums of a block account must contain the trade, and no value or fee may stay there without a quantity. */
+    private boolean isUnallocated(Change side, CoreInstrument instrument) {
+        long key = BlockTrades.key(side.party.account(), instrument.id, side.buy);
+        long lots = blockTrades.lots(key) - side.before.quantity();
+        long value = blockTrades.value(key) - side.before.value();
+        long fee = blockTrades.fee(key) - side.before.fee();
+        return lots == 0 ? value == 0 && fee == 0 : lots > 0 && value > 0 && (fee >= 0 || side.before.fee() <= 0);
+    }
+
+    private List<Move> moves(Change buyer, Change seller, CoreInstrument instrument) {
+        int quote = instrument.quoteAssetId;
+        long fees = buyer.fee() + seller.fee();
+        Move ofExchange = new Move(accounts.find(Accounts.EXCHANGE), quote, fees);
+        if (buyer.account == seller.account) {
+            return List.of(new Move(buyer.account, quote, -fees), ofExchange);
+        }
+        long shares = buyer.lots() * instrument.lotBaseUnits;
+        return List.of(
+                new Move(buyer.account, instrument.baseAssetId, shares),
+                new Move(buyer.account, quote, -buyer.value() - buyer.fee()),
+                new Move(seller.account, instrument.baseAssetId, -shares),
+                new Move(seller.account, quote, seller.value() - seller.fee()),
+                ofExchange);
+    }
+
+    private RejectReason checkCovered(Move move, CoreInstrument instrument, CommandSubject subject) {
+        long after = balances.available(balances.find(move.account, move.asset)) + move.amount;
+        if (move.amount >= 0 || after >= 0 || mayOwe(move.account, instrument)) {
+            return RejectReason.NULL_VAL;
+        }
+        subject.set(accounts.accountId(move.account), instrument.id, 0);
+        subject.allowed = -after;
+        return move.asset == instrument.baseAssetId
+                ? RejectReason.INSUFFICIENT_SHARES
+                : RejectReason.INSUFFICIENT_FUNDS;
+    }
+
+    /** What a short seller lacks becomes a short position or a debt, which {@link Margins} secures. */
+    private boolean mayOwe(int account, CoreInstrument instrument) {
+        return accounts.accountId(account) == Accounts.EXCHANGE
+                || shortPositions.owes(account)
+                || shortPositions.limit(account, instrument) > 0;
+    }
+
+    private void book(List<Move> moves, CoreInstrument instrument, AmendTradeDecoder command) {
+        AdjustmentCause cause =
+                command.newQuantity() == 0 ? AdjustmentCause.TRADE_CANCELLED : AdjustmentCause.TRADE_CORRECTED;
+        for (Move move : moves) {
+            balanceAdjustments.adjust(
+                    move.account, move.asset, move.amount, 0, cause, instrument, command.matchId());
+        }
+    }
+
+    /** No stop order triggers, because nothing has traded. A price that an operator has set since then stays. */
+    private Prices restorePrices(CoreInstrument instrument, long match, long price) {
+        long oldLast = instrument.book.lastPrice();
+        long oldClose = instrument.trades.close();
+        instrument.trades.amend(match, price);
+        long last = instrument.trades.last();
+        long close = instrument.trades.close();
+        Prices prices = new Prices(last == oldLast ? 0 : last, close == oldClose ? 0 : close);
+        PriceGuard guard = instrument.book.guard();
+        long market = guard.market();
+        long reference = guard.reference();
+        if (prices.last != 0) {
+            guard.restateLast(last);
+            breaker.restated(instrument, market);
+        }
+        if (prices.close != 0 && reference == oldClose) {
+            guard.restateReference(close);
+        }
+        if (guard.market() != market || guard.reference() != reference) {
+            marketOutputs.bandsSet(instrument, reference == OrderBook.NO_PRICE ? 0 : reference);
+        }
+        return prices;
+    }
+
+    private void apply(Change side, int counterpartyId, Prices prices, AmendTradeDecoder command) {
+        CoreInstrument instrument = instruments.get(command.instrumentId());
+        int accountId = side.party.account();
+        boolean today = instrument.trades.isOfToday(command.matchId());
+        if (today) {
+            int exposure = exposures.find(accountId, instrument.holding);
+            addTraded(exposure, side.lots());
+            addTraded(exposures.ofFirm(exposure), side.lots());
+        }
+        if (accounts.isBlock(side.account)) {
+            blockTrades.add(
+                    BlockTrades.key(accountId, instrument.id, side.buy), side.lots(), side.value(), side.fee());
+        }
+        TradeAmendment amendment = new TradeAmendment(
+                identity.nextId(),
+                numbering.next(),
+                numbering.timestamp,
+                side.party.execution(),
+                command.matchId(),
+                instrument.id,
+                accountId,
+                side.buy,
+                command.revision() + 1,
+                side.after,
+                command.reason());
+        amended.add(amendment);
+        write(amendment, side)
+                .tradeTime(command.tradeTime())
+                .lastPrice(prices.last)
+                .closePrice(prices.close)
+                .counterpartyId(counterpartyId)
+                .sameDay(today ? Flag.YES : Flag.NO);
+        numbering.send(TradeAmendedEncoder.BLOCK_LENGTH);
+    }
+
+    private void addTraded(int exposure, long lots) {
+        if (exposure != Exposures.NONE) {
+            exposures.addTraded(exposure, Math.max(lots, -exposures.traded(exposure)));
+        }
+    }
+
+    private TradeAmendedEncoder write(TradeAmendment amendment, Change side) {
+        return encoder.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(amendment.output())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .amendmentId(amendment.id())
+                .previousId(side.previousId)
+                .executionId(amendment.execution())
+                .matchId(amendment.match())
+                .orderId(side.party.order())
+                .oldPrice(side.before.price())
+                .oldQuantity(side.before.quantity())
+                .oldValue(side.before.value())
+                .oldFee(side.before.fee())
+                .price(side.after.price())
+                .quantity(side.after.quantity())
+                .value(side.after.value())
+                .fee(side.after.fee())
+                .accountId(amendment.account())
+                .instrumentId(amendment.instrument())
+                .revision(amendment.revision())
+                .reason(amendment.reason())
+                .side(side.buy ? Side.BUY : Side.SELL)
+                .liquidity(side.party.liquidity());
+    }
+
+    private static boolean isAmount(long amount) {
+        return amount >= 0 && amount <= MAX_AMOUNT;
+    }
+
+    private static boolean isText(String reason) {
+        return !reason.isBlank() && reason.chars().allMatch(character -> character >= ' ' && character <= '~');
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Decodes each command and passes it to the layer that it belongs to. It executes those itself that set up accounts,
+ * instruments and calendars, or that span several layers. It is the highest layer of the core.
+ */
+@NullMarked
+package dev.bourse.exchange.core.command;
+
+import org.jspecify.annotations.NullMarked;

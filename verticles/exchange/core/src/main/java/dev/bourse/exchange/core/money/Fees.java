@@ -1,0 +1,233 @@
+package dev.bourse.exchange.core.money;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Assets;
+import dev.bourse.exchange.account.FeeSchedule;
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.core.sequence.CommandSubject;
+import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.sequence.VersionInForce;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.OrderRecords;
+import dev.bourse.exchange.protocol.FeeScheduleSetEncoder;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.SetFeeScheduleDecoder;
+import dev.bourse.exchange.state.ExchangeStateVisitor;
+import dev.bourse.market.snapshot.Snapshot;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.agrona.collections.Int2ObjectHashMap;
+
+/**
+ * The fee schedules of accounts and firms, and what each order pays. An order keeps the fees with which it was
+ * accepted. Not thread-safe.
+ *
+ * <p>The fee of an order is calculated for everything that it traded, each part at its own rate, and rounded once. Each
+ * execution pays this total minus the fees paid before. Only the remainder of the rounding, the <em>rest</em>, must be
+ * stored between executions. An order that begins with a rest just below one unit rounds up, and one of version 2,
+ * which began with 0, rounds down.
+ */
+public final class Fees {
+    private static final int FULL = FeeSchedule.FULL_PPM;
+
+    private final VersionInForce version;
+    private final OutputNumbering numbering;
+    private final Assets assets;
+    private final Accounts accounts;
+    private final OrderRecords orders;
+
+    private final FeeScheduleSetEncoder scheduleSet = new FeeScheduleSetEncoder();
+
+    /** By the number of the account or firm. */
+    private final Int2ObjectHashMap<FeeSchedule> schedules = new Int2ObjectHashMap<>();
+
+    private record Saved(int accountId, FeeSchedule schedule) {}
+
+    public Fees(
+            VersionInForce version,
+            OutputNumbering numbering,
+            Assets assets,
+            Accounts accounts,
+            OrderRecords orders) {
+        this.version = version;
+        this.numbering = numbering;
+        this.assets = assets;
+        this.accounts = accounts;
+        this.orders = orders;
+    }
+
+    /** Sets or removes the schedule of an account or a firm. Returns the reason for a rejection, or NULL_VAL. */
+    public RejectReason set(SetFeeScheduleDecoder command, CommandSubject subject) {
+        int accountId = command.accountId();
+        subject.set(accountId, 0, 0);
+        FeeSchedule after =
+                new FeeSchedule(command.makerPpm(), command.takerPpm(), command.minimum(), command.minimumAssetId());
+        RejectReason reason = command.removedRaw() > Flag.YES.value()
+                ? RejectReason.MALFORMED
+                : check(accountId, after, command.removed());
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        FeeSchedule known =
+                command.removed() == Flag.YES ? schedules.remove(accountId) : schedules.put(accountId, after);
+        FeeSchedule before = known == null ? FeeSchedule.FREE : known;
+        scheduleSet
+                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .accountId(accountId)
+                .makerPpm(after.makerPpm())
+                .takerPpm(after.takerPpm())
+                .minimum(after.minimum())
+                .minimumAssetId(after.minimumAssetId())
+                .oldMakerPpm(before.makerPpm())
+                .oldTakerPpm(before.takerPpm())
+                .oldMinimum(before.minimum())
+                .oldMinimumAssetId(before.minimumAssetId())
+                .removed(command.removed())
+                .wasAbsent(known == null ? Flag.YES : Flag.NO);
+        numbering.send(FeeScheduleSetEncoder.BLOCK_LENGTH);
+        return RejectReason.NULL_VAL;
+    }
+
+    /** Gives a new order the fees of its account. */
+    public void accepted(int order, int account, CoreInstrument instrument) {
+        FeeSchedule fees = of(account, instrument);
+        orders.setFees(order, fees.makerPpm(), fees.takerPpm(), firstRest());
+        long minimum = fees.minimumIn(instrument.quoteAssetId);
+        if (minimum != 0) {
+            orders.setMinimum(order, minimum, 0);
+        }
+    }
+
+    /**
+     * Returns the most that a new buy of a value can cost, or {@link Money#OVERFLOW}. Only one with a limit can become
+     * a maker.
+     */
+    public long cost(int account, CoreInstrument instrument, long value, boolean hasLimit) {
+        FeeSchedule fees = of(account, instrument);
+        long fee = fee(value, hasLimit ? fees.highestPpm() : fees.takerPpm(), firstRest());
+        return Money.add(value, Math.max(fee, fees.minimumIn(instrument.quoteAssetId)));
+    }
+
+    /** Returns the most that further trades of a value can cost an open buy, or {@link Money#OVERFLOW}. */
+    long cost(int order, long value) {
+        long fee = fee(value, Math.max(orders.makerPpm(order), orders.takerPpm(order)), orders.feeRest(order));
+        return Money.add(value, orders.hasMinimum(order) ? withMinimum(order, fee) : fee);
+    }
+
+    /** Returns the highest value of a new buy that costs at most an amount of 0 to {@link Money#MAX}. */
+    public long affordable(int account, CoreInstrument instrument, long amount, boolean hasLimit) {
+        FeeSchedule fees = of(account, instrument);
+        int withFee = FULL + (hasLimit ? fees.highestPpm() : fees.takerPpm());
+        long value = amount / withFee * FULL + ((amount % withFee + 1) * FULL - 1 - firstRest()) / withFee;
+        return Math.max(0, Math.min(value, amount - fees.minimumIn(instrument.quoteAssetId)));
+    }
+
+    /** Returns the fee of a new order that trades a value at once. */
+    public long preview(int account, CoreInstrument instrument, boolean buy, long value) {
+        if (value == 0) {
+            return 0;
+        }
+        FeeSchedule fees = of(account, instrument);
+        long fee = Math.max(fee(value, fees.takerPpm(), firstRest()), fees.minimumIn(instrument.quoteAssetId));
+        return buy ? fee : Math.min(fee, value);
+    }
+
+    /**
+     * Returns the fee of an execution, and notes it as paid.
+     *
+     * @param maxRebate what the other side has just paid, so that the exchange never pays more than it gets
+     */
+    public long charge(int order, long value, Liquidity liquidity, long maxRebate) {
+        int ppm = liquidity == Liquidity.TAKER ? orders.takerPpm(order) : orders.makerPpm(order);
+        ppm = liquidity == Liquidity.AUCTION ? Math.max(0, ppm) : ppm;
+        long rest = orders.feeRest(order);
+        long fee = fee(value, ppm, rest);
+        if (fee < -maxRebate) {
+            // The rest stays, or a buy could need more for its next execution than it holds.
+            return -maxRebate;
+        }
+        // The result is exact even if the products wrap.
+        orders.setFeeRest(order, value * ppm + rest - fee * FULL);
+        return orders.hasMinimum(order) && ppm >= 0 ? chargeMinimum(order, value, fee) : fee;
+    }
+
+    /** Visits the schedules, sorted by account. */
+    public void visit(ExchangeStateVisitor visitor) {
+        sorted().forEach(saved -> visitor.feeSchedule(saved.accountId(), saved.schedule()));
+    }
+
+    /** Saves or loads the schedules. The fees of open orders are in their records. */
+    public void transfer(Snapshot snapshot) {
+        if (snapshot.isLoading()) {
+            schedules.clear();
+        }
+        if (snapshot.since(3)) {
+            snapshot.values(
+                    "fee schedules",
+                    sorted(),
+                    Saved.class,
+                    saved -> schedules.put(saved.accountId(), saved.schedule()));
+        }
+    }
+
+    private RejectReason check(int accountId, FeeSchedule schedule, Flag removed) {
+        if (!schedule.isValid() || (removed == Flag.YES && !schedule.equals(FeeSchedule.FREE))) {
+            return RejectReason.INVALID_FEE;
+        }
+        if (schedule.minimum() != 0 && !assets.exists(schedule.minimumAssetId())) {
+            return RejectReason.UNKNOWN_ASSET;
+        }
+        return accountId == Accounts.EXCHANGE
+                ? RejectReason.UNKNOWN_ACCOUNT
+                : accounts.checkOpen(accounts.find(accountId));
+    }
+
+    private FeeSchedule of(int account, CoreInstrument instrument) {
+        if (schedules.isEmpty()) {
+            return instrument.fees;
+        }
+        FeeSchedule own = schedules.get(accounts.accountId(account));
+        return own != null
+                ? own
+                : schedules.getOrDefault(accounts.accountId(accounts.holder(account)), instrument.fees);
+    }
+
+    /** A sell pays no more than it yields, and owes the remainder at its next execution. */
+    private long chargeMinimum(int order, long value, long byRate) {
+        long due = withMinimum(order, byRate);
+        long fee = orders.isBuy(order) ? due : Math.min(due, value);
+        orders.setMinimum(
+                order, Math.max(0, orders.unpaidMinimum(order) - fee), orders.prepaidFee(order) + fee - byRate);
+        return fee;
+    }
+
+    private long withMinimum(int order, long byRate) {
+        return Math.max(orders.unpaidMinimum(order), byRate - orders.prepaidFee(order));
+    }
+
+    private long firstRest() {
+        return version.since(3) ? FULL - 1 : 0;
+    }
+
+    private List<Saved> sorted() {
+        List<Saved> all = new ArrayList<>();
+        schedules.forEachInt((accountId, schedule) -> all.add(new Saved(accountId, schedule)));
+        all.sort(Comparator.comparingInt(Saved::accountId));
+        return all;
+    }
+
+    /** Returns {@code (value * ppm + rest) / 1000000}, rounded down. */
+    private static long fee(long value, int ppm, long rest) {
+        if (value < Long.MAX_VALUE / FULL) {
+            return Math.floorDiv(value * ppm + rest, FULL);
+        }
+        return value / FULL * ppm + Math.floorDiv(value % FULL * ppm + rest, FULL);
+    }
+}

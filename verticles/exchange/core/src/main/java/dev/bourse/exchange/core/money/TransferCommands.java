@@ -1,0 +1,480 @@
+package dev.bourse.exchange.core.money;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Assets;
+import dev.bourse.exchange.account.Balances;
+import dev.bourse.exchange.account.DaySums;
+import dev.bourse.exchange.account.Ledger;
+import dev.bourse.exchange.account.Money;
+import dev.bourse.exchange.core.output.TransferOutputs;
+import dev.bourse.exchange.core.sequence.ClientId;
+import dev.bourse.exchange.core.sequence.CommandSubject;
+import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.table.Announcements;
+import dev.bourse.exchange.core.table.CoreTransfer;
+import dev.bourse.exchange.core.table.CoreTransfers;
+import dev.bourse.exchange.core.table.Holdings;
+import dev.bourse.exchange.core.table.Identity;
+import dev.bourse.exchange.core.table.Markets;
+import dev.bourse.exchange.protocol.AnnounceDepositDecoder;
+import dev.bourse.exchange.protocol.ChangeTransferDecoder;
+import dev.bourse.exchange.protocol.CorrectTransferDecoder;
+import dev.bourse.exchange.protocol.DepositDecoder;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.SetApprovalLimitDecoder;
+import dev.bourse.exchange.protocol.SetWithdrawalFreezeDecoder;
+import dev.bourse.exchange.protocol.TransferState;
+import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.exchange.protocol.WithdrawDecoder;
+import dev.bourse.exchange.state.Adjustment;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Executes commands that move money and shares in and out. A bank outside of the core claims and pays approved
+ * transfers, and its answers are later commands, so that trading never waits. Each method returns the reason for a
+ * rejection, or NULL_VAL. Not thread-safe.
+ */
+public final class TransferCommands {
+    /** Maximum number of an account's transfers that are open, in each direction. */
+    public static final int MAX_OPEN_TRANSFERS = 100;
+
+    /** Open transfers in each direction that an account can have whatever other accounts do. */
+    public static final int RESERVED_TRANSFERS = 2;
+
+    private static final ClientId NO_REASON = new ClientId();
+    private static final ClientId EXPIRED = reason("expired");
+    private static final ClientId SPLIT = reason("split");
+
+    private final OutputNumbering numbering;
+    private final Assets assets;
+    private final Accounts accounts;
+    private final Balances balances;
+    private final DaySums daySums;
+    private final Holdings holdings;
+    private final Markets markets;
+    private final Announcements announcements;
+    private final Identity identity;
+    private final CoreTransfers transfers;
+    private final BalanceAdjustments balanceAdjustments;
+
+    private final TransferOutputs outputs;
+    private final CoreTransfer transfer = new CoreTransfer();
+    private final ClientId corrected = new ClientId();
+    private final ClientId text = new ClientId();
+    private final ClientId expired = new ClientId();
+
+    public TransferCommands(
+            OutputNumbering numbering,
+            Assets assets,
+            Accounts accounts,
+            Balances balances,
+            DaySums daySums,
+            Holdings holdings,
+            Markets markets,
+            Announcements announcements,
+            Identity identity,
+            CoreTransfers transfers,
+            BalanceAdjustments balanceAdjustments) {
+        this.numbering = numbering;
+        this.assets = assets;
+        this.accounts = accounts;
+        this.balances = balances;
+        this.daySums = daySums;
+        this.holdings = holdings;
+        this.markets = markets;
+        this.announcements = announcements;
+        this.identity = identity;
+        this.transfers = transfers;
+        this.balanceAdjustments = balanceAdjustments;
+        outputs = new TransferOutputs(numbering, balances);
+    }
+
+    /** Pays an amount in at once. */
+    public RejectReason deposit(DepositDecoder command, CommandSubject subject) {
+        subject.set(command.accountId(), 0, 0);
+        subject.clientId.read(command.buffer(), command.offset() + DepositDecoder.referenceEncodingOffset());
+        transfer.setTerms(TransferType.DEPOSIT, command.assetId(), command.amount(), 0);
+        transfer.cost = command.cost();
+        int account = accounts.find(subject.accountId);
+        RejectReason reason = checkDeposit(subject, account);
+        if (reason == RejectReason.NULL_VAL) {
+            payNow(subject, account);
+        }
+        return reason;
+    }
+
+    /** Requests a deposit that a bank will confirm. */
+    public RejectReason announce(AnnounceDepositDecoder command, CommandSubject subject) {
+        subject.set(command.accountId(), 0, 0);
+        subject.clientId.read(command.buffer(), command.offset() + AnnounceDepositDecoder.referenceEncodingOffset());
+        transfer.setTerms(TransferType.DEPOSIT, command.assetId(), command.amount(), 0);
+        transfer.cost = command.cost();
+        int account = accounts.find(subject.accountId);
+        RejectReason reason = checkDeposit(subject, account);
+        if (reason == RejectReason.NULL_VAL) {
+            reason = accounts.checkVerified(account);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkRoom(subject, account);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            request(subject, account);
+        }
+        return reason;
+    }
+
+    /** Requests a withdrawal, and holds its amount. */
+    public RejectReason withdraw(WithdrawDecoder command, CommandSubject subject) {
+        subject.set(command.accountId(), 0, 0);
+        subject.clientId.read(command.buffer(), command.offset() + WithdrawDecoder.referenceEncodingOffset());
+        transfer.setTerms(TransferType.WITHDRAWAL, command.assetId(), command.amount(), 0);
+        transfer.destinationId = command.destinationId();
+        int account = accounts.find(subject.accountId);
+        RejectReason reason = transfers.checkNew(subject.clientId, transfer);
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkWithdrawal(account);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkFunds(account);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkRoom(subject, account);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            balances.hold(balances.find(account, transfer.assetId), transfer.amount);
+            request(subject, account);
+        }
+        return reason;
+    }
+
+    /** Moves a transfer to its next state. */
+    public RejectReason change(ChangeTransferDecoder command, CommandSubject subject) {
+        subject.set(command.accountId(), 0, 0);
+        subject.clientId.read(command.buffer(), command.offset() + ChangeTransferDecoder.referenceEncodingOffset());
+        text.read(command.buffer(), command.offset() + ChangeTransferDecoder.reasonEncodingOffset());
+        if (command.stateRaw() > TransferState.FAILED.value() || !(text.isNone() || text.isText())) {
+            return RejectReason.MALFORMED;
+        }
+        if (!transfers.find(subject.clientId, command.transferId(), transfer)) {
+            return RejectReason.UNKNOWN_TRANSFER;
+        }
+        int account = accounts.find(subject.accountId);
+        TransferState next = command.state();
+        RejectReason reason = checkChange(account, next);
+        if (reason == RejectReason.NULL_VAL) {
+            move(subject.clientId, account, next, text);
+        }
+        return reason;
+    }
+
+    /** Corrects a paid transfer with another one, which is paid at once. */
+    public RejectReason correct(CorrectTransferDecoder command, CommandSubject subject) {
+        subject.set(command.accountId(), 0, 0);
+        subject.clientId.read(command.buffer(), command.offset() + CorrectTransferDecoder.referenceEncodingOffset());
+        corrected.read(command.buffer(), command.offset() + CorrectTransferDecoder.correctedReferenceEncodingOffset());
+        corrected.setAccount(subject.accountId);
+        short type = command.transferTypeRaw();
+        if (type != TransferType.DEPOSIT.value() && type != TransferType.WITHDRAWAL.value()) {
+            return RejectReason.MALFORMED;
+        }
+        if (!transfers.find(corrected, command.correctedId(), transfer)) {
+            return RejectReason.UNKNOWN_TRANSFER;
+        }
+        if (transfer.state != TransferState.PAID) {
+            return RejectReason.INVALID_TRANSFER_STATE;
+        }
+        transfer.setTerms(command.transferType(), transfer.assetId, command.amount(), transfer.id);
+        int account = accounts.find(subject.accountId);
+        RejectReason reason = checkDeposit(subject, account);
+        if (reason == RejectReason.NULL_VAL && transfer.type == TransferType.WITHDRAWAL) {
+            reason = checkFunds(account);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            if (transfer.type == TransferType.WITHDRAWAL) {
+                balances.hold(balances.find(account, transfer.assetId), transfer.amount);
+            }
+            payNow(subject, account);
+        }
+        return reason;
+    }
+
+    /** Sets the sum of a day up to which transfers of an asset need no approval. */
+    public RejectReason setApprovalLimit(SetApprovalLimitDecoder command, CommandSubject subject) {
+        subject.set(0, 0, 0);
+        int assetId = command.assetId();
+        if (!assets.exists(assetId)) {
+            return RejectReason.UNKNOWN_ASSET;
+        }
+        if (command.amount() < 0) {
+            return RejectReason.INVALID_AMOUNT;
+        }
+        long old = assets.approvalLimit(assetId);
+        assets.setApprovalLimit(assetId, command.amount());
+        outputs.approvalLimitSet(assetId, command.amount(), old);
+        return RejectReason.NULL_VAL;
+    }
+
+    /** Freezes or releases the withdrawals of an account, a firm or the whole market. */
+    public RejectReason setFreeze(SetWithdrawalFreezeDecoder command, CommandSubject subject) {
+        int accountId = command.accountId();
+        boolean market = accountId == SetWithdrawalFreezeDecoder.accountIdNullValue();
+        subject.set(market ? 0 : accountId, 0, 0);
+        if (command.frozenRaw() > Flag.YES.value()) {
+            return RejectReason.MALFORMED;
+        }
+        boolean frozen = command.frozen() == Flag.YES;
+        if (market) {
+            outputs.freezeSet(accountId, frozen, transfers.isFrozen());
+            transfers.setFrozen(frozen);
+            return RejectReason.NULL_VAL;
+        }
+        int account = accounts.find(accountId);
+        RejectReason reason = accounts.checkOpen(account);
+        if (reason == RejectReason.NULL_VAL) {
+            outputs.freezeSet(accountId, frozen, accounts.isFrozen(account));
+            accounts.setFrozen(account, frozen);
+        }
+        return reason;
+    }
+
+    /** Cancels a slice of the announced deposits that have expired. */
+    public void expireAnnouncements() {
+        long now = numbering.timestamp;
+        if (!announcements.beginSlice(now)) {
+            return;
+        }
+        for (int i = 0; i < Announcements.SLICE; i++) {
+            long id = announcements.expired(now, expired);
+            if (id == 0 || !transfers.find(expired, id, transfer)) {
+                return;
+            }
+            move(expired, accounts.find(expired.account()), TransferState.CANCELLED, EXPIRED);
+        }
+    }
+
+    /** Cancels the transfers of an asset that no bank has claimed before its split, because they name old shares. */
+    public void cancelUnsent(int assetId) {
+        transfers.openIn(assetId).forEach((id, reference) -> {
+            if (transfers.find(reference, id, transfer) && transfer.state != TransferState.SENT) {
+                move(reference, accounts.find(reference.account()), TransferState.CANCELLED, SPLIT);
+            }
+        });
+    }
+
+    /**
+     * Converts the approval limit of an asset after its split, and the transfers that a bank has claimed. One that is
+     * left without a whole unit fails.
+     */
+    public void split(int assetId, Adjustment split) {
+        long limit = assets.approvalLimit(assetId);
+        if (limit > 0) {
+            assets.setApprovalLimit(assetId, split.limit(limit));
+            outputs.approvalLimitSet(assetId, split.limit(limit), limit);
+        }
+        transfers.openIn(assetId).forEach((id, reference) -> {
+            transfers.find(reference, id, transfer);
+            int account = accounts.find(reference.account());
+            long amount = split.quantity(transfer.amount);
+            if (amount > 0) {
+                long more = transfer.type == TransferType.WITHDRAWAL ? amount - transfer.amount : 0;
+                balances.hold(balances.find(account, assetId), more);
+                transfer.amount = amount;
+                transfer.counted = false;
+            }
+            move(reference, account, amount > 0 ? TransferState.SENT : TransferState.FAILED, SPLIT);
+        });
+    }
+
+    private static ClientId reason(String text) {
+        ClientId reason = new ClientId();
+        byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
+        reason.read(new UnsafeBuffer(Arrays.copyOf(bytes, ClientId.WORDS * Long.BYTES)), 0);
+        return reason;
+    }
+
+    /** Gives the transfer that was found its next state. */
+    private void move(ClientId reference, int account, TransferState next, ClientId reason) {
+        transfer.state = next;
+        transfer.changeTime = numbering.timestamp;
+        transfers.update(reference, transfer);
+        int balance = balances.find(account, transfer.assetId);
+        if (next != TransferState.APPROVED) {
+            announcements.remove(transfer.id);
+        }
+        if (!transfer.isOpen()) {
+            accounts.addOpenTransfers(account, transfer.type, -1);
+            settle(account, balance);
+            if (transfer.counted && next != TransferState.PAID) {
+                count(account, -transfer.amount);
+            }
+        }
+        outputs.changed(reference, transfer, balance, reason);
+    }
+
+    private RejectReason checkWithdrawal(int account) {
+        RejectReason reason = accounts.checkWithdrawal(account);
+        if (reason == RejectReason.NULL_VAL && accounts.isReduceOnly(account)) {
+            return RejectReason.REDUCE_ONLY;
+        }
+        boolean frozen =
+                transfers.isFrozen() || accounts.isFrozen(account) || accounts.isFrozen(accounts.firm(account));
+        return reason == RejectReason.NULL_VAL && frozen ? RejectReason.WITHDRAWALS_FROZEN : reason;
+    }
+
+    private RejectReason checkDeposit(CommandSubject subject, int account) {
+        RejectReason reason = transfers.checkNew(subject.clientId, transfer);
+        if (reason == RejectReason.NULL_VAL) {
+            reason = accounts.checkDeposit(account);
+        }
+        if (reason == RejectReason.NULL_VAL) {
+            reason = checkTerms();
+        }
+        if (reason == RejectReason.NULL_VAL && overflows()) {
+            reason = RejectReason.AMOUNT_OVERFLOW;
+        }
+        if (reason == RejectReason.NULL_VAL && !balances.has(account, transfer.assetId)) {
+            reason = holdings.checkRoom(account);
+        }
+        return reason;
+    }
+
+    private RejectReason checkFunds(int account) {
+        RejectReason reason = checkTerms();
+        if (reason != RejectReason.NULL_VAL) {
+            return reason;
+        }
+        long available = balances.available(balances.find(account, transfer.assetId));
+        return available < transfer.amount ? RejectReason.INSUFFICIENT_FUNDS : RejectReason.NULL_VAL;
+    }
+
+    private RejectReason checkTerms() {
+        if (!assets.exists(transfer.assetId)) {
+            return RejectReason.UNKNOWN_ASSET;
+        }
+        boolean valid = transfer.amount >= 1 && transfer.cost >= 0 && transfer.cost < Money.MAX;
+        return valid ? RejectReason.NULL_VAL : RejectReason.INVALID_AMOUNT;
+    }
+
+    private RejectReason checkRoom(CommandSubject subject, int account) {
+        if (!transfers.canRemember(account)) {
+            return RejectReason.REFERENCE_RATE;
+        }
+        int open = accounts.openTransfers(account, transfer.type);
+        if (open >= MAX_OPEN_TRANSFERS) {
+            subject.allowed = MAX_OPEN_TRANSFERS;
+            return RejectReason.MAX_OPEN_TRANSFERS;
+        }
+        return open < RESERVED_TRANSFERS || transfers.hasRoom(transfer.type)
+                ? RejectReason.NULL_VAL
+                : RejectReason.CAPACITY;
+    }
+
+    private RejectReason checkChange(int account, TransferState next) {
+        if (transfer.state == next) {
+            return RejectReason.TRANSFER_REPEATED;
+        }
+        TransferState now = transfer.state;
+        boolean valid = switch (next) {
+            case APPROVED -> now == TransferState.REQUESTED;
+            case SENT -> now == TransferState.APPROVED;
+            case PAID -> now == TransferState.SENT;
+            case FAILED -> now == TransferState.APPROVED || now == TransferState.SENT;
+            case REFUSED, CANCELLED -> now == TransferState.REQUESTED || now == TransferState.APPROVED;
+            case REQUESTED, NULL_VAL -> false;
+        };
+        if (!valid) {
+            boolean stops = next == TransferState.REFUSED || next == TransferState.CANCELLED;
+            return stops && now == TransferState.SENT
+                    ? RejectReason.TRANSFER_SENT
+                    : RejectReason.INVALID_TRANSFER_STATE;
+        }
+        return checkProgress(account, next);
+    }
+
+    /** A withdrawal that was sent is always booked, because the money has left, whatever was frozen since. */
+    private RejectReason checkProgress(int account, TransferState next) {
+        if (transfer.type == TransferType.DEPOSIT) {
+            boolean adds = next == TransferState.SENT || next == TransferState.PAID;
+            return adds && overflows() ? RejectReason.AMOUNT_OVERFLOW : RejectReason.NULL_VAL;
+        }
+        if (next == TransferState.SENT && markets.isHalted()) {
+            return RejectReason.WITHDRAWALS_HALTED;
+        }
+        boolean leaves = next == TransferState.APPROVED || next == TransferState.SENT;
+        return leaves ? checkWithdrawal(account) : RejectReason.NULL_VAL;
+    }
+
+    private boolean overflows() {
+        return transfer.type == TransferType.DEPOSIT
+                && assets.total(transfer.assetId) > Money.MAX - transfer.amount;
+    }
+
+    /** Adds a transfer that waits for approval, unless the day's sum stays within the asset's limit. */
+    private void request(CommandSubject subject, int account) {
+        int balance = balances.balance(account, transfer.assetId);
+        begin(TransferState.REQUESTED);
+        long today = daySums.sum(owner(account), transfer.assetId, transfer.type, transfer.requestTime);
+        transfer.counted = subject.accountId != Accounts.EXCHANGE
+                && transfer.amount <= assets.approvalLimit(transfer.assetId) - today;
+        transfers.add(subject.clientId, transfer);
+        accounts.addOpenTransfers(account, transfer.type, 1);
+        if (transfer.type == TransferType.DEPOSIT) {
+            announcements.add(subject.clientId, transfer.id, transfer.requestTime);
+        }
+        outputs.changed(subject.clientId, transfer, balance, NO_REASON);
+        if (transfer.counted) {
+            count(account, transfer.amount);
+            move(subject.clientId, account, TransferState.APPROVED, NO_REASON);
+        }
+    }
+
+    private void count(int account, long amount) {
+        daySums.add(owner(account), transfer.assetId, transfer.type, transfer.requestTime, amount);
+    }
+
+    /** A firm has one sum for all its accounts, because it can open more of them. */
+    private int owner(int account) {
+        int firm = accounts.firm(account);
+        return accounts.accountId(firm == Ledger.NONE ? account : firm);
+    }
+
+    /** Adds a transfer that is already paid. The amount of a withdrawal must be held. */
+    private void payNow(CommandSubject subject, int account) {
+        int balance = balances.balance(account, transfer.assetId);
+        begin(TransferState.PAID);
+        transfers.add(subject.clientId, transfer);
+        settle(account, balance);
+        outputs.changed(subject.clientId, transfer, balance, NO_REASON);
+    }
+
+    private void begin(TransferState first) {
+        transfer.id = identity.nextId();
+        transfer.state = first;
+        transfer.requestTime = numbering.timestamp;
+        transfer.changeTime = numbering.timestamp;
+    }
+
+    /** Moves the money of a transfer that has a final state. */
+    private void settle(int account, int balance) {
+        assert !transfer.isOpen() && transfer.amount > 0 : "only a transfer that has ended moves money";
+        long amount = transfer.amount;
+        boolean paid = transfer.state == TransferState.PAID;
+        balanceAdjustments.changed(account, transfer.assetId);
+        if (transfer.type == TransferType.WITHDRAWAL) {
+            if (paid) {
+                balances.payHeld(balance, amount);
+                assets.addToTotal(transfer.assetId, -amount);
+                balances.addToFirm(account, transfer.assetId, -amount);
+            } else {
+                balances.release(balance, amount);
+            }
+        } else if (paid) {
+            balances.deposit(balance, amount);
+            assets.addToTotal(transfer.assetId, amount);
+            balances.addToFirm(account, transfer.assetId, amount);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package dev.bourse.exchange.core.order;
+
+import dev.bourse.exchange.core.sequence.VersionInForce;
+import dev.bourse.exchange.core.table.Backlog;
+import dev.bourse.exchange.core.table.ContingentOrder;
+import dev.bourse.exchange.core.table.ContingentOrders;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.ExitPositions;
+import dev.bourse.exchange.core.table.PriceTriggers;
+
+/**
+ * What follows when a book has matched orders and triggered its own stops: the stops that it does not know, the exits
+ * of brackets, and the exits of the positions that have changed. Each of them can trade again, so they go round until
+ * nothing is left or the budget is spent. Not thread-safe.
+ */
+public final class Matching {
+    private final VersionInForce version;
+    private final Backlog backlog;
+    private final ExitPositions exitPositions;
+    private final ContingentOrders contingent;
+    private final Settlement settlement;
+    private final ContingentStops stops;
+    private final Exits exits;
+    private final Brackets brackets;
+
+    /** What the command or slice has spent in its last book. The exits in other books share that budget. */
+    private long spent;
+
+    public Matching(
+            VersionInForce version,
+            Backlog backlog,
+            ExitPositions exitPositions,
+            ContingentOrders contingent,
+            Settlement settlement,
+            ContingentStops stops,
+            Exits exits,
+            Brackets brackets) {
+        this.version = version;
+        this.backlog = backlog;
+        this.exitPositions = exitPositions;
+        this.contingent = contingent;
+        this.settlement = settlement;
+        this.stops = stops;
+        this.exits = exits;
+        this.brackets = brackets;
+    }
+
+    /** Lets the contingent orders of an instrument follow its trades. What has no budget goes to the backlog. */
+    public void afterMatching(CoreInstrument instrument) {
+        if (instrument.hasTriggers()) {
+            followTrades(instrument);
+        }
+        spent = instrument.book.budget().spent();
+        assert contingent.firstUnprotected() == null : "no bracket is left without its exit";
+        if (instrument.book.budget().isSpent()) {
+            backlog.add(instrument);
+        }
+    }
+
+    private void followTrades(CoreInstrument instrument) {
+        PriceTriggers triggers = instrument.triggers();
+        long low = Long.MAX_VALUE;
+        long high = Long.MIN_VALUE;
+        while (true) {
+            ContingentOrder bracket = contingent.firstUnprotected();
+            if (triggers.hasTrades()) {
+                // Stop legs come first, so that a new exit order never reacts to a trade before the last one.
+                low = Math.min(low, triggers.low);
+                high = Math.max(high, triggers.high);
+                stops.triggerStopLegs(instrument);
+            } else if (bracket != null) {
+                brackets.protect(instrument, bracket);
+            } else if (!exits.followNext(instrument, low, high)) {
+                if (low > high) {
+                    return;
+                }
+                // Trailing stops come last, so that a cascade moves each of them once.
+                stops.moveTrailingStops(instrument, low, high);
+                low = Long.MAX_VALUE;
+                high = Long.MIN_VALUE;
+            }
+        }
+    }
+
+    /** Fits the exits to the changes of positions that no trade in their own book has made, such as a withdrawal. */
+    public void fitExits() {
+        while (exitPositions.hasChanges()) {
+            CoreInstrument instrument = exitPositions.nextChanged();
+            if (!instrument.triggers().changedExits.isEmpty()) {
+                settlement.begin(instrument);
+                instrument.book.automatic().renewBudget();
+                instrument.book.budget().spend(version.since(3) ? spent : 0);
+                exits.coverChanged(instrument, /* hasBudget= */ true);
+                afterMatching(instrument);
+            }
+        }
+    }
+
+    /** Runs the next slice of the backlog. Stops that are not triggered or moved yet start from the last price. */
+    public void runSlice() {
+        CoreInstrument instrument = backlog.next();
+        if (instrument == null) {
+            return;
+        }
+        settlement.begin(instrument);
+        if (instrument.hasTriggers()) {
+            exits.deferUncovered(instrument);
+            instrument.triggers().repeatLastTrade(instrument.book);
+        }
+        instrument.book.resume();
+        afterMatching(instrument);
+    }
+
+    /** Gives the next command or slice a budget of its own. */
+    public void renewBudget() {
+        assert !exitPositions.hasChanges() : "all exits have followed their positions, or wait for a slice";
+        spent = 0;
+    }
+}

@@ -1,0 +1,434 @@
+package dev.bourse.exchange.core.order;
+
+import dev.bourse.exchange.account.Accounts;
+import dev.bourse.exchange.account.Balances;
+import dev.bourse.exchange.core.money.Fees;
+import dev.bourse.exchange.core.money.FirmRisk;
+import dev.bourse.exchange.core.money.KeyRisk;
+import dev.bourse.exchange.core.money.OrderMoney;
+import dev.bourse.exchange.core.money.ShortPositions;
+import dev.bourse.exchange.core.output.MarketOutputs;
+import dev.bourse.exchange.core.output.OptionOutputs;
+import dev.bourse.exchange.core.output.OrderOutputs;
+import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.sequence.VersionInForce;
+import dev.bourse.exchange.core.table.ContingentOrders;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.ExitPositions;
+import dev.bourse.exchange.core.table.Expiries;
+import dev.bourse.exchange.core.table.Holdings;
+import dev.bourse.exchange.core.table.IncomingOrder;
+import dev.bourse.exchange.core.table.MarketIndex;
+import dev.bourse.exchange.core.table.Markets;
+import dev.bourse.exchange.core.table.OrderRecords;
+import dev.bourse.exchange.core.table.PhaseTimers;
+import dev.bourse.exchange.matching.CancelReason;
+import dev.bourse.exchange.matching.MatchListener;
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.OrderStore;
+import dev.bourse.exchange.matching.OrderView;
+import dev.bourse.exchange.matching.Phase;
+import dev.bourse.exchange.matching.RejectReason;
+import dev.bourse.exchange.matching.Side;
+import dev.bourse.exchange.matching.TimeInForce;
+import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.risk.AccountLimits;
+import dev.bourse.exchange.risk.Exposures;
+import dev.bourse.market.snapshot.Snapshot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives the events of the books, moves money and shares accordingly, and writes the outputs. {@link #begin} sets the
+ * current book. The {@code user} value in a book is the number of the order in {@link OrderRecords}. Not thread-safe.
+ */
+public final class Settlement implements MatchListener {
+    private final VersionInForce version;
+    private final OutputNumbering numbering;
+    private final Accounts accounts;
+    private final Balances balances;
+    private final AccountLimits accountLimits;
+    private final Exposures exposures;
+    private final Holdings holdings;
+    private final MarketIndex index;
+    private final Markets markets;
+    private final PhaseTimers phaseTimers;
+    private final OrderStore store;
+    private final OrderRecords orders;
+    private final Expiries expiries;
+    private final ExitPositions exitPositions;
+    private final ContingentOrders contingent;
+    private final Fees fees;
+    private final OrderMoney money;
+    private final KeyRisk keyRisk;
+    private final ShortPositions shortPositions;
+    private final FirmRisk firmRisk;
+    private final TermChanges termChanges;
+
+    private final OrderOutputs outputs;
+    private final MarketOutputs marketOutputs;
+    private final OptionOutputs optionOutputs;
+    private final IncomingOrder incoming = new IncomingOrder();
+
+    private @Nullable CoreInstrument current;
+    private dev.bourse.exchange.protocol.@Nullable CancelReason cancelReason;
+    private long matches;
+    private long auctionPrice;
+    private long auctionQuantity;
+
+    public Settlement(
+            VersionInForce version,
+            OutputNumbering numbering,
+            Accounts accounts,
+            Balances balances,
+            AccountLimits accountLimits,
+            Exposures exposures,
+            Holdings holdings,
+            MarketIndex index,
+            Markets markets,
+            PhaseTimers phaseTimers,
+            OrderStore store,
+            OrderRecords orders,
+            Expiries expiries,
+            ExitPositions exitPositions,
+            ContingentOrders contingent,
+            Fees fees,
+            OrderMoney money,
+            KeyRisk keyRisk,
+            ShortPositions shortPositions,
+            FirmRisk firmRisk,
+            TermChanges termChanges) {
+        this.version = version;
+        this.numbering = numbering;
+        this.accounts = accounts;
+        this.balances = balances;
+        this.accountLimits = accountLimits;
+        this.exposures = exposures;
+        this.holdings = holdings;
+        this.index = index;
+        this.markets = markets;
+        this.phaseTimers = phaseTimers;
+        this.store = store;
+        this.orders = orders;
+        this.expiries = expiries;
+        this.exitPositions = exitPositions;
+        this.contingent = contingent;
+        this.fees = fees;
+        this.money = money;
+        this.keyRisk = keyRisk;
+        this.shortPositions = shortPositions;
+        this.firmRisk = firmRisk;
+        this.termChanges = termChanges;
+        outputs = new OrderOutputs(numbering, orders);
+        marketOutputs = new MarketOutputs(numbering);
+        optionOutputs = new OptionOutputs(numbering);
+    }
+
+    /** Returns the description of the order or change that the book gets next. */
+    public IncomingOrder incoming() {
+        return incoming;
+    }
+
+    /** Sets the instrument whose book is called next. Cancelled orders get the book's own reason. */
+    public void begin(CoreInstrument instrument) {
+        current = instrument;
+        cancelReason = null;
+        if (instrument.indexMember != null) {
+            instrument.indexMember.beforeTrades(instrument.book.guard().market());
+        }
+    }
+
+    /** Sets the instrument whose book is called next, and the reason for orders that it cancels on request. */
+    public void begin(CoreInstrument instrument, dev.bourse.exchange.protocol.CancelReason reason) {
+        current = instrument;
+        cancelReason = reason;
+    }
+
+    /** Cancels an order of the current book for a reason of the core. */
+    void cancel(long orderId, int accountId, dev.bourse.exchange.protocol.CancelReason reason) {
+        var before = cancelReason;
+        cancelReason = reason;
+        instrument().book.cancel(orderId, accountId);
+        cancelReason = before;
+    }
+
+    /** Returns the id of the last match, or 0. */
+    public long lastMatch() {
+        return matches;
+    }
+
+    /** Makes the earlier trades of an instrument final, after its prices or quantities were converted. */
+    public void finalizeTrades(CoreInstrument instrument) {
+        instrument.trades.convert(matches, instrument.book.lastPrice());
+    }
+
+    /** Leaves out the ids of this many matches. */
+    public void skipIds(long skipped) {
+        matches += skipped;
+    }
+
+    /** Saves or loads the counter of matches. */
+    public void transfer(Snapshot snapshot) {
+        matches = snapshot.number("matches", matches);
+    }
+
+    @Override
+    public void accepted(OrderView order) {
+        OrderIntent intent = incoming.intent();
+        int number = record(instrument(), intent);
+        assert number == order.user() && orders.orderId(number) == order.orderId() : "book and core know an order by the same number";
+        money.open(number, incoming.held(), intent.quantity);
+        keyRisk.accepted(number);
+        if (isWatched(number) || intent.sellsShort()) {
+            shortPositions.accepted(instrument(), number, intent);
+        }
+        outputs.accepted(intent, incoming.clientOrderId(), order.orderId(), incoming.held());
+        if (intent.hasOptions) {
+            contingent.accepted(instrument(), number, intent);
+            optionOutputs.optionsSet(order.orderId(), intent.options, intent.suspended);
+        }
+        changedPosition(number);
+    }
+
+    /** Does nothing, because the command that called the book reports the rejection. */
+    @Override
+    public void rejected(long orderId, long accountId, RejectReason reason) {}
+
+    @Override
+    public void matched(OrderView taker, OrderView maker, long price, long quantity) {
+        assert taker.side() != maker.side() : "a trade has a buyer and a seller";
+        matches++;
+        CoreInstrument instrument = instrument();
+        instrument.trades.add(matches, price);
+        long value = money.valueOfFill(instrument, (taker.side() == Side.BUY ? taker : maker).user(), price, quantity);
+        long takerFee = fees.charge(taker.user(), value, Liquidity.TAKER, 0);
+        long makerFee = fees.charge(maker.user(), value, Liquidity.MAKER, takerFee);
+        assert takerFee >= 0 && takerFee + makerFee >= 0 : "the exchange never pays for a trade";
+        trade(instrument, taker, price, quantity, value, takerFee, Liquidity.TAKER);
+        trade(instrument, maker, price, quantity, value, makerFee, Liquidity.MAKER);
+    }
+
+    @Override
+    public void auctionMatched(OrderView buy, OrderView sell, long price, long quantity) {
+        matches++;
+        auctionPrice = price;
+        auctionQuantity += quantity;
+        CoreInstrument instrument = instrument();
+        instrument.trades.add(matches, price);
+        long value = money.valueOfFill(instrument, buy.user(), price, quantity);
+        long buyFee = fees.charge(buy.user(), value, Liquidity.AUCTION, 0);
+        long sellFee = fees.charge(sell.user(), value, Liquidity.AUCTION, 0);
+        assert buyFee >= 0 && sellFee >= 0 : "an auction pays no rebates";
+        trade(instrument, buy, price, quantity, value, buyFee, Liquidity.AUCTION);
+        trade(instrument, sell, price, quantity, value, sellFee, Liquidity.AUCTION);
+    }
+
+    @Override
+    public void rested(OrderView order, long displayed) {
+        outputs.rested(order.user(), order.price(), displayed, order.remaining(), false);
+    }
+
+    @Override
+    public void stopped(OrderView order, long stopPrice) {}
+
+    @Override
+    public void triggered(OrderView order, long stopPrice) {
+        if (orders.hasOptions(order.user())) {
+            contingent.triggered(instrument(), order.user());
+        }
+        outputs.triggered(order.user());
+    }
+
+    @Override
+    public void replenished(OrderView order, long displayed) {
+        outputs.rested(order.user(), order.price(), displayed, order.remaining(), true);
+    }
+
+    /** Does nothing, because the core replaces orders and never reduces them. */
+    @Override
+    public void reduced(OrderView order, long by) {}
+
+    @Override
+    public void replaced(OrderView order, boolean keptPriority) {
+        int number = order.user();
+        long remaining = order.remaining();
+        termChanges.replaced(instrument(), number);
+        if (orders.hasOptions(number)) {
+            contingent.replaced(instrument(), number, remaining, incoming.stopPriceAfter());
+        }
+        money.change(instrument(), number, order.price(), incoming.remainingBefore(), remaining);
+        keyRisk.replaced(number, remaining, incoming.isAutomatic());
+        changedPosition(number);
+        if (isWatched(number)) {
+            shortPositions.replaced(instrument(), number, remaining, incoming);
+        }
+        outputs.replaced(
+                number, order.price(), remaining, keptPriority, contingent.isSuspended(number), incoming);
+    }
+
+    @Override
+    public long affordable(OrderView buy, long price) {
+        long paid = instrument().book.grid().floor(money.affordable(instrument(), buy.user(), buy.remaining(), price));
+        return paid == 0 ? OrderBook.NO_PRICE : paid;
+    }
+
+    @Override
+    public void changedAutomatically(OrderView order) {
+        boolean phaseRequested = incoming.takePhaseRequest();
+        incoming.replace(
+                order.remaining(), store.filled(order.user()) + order.remaining(), 0, /* byCore= */ true);
+        replaced(order, false);
+        if (phaseRequested) {
+            incoming.changePhase();
+        }
+    }
+
+    @Override
+    public void cancelled(OrderView order, CancelReason reason) {
+        int number = order.user();
+        long quantity = order.remaining();
+        money.release(number, quantity);
+        changedPosition(number);
+        if (isWatched(number)) {
+            shortPositions.reduced(instrument(), number, quantity, 0);
+        }
+        var requested = cancelReason;
+        var reported = requested != null && reason == CancelReason.REQUESTED ? requested : ProtocolReasons.of(reason);
+        outputs.cancelled(number, quantity, store.filled(number), orders.price(number), reported);
+        end(number);
+    }
+
+    @Override
+    public void referenceMoved(long from, long to) {
+        marketOutputs.bandsSet(instrument(), from == OrderBook.NO_PRICE ? 0 : from);
+    }
+
+    @Override
+    public void phaseChanged(Phase from, Phase to) {
+        int instrumentId = instrument().id;
+        if (from.collects() && !to.collects() && to != Phase.HALTED) {
+            marketOutputs.uncrossed(instrumentId, auctionPrice, auctionQuantity);
+        }
+        auctionPrice = 0;
+        auctionQuantity = 0;
+        markets.phaseChanged(instrument(), to);
+        phaseTimers.phaseChanged(instrument(), to);
+        if (to == Phase.CLOSED) {
+            shortPositions.markAtClose(instrument());
+        }
+        if (instrument().hasTriggers()) {
+            instrument().triggers().repeatLastTrade(instrument().book);
+        }
+        boolean byBand = !incoming.takePhaseRequest();
+        marketOutputs.phaseChanged(instrumentId, dev.bourse.exchange.protocol.Phase.get((short) to.code()), byBand);
+    }
+
+    /**
+     * Creates the record of the new order and returns its number. Also counts the order for its account and adds its
+     * expiry time.
+     */
+    private int record(CoreInstrument instrument, OrderIntent order) {
+        int account = incoming.account();
+        int known = incoming.exposure();
+        if (known == Exposures.NONE) {
+            known = holdings.exposure(account, instrument);
+        }
+        exposures.addOrders(known, 1);
+        if (!order.isOfBracket()) {
+            accountLimits.countOrder(account, numbering.timestamp);
+        }
+        int flags = (order.buy ? OrderRecords.BUY : 0)
+                | (order.hasOptions ? OrderRecords.OPTIONS : 0)
+                | (order.timeInForce == TimeInForce.DAY ? OrderRecords.DAY : 0)
+                | (order.timeInForce == TimeInForce.GTD ? OrderRecords.EXPIRES : 0);
+        if (order.isStop() && order.timeInForce == TimeInForce.IOC && version.since(3)) {
+            flags |= OrderRecords.IOC_STOP;
+        }
+        if (order.funds != 0 && order.isMarketInAuction()) {
+            flags |= OrderRecords.FUNDS;
+        }
+        if (order.timeInForce == TimeInForce.GTD) {
+            expiries.add(order.expireTime, orders.nextOrderId());
+        }
+        int number =
+                orders.add(order.accountId, account, instrument.id, incoming.clientOrderId(), known, order.price, flags);
+        fees.accepted(number, account, instrument);
+        return number;
+    }
+
+    private void trade(
+            CoreInstrument instrument,
+            OrderView view,
+            long price,
+            long lots,
+            long value,
+            long fee,
+            Liquidity liquidity) {
+        int order = view.user();
+        long remaining = view.remaining();
+        boolean buy = view.side() == Side.BUY;
+        assert lots > 0 && (buy ? -fee : fee) <= value : "a trade has a quantity, and no fee turns its payment round";
+        assert orders.price(order) == 0 || (buy ? price <= orders.price(order) : price >= orders.price(order))
+                : "no order trades beyond its limit";
+        long baseUnits = lots * instrument.lotBaseUnits;
+        if (buy) {
+            money.buy(instrument, order, lots, baseUnits, value + fee, remaining);
+        } else {
+            money.sell(order, lots, baseUnits, value - fee);
+        }
+        balances.receive(instrument.feeBalance, fee);
+        keyRisk.traded(order, lots, value);
+        if (instrument.indexMember != null) {
+            index.traded(instrument.indexMember, price);
+        }
+        if (isWatched(order)) {
+            shortPositions.reduced(instrument, order, lots, price);
+        }
+        if (exposures.ofFirm(orders.exposure(order)) != Exposures.NONE) {
+            firmRisk.traded(instrument, order, lots, value, fee);
+        }
+        outputs.executed(matches, order, price, lots, remaining, value, fee, buy, liquidity);
+        changedPosition(order);
+        if (instrument.hasTriggers()) {
+            instrument.triggers().executed(price);
+            if (orders.hasOptions(order)) {
+                contingent.executed(order, lots);
+            }
+        }
+        if (remaining == 0) {
+            end(order);
+        }
+    }
+
+    private void changedPosition(int order) {
+        if (exitPositions.exist()) {
+            exitPositions.changed(orders.account(order), instrument().baseAssetId);
+        }
+    }
+
+    private boolean isWatched(int order) {
+        return accounts.isWatched(orders.account(order));
+    }
+
+    private void end(int order) {
+        assert orders.held(order) == 0 : "an order that has ended holds nothing";
+        if (orders.hasFlag(order, OrderRecords.EXPIRES)) {
+            expiries.ended();
+        }
+        if (orders.hasOptions(order)) {
+            contingent.ended(instrument(), order);
+        }
+        money.ended(order);
+        keyRisk.ended(order);
+        exposures.addOrders(orders.exposure(order), -1);
+        orders.remove(order);
+    }
+
+    private CoreInstrument instrument() {
+        CoreInstrument instrument = current;
+        if (instrument == null) {
+            throw new IllegalStateException("no instrument is set, begin() must be called before the book");
+        }
+        return instrument;
+    }
+}

@@ -1,0 +1,276 @@
+package dev.bourse.exchange.core.phase;
+
+import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.IndexMember;
+import dev.bourse.exchange.core.table.Instruments;
+import dev.bourse.exchange.core.table.MarketIndex;
+import dev.bourse.exchange.core.table.Markets;
+import dev.bourse.exchange.core.table.OptionalLimits;
+import dev.bourse.exchange.core.table.Schedule;
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.Phase;
+import dev.bourse.exchange.protocol.CircuitBreakerSetEncoder;
+import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.IndexChangedEncoder;
+import dev.bourse.exchange.protocol.IndexMemberSetEncoder;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.SetCircuitBreakerDecoder;
+import dev.bourse.exchange.risk.BreakerRules;
+import dev.bourse.exchange.state.ExchangeStateVisitor;
+import dev.bourse.exchange.state.IndexState;
+import dev.bourse.market.snapshot.Snapshot;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Halts the whole market when an index of its trades has fallen by one of three levels since the previous close. The
+ * index follows the days of market 0. It is checked after a command, because no order stops half-way. Not thread-safe.
+ */
+public final class CircuitBreaker {
+    private static final int MARKET = 0;
+    private static final int MAX_MEMBERS = 1_000;
+
+    /** The index is reported when it has moved this far, so that few trades cause an output. */
+    private static final int REPORTED_BPS = 10;
+
+    private final OutputNumbering numbering;
+    private final Instruments instruments;
+    private final MarketIndex index;
+    private final Markets markets;
+    private final Phases phases;
+
+    private final CircuitBreakerSetEncoder rulesSet = new CircuitBreakerSetEncoder();
+    private final IndexMemberSetEncoder memberSet = new IndexMemberSetEncoder();
+    private final IndexChangedEncoder changed = new IndexChangedEncoder();
+
+    private BreakerRules rules = BreakerRules.DEFAULT;
+    private int reportedBps;
+    private int level;
+    private boolean halting;
+    private long resumeTime;
+
+    public CircuitBreaker(
+            OutputNumbering numbering,
+            Instruments instruments,
+            MarketIndex index,
+            Markets markets,
+            Phases phases) {
+        this.numbering = numbering;
+        this.instruments = instruments;
+        this.index = index;
+        this.markets = markets;
+        this.phases = phases;
+    }
+
+    /** Changes the levels and times. Returns the reason for a rejection, or NULL_VAL. */
+    public RejectReason set(SetCircuitBreakerDecoder command) {
+        BreakerRules before = rules;
+        BreakerRules after = new BreakerRules(
+                OptionalLimits.after(command.level1Bps(), before.level1Bps()),
+                OptionalLimits.after(command.level2Bps(), before.level2Bps()),
+                OptionalLimits.after(command.level3Bps(), before.level3Bps()),
+                OptionalLimits.after(command.haltSeconds(), before.haltSeconds()),
+                OptionalLimits.after(command.cutoffSeconds(), before.cutoffSeconds()));
+        if (!after.isValid()) {
+            return RejectReason.INVALID_CIRCUIT_BREAKER;
+        }
+        rules = after;
+        rulesSet.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .level1Bps(after.level1Bps())
+                .level2Bps(after.level2Bps())
+                .level3Bps(after.level3Bps())
+                .haltSeconds(after.haltSeconds())
+                .cutoffSeconds(after.cutoffSeconds())
+                .oldLevel1Bps(before.level1Bps())
+                .oldLevel2Bps(before.level2Bps())
+                .oldLevel3Bps(before.level3Bps())
+                .oldHaltSeconds(before.haltSeconds())
+                .oldCutoffSeconds(before.cutoffSeconds());
+        numbering.send(CircuitBreakerSetEncoder.BLOCK_LENGTH);
+        return RejectReason.NULL_VAL;
+    }
+
+    /** Sets the weight of an instrument, or 0 for none. Returns the reason for a rejection, or NULL_VAL. */
+    public RejectReason setWeight(CoreInstrument instrument, int weight) {
+        IndexMember known = instrument.indexMember;
+        boolean fits = known != null || weight == 0 || index.members() < MAX_MEMBERS;
+        if (weight < 0 || weight > BreakerRules.MAX_WEIGHT || instrument.marketId != MARKET || !fits) {
+            return RejectReason.INVALID_INDEX_MEMBER;
+        }
+        IndexMember member = known == null ? new IndexMember() : known;
+        memberSet
+                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .instrumentId(instrument.id)
+                .weight(weight)
+                .oldWeight(member.weight);
+        numbering.send(IndexMemberSetEncoder.BLOCK_LENGTH);
+        member.weight = weight;
+        instrument.indexMember = weight == 0 ? null : member;
+        index.addUp();
+        if (index.changeBps() != reportedBps) {
+            report();
+        }
+        return RejectReason.NULL_VAL;
+    }
+
+    /** Follows a cancelled or corrected trade that has changed the market price. This halts nothing. */
+    public void restated(CoreInstrument instrument, long marketBefore) {
+        IndexMember member = instrument.indexMember;
+        long market = instrument.book.guard().market();
+        if (member != null && member.hasTraded() && market != marketBefore && market != OrderBook.NO_PRICE) {
+            member.beforeTrades(marketBefore);
+            member.traded(market);
+            index.addUp();
+            report();
+        }
+    }
+
+    /** Halts the market if trades have taken the index to a new level. */
+    public void check() {
+        if (index.takeMove()) {
+            checkLevels();
+        }
+    }
+
+    /** Returns the time at which a halt ends in microseconds, or {@link Long#MAX_VALUE}. */
+    long first() {
+        return resumeTime == 0 ? Long.MAX_VALUE : resumeTime;
+    }
+
+    void runTimer(long now) {
+        if (first() <= now) {
+            resume();
+        }
+    }
+
+    /** Leaves a running halt to an operator, who has ended it or made it their own. */
+    public void release() {
+        if (halting) {
+            halting = false;
+            resumeTime = 0;
+            report();
+        }
+    }
+
+    /** Makes the present prices the previous close. */
+    void endDay(int marketId) {
+        if (marketId != MARKET || (index.members() == 0 && level == 0 && !halting)) {
+            return;
+        }
+        for (int i = 0; i < instruments.count(); i++) {
+            IndexMember member = instruments.at(i).indexMember;
+            if (member != null) {
+                member.endDay();
+            }
+        }
+        index.addUp();
+        level = 0;
+        if (halting && resumeTime == 0) {
+            resume();
+        } else {
+            report();
+        }
+    }
+
+    /** Visits the rules, the index and its members. */
+    public void visit(ExchangeStateVisitor visitor) {
+        visitor.circuitBreaker(rules, new IndexState(reportedBps, level, halting, resumeTime));
+        for (CoreInstrument instrument : instruments.all()) {
+            if (instrument.indexMember != null) {
+                visitor.indexMember(instrument.id, instrument.indexMember.weight);
+            }
+        }
+    }
+
+    /** Saves or loads the rules, the index and its members. */
+    public void transfer(Snapshot snapshot) {
+        boolean stored = snapshot.since(3);
+        rules = stored ? snapshot.value("circuit breaker", rules) : BreakerRules.DEFAULT;
+        reportedBps = stored ? snapshot.integer("change of the index", reportedBps) : 0;
+        level = stored ? snapshot.integer("level of the circuit breaker", level, 0, BreakerRules.LAST_LEVEL) : 0;
+        halting = stored && snapshot.flag("halt by the circuit breaker", halting);
+        resumeTime = stored ? snapshot.number("end of the halt", resumeTime) : 0;
+        for (int i = 0; stored && i < instruments.count(); i++) {
+            transfer(snapshot, instruments.at(i));
+        }
+        index.addUp();
+    }
+
+    private static void transfer(Snapshot snapshot, CoreInstrument instrument) {
+        IndexMember member = instrument.indexMember == null ? new IndexMember() : instrument.indexMember;
+        member.weight = snapshot.integer("weight in the index", member.weight, 0, BreakerRules.MAX_WEIGHT);
+        if (member.weight != 0) {
+            member.transfer(snapshot);
+            instrument.indexMember = member;
+        }
+    }
+
+    private void checkLevels() {
+        int change = index.changeBps();
+        int reached = rules.levelAt(change);
+        boolean lasts = reached == BreakerRules.LAST_LEVEL;
+        if (reached > level && !markets.isHalted() && (lasts || !closesSoon()) && hasOpenMember()) {
+            level = reached;
+            halting = true;
+            resumeTime = lasts ? 0 : numbering.timestamp + TimeUnit.SECONDS.toMicros(rules.haltSeconds());
+            report();
+            phases.setHalt(true, /* immediately= */ false);
+        } else if (Math.abs(change - reportedBps) >= REPORTED_BPS) {
+            report();
+        }
+    }
+
+    private boolean closesSoon() {
+        Schedule schedule = markets.at(MARKET).schedule;
+        long until = numbering.timestamp + TimeUnit.SECONDS.toMicros(rules.cutoffSeconds());
+        for (int i = 0; i < schedule.size() && schedule.time(i) <= until; i++) {
+            if (schedule.phase(i) == Phase.CLOSED) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The trades of the closing auctions halt nothing, because the day is over. */
+    private boolean hasOpenMember() {
+        for (int i = 0; i < instruments.count(); i++) {
+            CoreInstrument instrument = instruments.at(i);
+            Phase phase = instrument.book.phase();
+            if (instrument.indexMember != null
+                    && phase != Phase.CLOSED
+                    && phase != Phase.HALTED
+                    && !instrument.closesAfterAuction) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void resume() {
+        assert halting : "only a halt by the circuit breaker ends by itself";
+        release();
+        phases.setHalt(false, /* immediately= */ false);
+    }
+
+    private void report() {
+        reportedBps = index.changeBps();
+        changed.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .resumeTime(resumeTime)
+                .changeBps(reportedBps)
+                .level(level)
+                .halting(halting ? Flag.YES : Flag.NO);
+        numbering.send(IndexChangedEncoder.BLOCK_LENGTH);
+    }
+}

@@ -1,0 +1,126 @@
+package dev.bourse.exchange.core.phase;
+
+import dev.bourse.exchange.core.action.CorporateActions;
+import dev.bourse.exchange.core.money.ShortPositions;
+import dev.bourse.exchange.core.order.MassCancels;
+import dev.bourse.exchange.core.order.Settlement;
+import dev.bourse.exchange.core.output.MarketOutputs;
+import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.Instruments;
+import dev.bourse.exchange.core.table.Market;
+import dev.bourse.exchange.core.table.Markets;
+import dev.bourse.exchange.core.table.Schedule;
+import dev.bourse.exchange.matching.OrderStore;
+import dev.bourse.exchange.matching.Phase;
+
+/** Opens and closes the instruments of a market by its schedule, and ends its trading days. Not thread-safe. */
+public final class TradingDays {
+    private final Instruments instruments;
+    private final Markets markets;
+    private final OrderStore store;
+    private final ShortPositions shortPositions;
+    private final Settlement settlement;
+    private final MassCancels massCancels;
+    private final CorporateActions actions;
+    private final Phases phases;
+    private final CircuitBreaker breaker;
+
+    private final MarketOutputs outputs;
+
+    public TradingDays(
+            OutputNumbering numbering,
+            Instruments instruments,
+            Markets markets,
+            OrderStore store,
+            ShortPositions shortPositions,
+            Settlement settlement,
+            MassCancels massCancels,
+            CorporateActions actions,
+            Phases phases,
+            CircuitBreaker breaker) {
+        this.instruments = instruments;
+        this.markets = markets;
+        this.store = store;
+        this.shortPositions = shortPositions;
+        this.settlement = settlement;
+        this.massCancels = massCancels;
+        this.actions = actions;
+        this.phases = phases;
+        this.breaker = breaker;
+        outputs = new MarketOutputs(numbering);
+    }
+
+    /** Runs the transitions that are scheduled for a time in microseconds. */
+    void runTransitions(long time) {
+        for (int id = 0; id < markets.count(); id++) {
+            Market market = markets.at(id);
+            store.step();
+            if (market.schedule.size() > 0 && market.schedule.time(0) == time) {
+                runTransition(market);
+            }
+        }
+        markets.scheduleChanged();
+    }
+
+    /** Ends the trading day of all markets. */
+    public void endDays() {
+        for (int id = 0; id < markets.count(); id++) {
+            endDay(markets.at(id));
+        }
+    }
+
+    private void runTransition(Market market) {
+        Schedule schedule = market.schedule;
+        Phase phase = schedule.phase(0);
+        boolean lastOfDate = schedule.endsDay(0);
+        boolean ends = lastOfDate && market.opened;
+        long due = ends ? Phases.AT_ONCE : schedule.time(0);
+        market.date = schedule.date(0);
+        // The end of the date before is missing if the calendar was changed.
+        actions.beginDate(market.id, market.date);
+        outputs.transitioned(market, 0);
+        schedule.remove(0);
+        enter(market, phase, due);
+        if (ends) {
+            endDay(market);
+        }
+        if (lastOfDate) {
+            actions.beginDate(market.id, market.date + 1);
+        }
+    }
+
+    private void endDay(Market market) {
+        for (int i = 0; i < instruments.count(); i++) {
+            CoreInstrument instrument = instruments.at(i);
+            if (instrument.marketId == market.id && instrument.closesAfterAuction) {
+                phases.schedule(instrument, Phase.CLOSED, Phases.AT_ONCE);
+            }
+        }
+        outputs.dayEnded(market, massCancels.endDay(market.id));
+        breaker.endDay(market.id);
+        market.opened = false;
+        for (int i = 0; i < instruments.count(); i++) {
+            CoreInstrument instrument = instruments.at(i);
+            if (instrument.marketId == market.id) {
+                instrument.trades.endDay(settlement.lastMatch());
+            }
+
+            if (instrument.marketId == market.id && instrument.book.phase() != Phase.CLOSED) {
+                market.opened = true;
+                shortPositions.markAtClose(instrument);
+            }
+        }
+    }
+
+    /** Moves a market and its instruments to a phase. The time is that of {@link Phases#schedule}. */
+    public void enter(Market market, Phase phase, long due) {
+        market.phase = phase;
+        for (int i = 0; i < instruments.count(); i++) {
+            CoreInstrument instrument = instruments.at(i);
+            if (instrument.marketId == market.id) {
+                phases.schedule(instrument, phase, due);
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.bourse.exchange.core.sequence;
+
+import dev.bourse.exchange.protocol.OfferVersionDecoder;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.VersionOfferedEncoder;
+import dev.bourse.exchange.protocol.VersionSwitchedEncoder;
+import dev.bourse.market.snapshot.DataVersion;
+import dev.bourse.market.snapshot.Snapshot;
+import java.util.function.IntConsumer;
+
+/**
+ * Switches the version in force when all nodes can apply a newer one. Such a node repeats its offer every few seconds.
+ * Offers expire, so a node that went back to its earlier build holds the switch back again. Not thread-safe.
+ */
+public final class VersionOffers {
+    public static final long VALID_MICROS = 15_000_000;
+    private static final int MAX_NODES = 9;
+
+    private final OutputNumbering numbering;
+    private final VersionInForce inForce;
+    private final IntConsumer onSwitch;
+    private final long[] versions = new long[MAX_NODES];
+    private final long[] times = new long[MAX_NODES];
+    private final VersionOfferedEncoder offered = new VersionOfferedEncoder();
+    private final VersionSwitchedEncoder switched = new VersionSwitchedEncoder();
+
+    /** @param onSwitch gets the previous version after a switch, to derive the state that the new one adds */
+    public VersionOffers(OutputNumbering numbering, VersionInForce inForce, IntConsumer onSwitch) {
+        this.onSwitch = onSwitch;
+        this.numbering = numbering;
+        this.inForce = inForce;
+    }
+
+    /**
+     * Notes the offer of a node, and switches if it was the last one missing.
+     *
+     * @throws dev.bourse.market.snapshot.VersionException if the log switches to a version that this build lacks
+     */
+    public RejectReason offer(OfferVersionDecoder command, int versionOfSender) {
+        int node = command.node();
+        int nodes = command.nodes();
+        if (node < 0 || node >= nodes || nodes > MAX_NODES || command.offered() != versionOfSender) {
+            return RejectReason.MALFORMED;
+        }
+        versions[node] = command.offered();
+        times[node] = numbering.timestamp;
+        long common = Long.MAX_VALUE;
+        for (int each = 0; each < nodes; each++) {
+            common = Math.min(common, numbering.timestamp - times[each] > VALID_MICROS ? 0 : versions[each]);
+        }
+        offered.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .node(node)
+                .offered(command.offered());
+        numbering.send(VersionOfferedEncoder.BLOCK_LENGTH);
+        if (common > inForce.number()) {
+            switchTo(DataVersion.require("the journal from command " + numbering.commandNumber + " on", common));
+        }
+        return RejectReason.NULL_VAL;
+    }
+
+    /** Saves or loads the last offer of each node. */
+    public void transfer(Snapshot snapshot) {
+        snapshot.numbers("offered versions", versions, 0, MAX_NODES);
+        snapshot.numbers("times of the offers", times, 0, MAX_NODES);
+    }
+
+    private void switchTo(int next) {
+        int previous = inForce.number();
+        inForce.set(next);
+        switched.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+                .outputNumber(numbering.next())
+                .commandNumber(numbering.commandNumber)
+                .timestamp(numbering.timestamp)
+                .correlationId(numbering.correlationId)
+                .previous(previous)
+                .inForce(next);
+        numbering.send(VersionSwitchedEncoder.BLOCK_LENGTH);
+        onSwitch.accept(previous);
+    }
+}

@@ -1,0 +1,201 @@
+package dev.bourse.exchange.core.table;
+
+import dev.bourse.exchange.account.Ledger;
+import dev.bourse.exchange.core.sequence.ClientId;
+import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.TransferState;
+import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.exchange.state.ExchangeTransfer;
+import dev.bourse.market.snapshot.Snapshot;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * All open transfers and the latest ones, by the references that accounts chose. A repeated transfer is detected, and
+ * also a different transfer with the same reference. Not thread-safe.
+ */
+public final class CoreTransfers {
+    private static final int AMOUNT = ClientId.WORDS;
+    /** The asset, then one byte for the type, then one byte for the state. */
+    private static final int TERMS = AMOUNT + 1;
+
+    private static final int ID = AMOUNT + 2;
+    private static final int CORRECTED_ID = AMOUNT + 3;
+    private static final int REQUEST_TIME = AMOUNT + 4;
+    private static final int CHANGE_TIME = AMOUNT + 5;
+    private static final int DESTINATION_ID = AMOUNT + 6;
+    /** The cost, then one bit that says whether the amount is counted. */
+    private static final int COST = AMOUNT + 7;
+
+    private static final int MORE_WORDS = 8;
+
+    private static final int ASSET_SHIFT = 2 * Byte.SIZE;
+    private static final int BYTE = 0xFF;
+
+    private final ClientIds references;
+    private final int maxOpen;
+    private int openWithdrawals;
+    private boolean frozen;
+
+    /**
+     * Creates an empty table.
+     *
+     * @param kept minimum number of latest transfers, and number of open ones in each direction that all accounts share
+     */
+    public CoreTransfers(OutputNumbering numbering, Ledger ledger, int kept) {
+        Retention retention =
+                new Retention(numbering, ledger, Ledger.TRANSFER_REFERENCES, Retention.MINUTE, Retention.LATEST);
+        references = ClientIds.ofReferences(numbering, retention, MORE_WORDS, kept);
+        maxOpen = kept;
+    }
+
+    /** Returns whether the room that all accounts share is not used up. Each direction has its own. */
+    public boolean hasRoom(TransferType type) {
+        return (type == TransferType.WITHDRAWAL ? openWithdrawals : references.open() - openWithdrawals) < maxOpen;
+    }
+
+    /** Returns whether the withdrawals of the whole market are frozen. */
+    public boolean isFrozen() {
+        return frozen;
+    }
+
+    /** Freezes or releases the withdrawals of the whole market. */
+    public void setFrozen(boolean freeze) {
+        frozen = freeze;
+    }
+
+    /** Returns whether a new reference of the account at this address can be remembered. */
+    public boolean canRemember(int account) {
+        return references.admits(account, Retention.REFERENCES_PER_MINUTE);
+    }
+
+    /** Returns why a transfer with this reference is rejected, or NULL_VAL if it is new. */
+    public RejectReason checkNew(ClientId reference, CoreTransfer transfer) {
+        if (!reference.isText()) {
+            return RejectReason.INVALID_REFERENCE;
+        }
+        int entry = references.find(reference);
+        if (entry == ClientIds.NONE) {
+            return RejectReason.NULL_VAL;
+        }
+        boolean same = references.word(entry, AMOUNT) == transfer.amount
+                && references.word(entry, TERMS) >>> Byte.SIZE == terms(transfer) >>> Byte.SIZE
+                && references.word(entry, CORRECTED_ID) == transfer.correctedId
+                && references.word(entry, DESTINATION_ID) == transfer.destinationId
+                && references.word(entry, COST) >>> 1 == transfer.cost;
+        return same ? RejectReason.TRANSFER_REPEATED : RejectReason.DUPLICATE_REFERENCE;
+    }
+
+    /** Adds a transfer. The caller must have called {@link #checkNew} just before. */
+    public void add(ClientId reference, CoreTransfer transfer) {
+        int entry = transfer.isOpen() ? references.add(reference, 0) : references.add(reference);
+        references.setWord(entry, AMOUNT, transfer.amount);
+        references.setWord(entry, TERMS, terms(transfer));
+        references.setWord(entry, ID, transfer.id);
+        references.setWord(entry, CORRECTED_ID, transfer.correctedId);
+        references.setWord(entry, REQUEST_TIME, transfer.requestTime);
+        references.setWord(entry, CHANGE_TIME, transfer.changeTime);
+        references.setWord(entry, DESTINATION_ID, transfer.destinationId);
+        references.setWord(entry, COST, (transfer.cost << 1) | (transfer.counted ? 1 : 0));
+        if (transfer.isOpen() && transfer.type == TransferType.WITHDRAWAL) {
+            openWithdrawals++;
+        }
+    }
+
+    /** Reads the transfer with this reference and id. Returns false if there is none. */
+    public boolean find(ClientId reference, long id, CoreTransfer into) {
+        int entry = references.find(reference);
+        if (entry == ClientIds.NONE || references.word(entry, ID) != id) {
+            return false;
+        }
+        read(entry, into);
+        return true;
+    }
+
+    /** Stores the new state of a transfer that was found with this reference. */
+    public void update(ClientId reference, CoreTransfer transfer) {
+        int entry = references.find(reference);
+        references.setWord(entry, AMOUNT, transfer.amount);
+        references.setWord(entry, COST, (transfer.cost << 1) | (transfer.counted ? 1 : 0));
+        references.setWord(entry, TERMS, terms(transfer));
+        references.setWord(entry, CHANGE_TIME, transfer.changeTime);
+        if (!transfer.isOpen()) {
+            references.close(entry);
+            openWithdrawals -= transfer.type == TransferType.WITHDRAWAL ? 1 : 0;
+        }
+    }
+
+    /** Returns the references of the open transfers of an asset by their ids. Allocates. */
+    public SortedMap<Long, ClientId> openIn(int assetId) {
+        SortedMap<Long, ClientId> open = new TreeMap<>();
+        CoreTransfer transfer = new CoreTransfer();
+        for (int entry = 0; entry < end(); entry++) {
+            read(entry, transfer);
+            if (transfer.isOpen() && transfer.assetId == assetId) {
+                references.copyTo(entry, open.computeIfAbsent(transfer.id, id -> new ClientId()));
+            }
+        }
+        return open;
+    }
+
+    /** Returns all transfers of the table, sorted by id. Allocates. */
+    public List<ExchangeTransfer> list() {
+        CoreTransfer transfer = new CoreTransfer();
+        return IntStream.range(0, references.end())
+                .mapToObj(entry -> {
+                    read(entry, transfer);
+                    return new ExchangeTransfer(
+                            transfer.id,
+                            references.account(entry),
+                            references.text(entry),
+                            transfer.type,
+                            transfer.assetId,
+                            transfer.amount,
+                            transfer.correctedId,
+                            transfer.destinationId,
+                            transfer.cost,
+                            transfer.state,
+                            transfer.requestTime,
+                            transfer.changeTime);
+                })
+                .sorted(Comparator.comparingLong(ExchangeTransfer::id))
+                .toList();
+    }
+
+    /** Saves or loads all entries, and whether withdrawals are frozen. */
+    public void transfer(Snapshot snapshot) {
+        references.transfer(snapshot);
+        openWithdrawals = snapshot.integer("open withdrawals", openWithdrawals, 0, Integer.MAX_VALUE);
+        frozen = snapshot.flag("withdrawals frozen", frozen);
+    }
+
+    /** Returns the number of entries. */
+    public int end() {
+        return references.end();
+    }
+
+    /** Reads an entry, and returns the number of its account. */
+    public int read(int entry, CoreTransfer into) {
+        long terms = references.word(entry, TERMS);
+        into.id = references.word(entry, ID);
+        into.type = TransferType.get((short) ((terms >>> Byte.SIZE) & BYTE));
+        into.assetId = (int) (terms >>> ASSET_SHIFT);
+        into.amount = references.word(entry, AMOUNT);
+        into.correctedId = references.word(entry, CORRECTED_ID);
+        into.destinationId = references.word(entry, DESTINATION_ID);
+        into.cost = references.word(entry, COST) >>> 1;
+        into.counted = (references.word(entry, COST) & 1) != 0;
+        into.state = TransferState.get((short) (terms & BYTE));
+        into.requestTime = references.word(entry, REQUEST_TIME);
+        into.changeTime = references.word(entry, CHANGE_TIME);
+        return references.account(entry);
+    }
+
+    private static long terms(CoreTransfer transfer) {
+        return ((long) transfer.assetId << ASSET_SHIFT) | (transfer.type.value() << Byte.SIZE) | transfer.state.value();
+    }
+}

@@ -1,0 +1,111 @@
+package dev.bourse.exchange.core.table;
+
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.Side;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.agrona.collections.Int2IntCounterMap;
+
+/**
+ * The one-cancels-other orders, trailing stops and suspended exits of an instrument, by the price that each waits for.
+ * Not thread-safe.
+ */
+public final class PriceTriggers {
+    /** Stop legs that wait for a trade at their key or above. */
+    public final DueQueue<ContingentOrder> rising = new DueQueue<>();
+    /** Stop legs that wait for a trade at their negated key or below. */
+    public final DueQueue<ContingentOrder> falling = new DueQueue<>();
+    /** Trailing stops that wait like {@link #rising}. */
+    public final DueQueue<ContingentOrder> trailingSells = new DueQueue<>();
+
+    /** Trailing stops that wait like {@link #falling}. */
+    public final DueQueue<ContingentOrder> trailingBuys = new DueQueue<>();
+
+    /** By side: positions that wait for the stop price of a suspended exit, with keys like those of stop legs. */
+    public final List<DueQueue<PositionExits.Watch>> suspendedStops = List.of(new DueQueue<>(), new DueQueue<>());
+
+    /** By side: positions that wait for a trade beyond the limit of a suspended exit. */
+    public final List<DueQueue<PositionExits.Watch>> suspendedLimits = List.of(new DueQueue<>(), new DueQueue<>());
+
+    /** The exits that have yet to follow a change. Always empty between two commands. */
+    public final ArrayDeque<PositionExits> changedExits = new ArrayDeque<>();
+
+    /** The exits that a budget had no room for: first those that exceed their position, then by the command. */
+    public final DueQueue<PositionExits.Watch> deferredExits = new DueQueue<>();
+
+    /** Number of trailing stops by account. */
+    public final Int2IntCounterMap trailingStops = new Int2IntCounterMap(0);
+
+    /** Number of the instrument's open orders with options. */
+    int orders;
+    /** Number of the short sales with a bracket among them. */
+    int shortBrackets;
+    /** Range of the trades that the orders have not followed yet. Always empty between two commands. */
+    public long low = Long.MAX_VALUE;
+
+    public long high = Long.MIN_VALUE;
+
+    /** Range of the trades that suspended limits have not seen yet, without a repeated last trade. */
+    public long executedLow = Long.MAX_VALUE;
+
+    public long executedHigh = Long.MIN_VALUE;
+
+    /** Returns how many places a side of the book keeps free for the exit orders of brackets. */
+    public int reservedForExits(Side side) {
+        return side == Side.SELL ? orders : shortBrackets;
+    }
+
+    /** Adds the price of a trade to both ranges. */
+    public void executed(long price) {
+        executedLow = Math.min(executedLow, price);
+        executedHigh = Math.max(executedHigh, price);
+        traded(price);
+    }
+
+    /** Empties the range of the suspended limits. */
+    public void clearExecutions() {
+        executedLow = Long.MAX_VALUE;
+        executedHigh = Long.MIN_VALUE;
+    }
+
+    private void traded(long price) {
+        low = Math.min(low, price);
+        high = Math.max(high, price);
+    }
+
+    /** Lets orders that are new, or that could not react in the previous phase, start from the last trade. */
+    public void repeatLastTrade(OrderBook book) {
+        if (book.lastPrice() != OrderBook.NO_PRICE) {
+            traded(book.lastPrice());
+        }
+    }
+
+    public boolean hasTrades() {
+        return low <= high;
+    }
+
+    /** Empties the range of the stop legs and trailing stops. */
+    public void clearTrades() {
+        low = Long.MAX_VALUE;
+        high = Long.MIN_VALUE;
+    }
+
+    /** Lets a one-cancels-other order wait for its stop price. */
+    void awaitStop(ContingentOrder order) {
+        long stopPrice = order.options.ocoStopPrice();
+        queueOf(order).put(order, order.buy ? stopPrice : -stopPrice);
+    }
+
+    /** Lets a trailing stop wait for a better price than this one, or with {@link OrderBook#NO_PRICE} for any. */
+    public void awaitBetter(ContingentOrder order, long price) {
+        queueOf(order).put(order, price == OrderBook.NO_PRICE ? Long.MIN_VALUE : (order.buy ? -price : price) + 1);
+    }
+
+    /** Returns the queue in which a one-cancels-other order or a trailing stop waits. */
+    public DueQueue<ContingentOrder> queueOf(ContingentOrder order) {
+        if (order.options.isOco()) {
+            return order.buy ? rising : falling;
+        }
+        return order.buy ? trailingBuys : trailingSells;
+    }
+}

@@ -1,0 +1,108 @@
+package dev.bourse.exchange.core.table;
+
+import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.market.snapshot.Snapshot;
+import java.util.Arrays;
+
+/**
+ * What the core must know about the trades of an instrument to amend one: to which trading day a match belongs, and the
+ * latest prices, so that the last price and the close can go back. Not thread-safe.
+ */
+public final class RecentTrades {
+    /** The number of trades whose prices are known, both now and at the end of the last day. */
+    public static final int KNOWN = 32;
+
+    /** A ring of matches, each followed by its price. A cancelled trade has the price 0. */
+    private final long[] latest = new long[2 * KNOWN];
+
+    private final long[] atClose = new long[2 * KNOWN];
+    private int next;
+
+    // The last match of the exchange at each of these moments.
+    private long dayBegan;
+    private long dayBeforeBegan;
+    private long converted;
+
+    /** Adds a match in place of the oldest one. */
+    public void add(long match, long price) {
+        latest[next] = match;
+        latest[next + 1] = price;
+        next = (next + 2) & (2 * KNOWN - 1);
+    }
+
+    /** Remembers the latest trades as those of the close. */
+    public void endDay(long lastMatch) {
+        dayBeforeBegan = dayBegan;
+        dayBegan = lastMatch;
+        System.arraycopy(latest, 0, atClose, 0, latest.length);
+    }
+
+    /** Begins with version 3. Earlier trades are too old, because no snapshot has their days. */
+    public void begin(long lastMatch, long lastPrice) {
+        convert(lastMatch, lastPrice);
+        dayBegan = lastMatch;
+        endDay(lastMatch);
+    }
+
+    /** Notes that earlier prices or quantities no longer mean the same. The last price is the converted one. */
+    public void convert(long lastMatch, long lastPrice) {
+        converted = lastMatch;
+        Arrays.fill(latest, 0);
+        next = 0;
+        add(lastMatch, lastPrice == OrderBook.NO_PRICE ? 0 : lastPrice);
+    }
+
+    /** Returns why it is too late to amend a match, or NULL_VAL. */
+    public RejectReason check(long match) {
+        if (match <= dayBeforeBegan) {
+            return RejectReason.TRADE_TOO_OLD;
+        }
+        return match <= converted ? RejectReason.TRADE_BEFORE_CONVERSION : RejectReason.NULL_VAL;
+    }
+
+    public boolean isOfToday(long match) {
+        return match > dayBegan;
+    }
+
+    /** Gives a match another price, or 0 if it is cancelled. */
+    public void amend(long match, long price) {
+        for (int at = 0; at < latest.length; at += 2) {
+            latest[at + 1] = latest[at] == match ? price : latest[at + 1];
+            atClose[at + 1] = atClose[at] == match ? price : atClose[at + 1];
+        }
+    }
+
+    /** Returns the price of the newest known trade that stands, or 0. */
+    public long last() {
+        return newest(latest);
+    }
+
+    /** Returns the same as of the end of the last day. */
+    public long close() {
+        return newest(atClose);
+    }
+
+    void transfer(Snapshot snapshot) {
+        if (snapshot.since(3)) {
+            snapshot.numbers("latest trades", latest, 0, latest.length);
+            snapshot.numbers("trades at the close", atClose, 0, atClose.length);
+            next = 2 * snapshot.integer("next trade", next / 2, 0, KNOWN - 1);
+            dayBegan = snapshot.number("last match before the day", dayBegan);
+            dayBeforeBegan = snapshot.number("last match before the earlier day", dayBeforeBegan);
+            converted = snapshot.number("last match before a conversion", converted);
+        }
+    }
+
+    private static long newest(long[] ring) {
+        long match = -1;
+        long price = 0;
+        for (int at = 0; at < ring.length; at += 2) {
+            if (ring[at] > match && ring[at + 1] != 0) {
+                match = ring[at];
+                price = ring[at + 1];
+            }
+        }
+        return price;
+    }
+}
