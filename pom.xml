@@ -474,7 +474,7 @@
                   <executable>${java.home}/bin/java</executable>
                   <workingDirectory>${project.basedir}/src/main/resources/protocol</workingDirectory>
                   <includePluginDependencies>true</includePluginDependencies>
-                  <commandlineArgs>-XX:TieredStopAtLevel=1 -Dsbe.output.dir=../../../../target/generated-sources/sbe -Dsbe.validation.stop.on.error=true -Dsbe.validation.warnings.fatal=true -classpath %classpath uk.co.real_logic.sbe.SbeTool ${codecs.schemas}</commandlineArgs>
+                  <commandlineArgs>-XX:TieredStopAtLevel=1 -Dsbe.output.dir=../../../../target/generated-sources/sbe -Dsbe.java.generate.interfaces=true -Dsbe.validation.stop.on.error=true -Dsbe.validation.warnings.fatal=true -classpath %classpath uk.co.real_logic.sbe.SbeTool ${codecs.schemas}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -31,6 +31,57 @@
 
   <build>
     <plugins>
+      <!-- Generates the writers, the dispatch and the listeners from core.xml, unless neither it nor the generator has changed. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>${build-helper-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>protocol</id>
+            <phase>initialize</phase>
+            <goals><goal>add-source</goal><goal>uptodate-property</goal></goals>
+            <configuration>
+              <sources><source>${project.build.directory}/generated-sources/protocol</source></sources>
+              <name>protocol.current</name>
+              <value>true</value>
+              <else>false</else>
+              <fileSet>
+                <directory>${project.basedir}/src</directory>
+                <includes>
+                  <include>build/**/*.java</include>
+                  <include>main/resources/protocol/core.xml</include>
+                </includes>
+                <outputDirectory>${project.build.directory}/generated-sources/protocol</outputDirectory>
+                <mapper><type>merge</type><to>${codecs.package}/MessageTable.java</to></mapper>
+              </fileSet>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>protocol</id>
+            <?m2e execute onConfiguration?>
+            <phase>generate-sources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${protocol.current}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <workingDirectory>${project.basedir}</workingDirectory>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>src/build/java/dev/bourse/exchange/generator/ProtocolGenerator.java</argument>
+                <argument>src/main/resources/protocol/core.xml</argument>
+                <argument>target/generated-sources/protocol</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
+                   xmlns:bourse="urn:bourse:generator"
                    package="dev.bourse.exchange.protocol"
                    id="20"
                    version="3"
@@ -329,21 +330,40 @@
             <validValue name="FAILED" description="The bank could not pay it, and the held amount was released. This state is final">6</validValue>
         </enum>
     </types>
-    <sbe:message name="OpenAccount" id="1" description="Opens an account with KYC state NONE">
+    <!--
+      What has the prefix bourse is for ProtocolGenerator, and changes no byte of a message.
+
+      bourse:parameters of a command lists the fields that a method of CommandWriter takes after the correlation id.
+      A comma begins another method.
+
+      bourse:topics of an output says what it changes, or is None. Each topic becomes an interface such as BookListener,
+      whose readers must handle all of its outputs.
+    -->
+    <bourse:topic name="Listing" description="The symbols and units of assets and instruments"/>
+    <bourse:topic name="Book" description="The orders that rest in the order books"/>
+    <bourse:topic name="Order" description="The terms and the state of open orders"/>
+    <bourse:topic name="Trade" description="Trades, and what changes or converts them later"/>
+    <bourse:topic name="Balance" description="What each account owns, whether it is held or not"/>
+    <bourse:topic name="Account" description="Accounts and firms with their limits, allocations and collateral"/>
+    <bourse:topic name="Status" description="Whether and at which prices instruments can trade now"/>
+    <bourse:topic name="Rule" description="The rules and the schedule that operators have set for the market"/>
+    <bourse:topic name="Journal" description="The timeline and the version of the journal"/>
+    <bourse:topic name="Request" description="The answers to the requests of a trader that are about no single open order"/>
+    <sbe:message name="OpenAccount" id="1" bourse:parameters="accountId" description="Opens an account with KYC state NONE">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="accountId" id="2" type="int32" description="Number from 1 to 4,194,303 that was never used before. Memory grows with the highest number"/>
     </sbe:message>
-    <sbe:message name="ChangeKyc" id="2" description="Sets an account's identity verification state. PENDING requests a check from the identity service, which answers with the same command">
+    <sbe:message name="ChangeKyc" id="2" bourse:parameters="accountId kyc, accountId kyc checkId" description="Sets an account's identity verification state. PENDING requests a check from the identity service, which answers with the same command">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="checkId" id="2" type="OptionalLong" description="For an answer, the number of the KycChanged that requested the check. The answer is rejected if the state has changed since. No value sets the state in any case"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="kyc" id="4" type="Kyc" description="New state. SUSPENDED and REJECTED keep open orders, which the kill switch can cancel"/>
     </sbe:message>
-    <sbe:message name="CloseAccount" id="3" description="Closes an empty account permanently">
+    <sbe:message name="CloseAccount" id="3" bourse:parameters="accountId" description="Closes an empty account permanently">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="accountId" id="2" type="int32" description="The account"/>
     </sbe:message>
-    <sbe:message name="Deposit" id="4" description="Adds money or shares that have arrived to an account's available balance. The transfer is PAID at once">
+    <sbe:message name="Deposit" id="4" bourse:parameters="accountId assetId amount reference, accountId assetId amount reference cost" description="Adds money or shares that have arrived to an account's available balance. The transfer is PAID at once">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's remembered transfers may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
@@ -351,7 +371,7 @@
         <field name="assetId" id="5" type="int32" description="The asset"/>
         <field name="cost" id="6" type="int64" sinceVersion="3" description="What the deposited shares have cost together, in quote units of the asset's first instrument. 0 if it is not known"/>
     </sbe:message>
-    <sbe:message name="Withdraw" id="5" description="Requests a withdrawal. The amount is held until the transfer has a final state">
+    <sbe:message name="Withdraw" id="5" bourse:parameters="accountId assetId amount reference, accountId assetId amount reference destinationId" description="Requests a withdrawal. The amount is held until the transfer has a final state">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's remembered transfers may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
@@ -359,7 +379,7 @@
         <field name="destinationId" id="6" type="int64" description="Number under which the gateway stores where the amount goes, so that the journal has no personal data. 0 for none"/>
         <field name="assetId" id="5" type="int32" description="The asset"/>
     </sbe:message>
-    <sbe:message name="AddAsset" id="6" description="Adds an asset">
+    <sbe:message name="AddAsset" id="6" bourse:parameters="assetId decimals symbol" description="Adds an asset">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="assetId" id="2" type="int32" description="Number of the asset, 1 to 65,535. With 0, the core takes the lowest free one"/>
         <field name="decimals" id="3" type="int32" description="Decimals of the asset. Its smallest unit is 10 to the minus decimals"/>
@@ -378,16 +398,16 @@
         <field name="symbol" id="10" type="Symbol" description="Symbol of the instrument"/>
         <field name="tickDivisor" id="11" type="int32" sinceVersion="3" description="Divides tickQuoteUnits, for a tick that is worth a fraction of a unit. Up to 1,000,000,000, and 0 means 1"/>
     </sbe:message>
-    <sbe:message name="DeclareMarket" id="50" description="Says whether the money is play money. The first declaration holds for good, and a different one is rejected">
+    <sbe:message name="DeclareMarket" id="50" bourse:parameters="simulated" description="Says whether the money is play money. The first declaration holds for good, and a different one is rejected">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="simulated" id="2" type="Flag" description="YES or NO"/>
     </sbe:message>
-    <sbe:message name="BeginTimeline" id="57" description="Begins a timeline, before anything that is due. The nodes apply it at the start of a journal and after a restore. Later ids skip a range, and the withdrawals of a real market are frozen">
+    <sbe:message name="BeginTimeline" id="57" bourse:parameters="number timelineId" description="Begins a timeline, before anything that is due. The nodes apply it at the start of a journal and after a restore. Later ids skip a range, and the withdrawals of a real market are frozen">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="timelineId" id="2" type="int64" description="A random number above 0. That of the first timeline is the id of the exchange"/>
         <field name="number" id="3" type="int32" description="Number of the timeline, above the current one and at most 500"/>
     </sbe:message>
-    <sbe:message name="DeclareStore" id="58" description="Says which store outside of the journal belongs to this exchange, and how far it has got. The first declaration names the store. Another store is rejected, and so is one that has gone back, unless a timeline began in between">
+    <sbe:message name="DeclareStore" id="58" bourse:parameters="kind storeId progress settled replace" description="Says which store outside of the journal belongs to this exchange, and how far it has got. The first declaration names the store. Another store is rejected, and so is one that has gone back, unless a timeline began in between">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="storeId" id="2" type="int64" description="A random number above 0, which the store got when it was created. 0 if it does not exist yet"/>
         <field name="progress" id="3" type="int64" description="A number that grows with the content of the store, 0 or more"/>
@@ -432,13 +452,13 @@
         <field name="maxPosition" id="8" type="OptionalLong" description="Maximum of owned lots plus open buy orders"/>
         <field name="maxDayVolume" id="9" type="OptionalLong" description="Maximum of traded and open lots of an instrument in a day"/>
     </sbe:message>
-    <sbe:message name="SetShortLimit" id="249" sinceVersion="3" description="Allows an account to sell short in the instruments of one currency. The newest short sales that exceed the limit are cancelled">
+    <sbe:message name="SetShortLimit" id="249" sinceVersion="3" bourse:parameters="accountId assetId maxShortValue" description="Allows an account to sell short in the instruments of one currency. The newest short sales that exceed the limit are cancelled">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="maxShortValue" id="2" type="int64" description="Maximum value of short positions and open short sales in units of the currency, at most 2^60. 0 allows none"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="assetId" id="4" type="int32" description="The currency"/>
     </sbe:message>
-    <sbe:message name="SetFees" id="10" description="Sets the fees of an instrument for new orders">
+    <sbe:message name="SetFees" id="10" bourse:parameters="instrumentId makerFeeBps takerFeeBps" description="Sets the fees of an instrument for new orders">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="makerFeeBps" id="3" type="OptionalInt" description="Maker fee in basis points, 0 to 10,000. No value keeps it"/>
@@ -446,12 +466,12 @@
         <field name="makerExtraPpm" id="20" type="int32" sinceVersion="3" description="Millionths of the value that are added to makerFeeBps, for a fraction or a rebate"/>
         <field name="takerExtraPpm" id="21" type="int32" sinceVersion="3" description="Millionths of the value that are added to takerFeeBps"/>
     </sbe:message>
-    <sbe:message name="SetMatchingPolicy" id="28" description="Sets the matching policy of an instrument for all further trades. A new instrument has PRICE_TIME">
+    <sbe:message name="SetMatchingPolicy" id="28" bourse:parameters="instrumentId policy" description="Sets the matching policy of an instrument for all further trades. A new instrument has PRICE_TIME">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="policy" id="3" type="MatchingPolicy" description="Decides which of the orders at one price trade"/>
     </sbe:message>
-    <sbe:message name="SetPriceBands" id="11" description="Sets the price limits of an instrument. The collar limits the prices of single orders, and a trade outside the band starts an auction">
+    <sbe:message name="SetPriceBands" id="11" bourse:parameters="instrumentId bandBps collarBps referencePrice" description="Sets the price limits of an instrument. The collar limits the prices of single orders, and a trade outside the band starts an auction">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="bandBps" id="3" type="OptionalInt" description="Half width of the price band in basis points of the reference price. 0 means no band, and no value keeps it"/>
@@ -459,7 +479,7 @@
         <field name="padding" id="5" type="Padding4" description="Zero"/>
         <field name="referencePrice" id="6" type="OptionalLong" description="Centre of the price band in ticks, and the market price until the next trade. No value keeps it"/>
     </sbe:message>
-    <sbe:message name="ChangePhase" id="12" description="Changes the phase of an instrument. A change from an auction to CONTINUOUS or CLOSED first matches the collected orders">
+    <sbe:message name="ChangePhase" id="12" bourse:parameters="instrumentId phase" description="Changes the phase of an instrument. A change from an auction to CONTINUOUS or CLOSED first matches the collected orders">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="phase" id="3" type="Phase" description="The new phase"/>
@@ -515,24 +535,24 @@
         <field name="stopLossLimitPrice" id="18" type="int64" sinceVersion="3" description="Bracket: new limit of the exit order after its stop price in ticks"/>
         <field name="triggerAtOnce" id="19" type="Flag" sinceVersion="3" description="YES: a stop price that the last price has reached triggers the order, which is otherwise rejected"/>
     </sbe:message>
-    <sbe:message name="CancelOrder" id="15" description="Cancels one order">
+    <sbe:message name="CancelOrder" id="15" bourse:parameters="accountId orderId, accountId clientOrderId" description="Cancels one order">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="clientOrderId" id="2" type="FreeText" description="Client order id of the order if orderId has no value"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
         <field name="orderId" id="4" type="OptionalLong" description="Id of the order, or no value to use the client order id"/>
     </sbe:message>
-    <sbe:message name="CancelAllOfAccount" id="16" description="Cancels an account's open orders, newest first">
+    <sbe:message name="CancelAllOfAccount" id="16" bourse:parameters="accountId, accountId instrumentId, accountId instrumentId sides" description="Cancels an account's open orders, newest first">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="accountId" id="2" type="int32" description="The account"/>
         <field name="instrumentId" id="3" type="OptionalInt" description="Instrument whose orders are cancelled, or no value for all instruments"/>
         <field name="sides" id="4" type="Sides" sinceVersion="3" description="BUY or SELL cancels only the orders of that side"/>
     </sbe:message>
-    <sbe:message name="CancelAllOfInstrument" id="17" description="Cancels every open order of an instrument">
+    <sbe:message name="CancelAllOfInstrument" id="17" bourse:parameters="instrumentId, instrumentId sides" description="Cancels every open order of an instrument">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="sides" id="3" type="Sides" sinceVersion="3" description="BUY or SELL cancels only the orders of that side"/>
     </sbe:message>
-    <sbe:message name="SetKillSwitch" id="18" description="Engages or releases the kill switch of an account. Engaging it cancels all orders of the account and blocks new orders and withdrawals">
+    <sbe:message name="SetKillSwitch" id="18" bourse:parameters="accountId engaged" description="Engages or releases the kill switch of an account. Engaging it cancels all orders of the account and blocks new orders and withdrawals">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="accountId" id="2" type="int32" description="The account"/>
         <field name="engaged" id="3" type="Flag" description="YES or NO"/>
@@ -543,17 +563,17 @@
     <sbe:message name="EndDay" id="20" description="Ends the trading day of all markets now. DAY orders expire and daily volumes restart from zero">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
     </sbe:message>
-    <sbe:message name="MarkSnapshot" id="21" description="Marks a point in the log at which every replica takes a snapshot">
+    <sbe:message name="MarkSnapshot" id="21" bourse:parameters="snapshotId" description="Marks a point in the log at which every replica takes a snapshot">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="snapshotId" id="2" type="int64" description="Id that the sender chooses for the snapshot"/>
     </sbe:message>
-    <sbe:message name="OfferVersion" id="55" description="A node says which version of the rules and formats it can apply. When all nodes have offered a newer one within 15 s, the exchange switches to the lowest of them">
+    <sbe:message name="OfferVersion" id="55" bourse:parameters="node nodes offered" description="A node says which version of the rules and formats it can apply. When all nodes have offered a newer one within 15 s, the exchange switches to the lowest of them">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="node" id="2" type="int32" description="Number of the node, from 0"/>
         <field name="nodes" id="3" type="int32" description="Number of nodes of the exchange, 1 to 9"/>
         <field name="offered" id="4" type="int32" description="The version, which the header of this command has too"/>
     </sbe:message>
-    <sbe:message name="AnnounceDeposit" id="22" description="Requests a deposit to a verified account. The amount is added when the transfer is PAID. It expires unless it is SENT within 7 days">
+    <sbe:message name="AnnounceDeposit" id="22" bourse:parameters="accountId assetId amount reference, accountId assetId amount reference cost" description="Requests a deposit to a verified account. The amount is added when the transfer is PAID. It expires unless it is SENT within 7 days">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="reference" id="2" type="FreeText" description="Reference that the sender chooses. None of the account's remembered transfers may have it"/>
         <field name="accountId" id="3" type="int32" description="The account"/>
@@ -580,7 +600,7 @@
         <field name="amount" id="7" type="int64" description="Amount of the correction in the asset's smallest units, 1 or more"/>
         <field name="transferType" id="8" type="TransferType" description="Whether the correction adds to the account or takes from it"/>
     </sbe:message>
-    <sbe:message name="SetApprovalLimit" id="25" description="Sets the sum of an asset that is approved at once for each account or firm, in each direction and on each day in UTC. Transfers of account 0 always wait for an operator">
+    <sbe:message name="SetApprovalLimit" id="25" bourse:parameters="assetId amount" description="Sets the sum of an asset that is approved at once for each account or firm, in each direction and on each day in UTC. Transfers of account 0 always wait for an operator">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="amount" id="2" type="int64" description="Maximum amount in the asset's smallest units. 0 approves nothing"/>
         <field name="assetId" id="3" type="int32" description="The asset"/>
@@ -624,25 +644,25 @@
         <field name="selfTradeScope" id="34" type="SelfTradeScope" sinceVersion="3" description="Whose orders self-trade prevention avoids"/>
         <field name="reduceOnly" id="35" type="Flag" sinceVersion="3" description="YES: the order only makes a position smaller, and follows it"/>
     </sbe:message>
-    <sbe:message name="SetCancelTimer" id="27" description="Starts, restarts or removes a timer that cancels the orders of an account, or of one of its connections">
+    <sbe:message name="SetCancelTimer" id="27" bourse:parameters="accountId connectionId timeout" description="Starts, restarts or removes a timer that cancels the orders of an account, or of one of its connections">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="connectionId" id="2" type="int64" description="Id that the sender chooses for a connection, or 0 for the dead man's switch of the account"/>
         <field name="timeout" id="3" type="OptionalLong" description="Time until the orders are cancelled in microseconds, up to a day. 0 cancels them now, and no value removes the timer"/>
         <field name="accountId" id="4" type="int32" description="The account"/>
         <field name="padding" id="5" type="Padding4" description="Zero"/>
     </sbe:message>
-    <sbe:message name="SetFirm" id="60" description="Creates the firm with this name, or changes it. Its number stands for all its accounts in SetAccountLimits, SetKillSwitch, CancelAllOfAccount and SetCancelTimer">
+    <sbe:message name="SetFirm" id="60" bourse:parameters="name maxAccounts" description="Creates the firm with this name, or changes it. Its number stands for all its accounts in SetAccountLimits, SetKillSwitch, CancelAllOfAccount and SetCancelTimer">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="name" id="2" type="FreeText" description="Name of the firm"/>
         <field name="maxAccounts" id="3" type="int32" description="Maximum number of accounts that the firm can ever open"/>
     </sbe:message>
-    <sbe:message name="OpenFirmAccount" id="61" description="Opens a verified account of a firm. The core assigns its number">
+    <sbe:message name="OpenFirmAccount" id="61" bourse:parameters="firmId name block" description="Opens a verified account of a firm. The core assigns its number">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="name" id="2" type="FreeText" description="Name of the account, unique in the firm"/>
         <field name="firmId" id="3" type="int32" description="The firm"/>
         <field name="block" id="4" type="Flag" description="Whether the account trades for others and allocates its trades"/>
     </sbe:message>
-    <sbe:message name="Allocate" id="62" description="Passes trades of a block account on at their average price">
+    <sbe:message name="Allocate" id="62" bourse:parameters="accountId reference instrumentId side quantity receiverId" description="Passes trades of a block account on at their average price">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="reference" id="2" type="FreeText" description="Reference of the allocation, unique in the block account"/>
         <field name="accountId" id="3" type="int32" description="The block account"/>
@@ -691,7 +711,7 @@
         <field name="exDate" id="7" type="int32" description="The first trading date with the new terms in days since 1970, after the present one. 0 means now"/>
         <field name="kind" id="8" type="ActionKind" description="Kind of the action"/>
     </sbe:message>
-    <sbe:message name="CancelAction" id="230" sinceVersion="3" description="Cancels a corporate action that has not taken effect">
+    <sbe:message name="CancelAction" id="230" sinceVersion="3" bourse:parameters="actionId" description="Cancels a corporate action that has not taken effect">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="actionId" id="2" type="int64" description="Id of the action"/>
     </sbe:message>
@@ -700,12 +720,12 @@
         <field name="accountId" id="2" type="OptionalInt" description="The account or firm. No value means the whole market"/>
         <field name="frozen" id="3" type="Flag" description="YES or NO"/>
     </sbe:message>
-    <sbe:message name="SetMarketHalt" id="90" description="Halts all instruments, or resumes each in the phase that it had or that is now due">
+    <sbe:message name="SetMarketHalt" id="90" bourse:parameters="halted" description="Halts all instruments, or resumes each in the phase that it had or that is now due">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="halted" id="2" type="Flag" description="YES or NO"/>
         <field name="immediately" id="20" type="Flag" sinceVersion="3" description="YES: continuous trading follows a halt without a reopening auction"/>
     </sbe:message>
-    <sbe:message name="SeedAuctions" id="206" sinceVersion="3" description="Sets the secret from which the random ends of auctions follow. The leader sends it once, and no output has it. Without a secret, auctions end on time">
+    <sbe:message name="SeedAuctions" id="206" sinceVersion="3" bourse:parameters="first second" description="Sets the secret from which the random ends of auctions follow. The leader sends it once, and no output has it. Without a secret, auctions end on time">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="first" id="2" type="int64" description="64 random bits"/>
         <field name="second" id="3" type="int64" description="64 more random bits"/>
@@ -727,7 +747,7 @@
         <field name="haltSeconds" id="5" type="OptionalInt" description="Length of the halts of levels 1 and 2, 1 to 86,400"/>
         <field name="cutoffSeconds" id="6" type="OptionalInt" description="Time before the scheduled close from which only level 3 halts, 0 to 86,400"/>
     </sbe:message>
-    <sbe:message name="SetIndexMember" id="211" sinceVersion="3" description="Sets the weight of an instrument of market 0 in the index of the circuit breaker. An index without members halts nothing">
+    <sbe:message name="SetIndexMember" id="211" sinceVersion="3" bourse:parameters="instrumentId weight" description="Sets the weight of an instrument of market 0 in the index of the circuit breaker. An index without members halts nothing">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
         <field name="weight" id="3" type="int32" description="1 to 1,000,000, or 0 to remove the instrument"/>
@@ -741,11 +761,11 @@
         <field name="accountId" id="6" type="int32" description="The account or firm"/>
         <field name="removed" id="7" type="Flag" description="YES removes the schedule. Its fields must then be 0"/>
     </sbe:message>
-    <sbe:message name="HashBook" id="95" description="Hashes the best levels of an order book. Changes nothing">
+    <sbe:message name="HashBook" id="95" bourse:parameters="instrumentId" description="Hashes the best levels of an order book. Changes nothing">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
     </sbe:message>
-    <sbe:message name="DelistInstrument" id="91" description="Delists an instrument permanently. Its orders are cancelled and it closes. Its number and symbol are not used again">
+    <sbe:message name="DelistInstrument" id="91" bourse:parameters="instrumentId" description="Delists an instrument permanently. Its orders are cancelled and it closes. Its number and symbol are not used again">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="instrumentId" id="2" type="int32" description="The instrument"/>
     </sbe:message>
@@ -790,13 +810,13 @@
         <field name="idSeconds" id="8" type="int32" description="Seconds for which each client order id is remembered, up to 60"/>
         <field name="padding" id="9" type="Padding4" description="Zero"/>
     </sbe:message>
-    <sbe:message name="SetCalendar" id="80" description="Sets the calendar of a market. Scheduled transitions that have not taken place yet are deleted">
+    <sbe:message name="SetCalendar" id="80" bourse:parameters="marketId calendarId name" description="Sets the calendar of a market. Scheduled transitions that have not taken place yet are deleted">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="calendarId" id="2" type="int64" description="Id of the calendar"/>
         <field name="marketId" id="3" type="int32" description="The market, 0 to 255"/>
         <field name="name" id="4" type="CalendarName" description="Name of the calendar"/>
     </sbe:message>
-    <sbe:message name="ScheduleTransition" id="81" description="Schedules the next transition of a market. If its time has already passed, it takes place at once">
+    <sbe:message name="ScheduleTransition" id="81" bourse:parameters="marketId time phase date endsDay" description="Schedules the next transition of a market. If its time has already passed, it takes place at once">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="time" id="2" type="int64" description="Time in microseconds. It must be later than all transitions that were scheduled before"/>
         <field name="marketId" id="3" type="int32" description="The market"/>
@@ -804,7 +824,7 @@
         <field name="phase" id="5" type="Phase" description="Phase that all instruments of the market enter"/>
         <field name="endsDay" id="6" type="Flag" description="Whether the trading day ends after the phase change"/>
     </sbe:message>
-    <sbe:message name="OverrideDay" id="82" description="Changes the trading day of a market for an operator">
+    <sbe:message name="OverrideDay" id="82" bourse:parameters="marketId action date by reason" description="Changes the trading day of a market for an operator">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
         <field name="by" id="2" type="int64" description="Additional time in microseconds for EXTEND, otherwise 0"/>
         <field name="marketId" id="3" type="int32" description="The market"/>
@@ -812,7 +832,7 @@
         <field name="action" id="5" type="DayOverride" description="Change of the trading day"/>
         <field name="reason" id="6" type="Reason" description="Reason that the operator gives"/>
     </sbe:message>
-    <sbe:message name="Rejected" id="101" description="A command was rejected and changed nothing">
+    <sbe:message name="Rejected" id="101" bourse:topics="Request" description="A command was rejected and changed nothing">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -825,14 +845,14 @@
         <field name="commandTemplateId" id="10" type="uint16" description="Template id of the command, or 0 without a complete header"/>
         <field name="reason" id="11" type="RejectReason" description="Reason for the rejection"/>
     </sbe:message>
-    <sbe:message name="AccountOpened" id="102" description="An account was opened">
+    <sbe:message name="AccountOpened" id="102" bourse:topics="Account" description="An account was opened">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
         <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
         <field name="accountId" id="5" type="int32" description="The account"/>
     </sbe:message>
-    <sbe:message name="KycChanged" id="103" description="The verification state of an account was set">
+    <sbe:message name="KycChanged" id="103" bourse:topics="Account" description="The verification state of an account was set">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -840,14 +860,14 @@
         <field name="accountId" id="5" type="int32" description="The account"/>
         <field name="kyc" id="6" type="Kyc" description="New state"/>
     </sbe:message>
-    <sbe:message name="AccountClosed" id="104" description="An account was closed">
+    <sbe:message name="AccountClosed" id="104" bourse:topics="Account" description="An account was closed">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
         <field name="correlationId" id="4" type="int64" description="Correlation id of the command"/>
         <field name="accountId" id="5" type="int32" description="The account"/>
     </sbe:message>
-    <sbe:message name="TransferChanged" id="105" description="A deposit or a withdrawal was made, or its state changed. The bank claims transfers that become APPROVED, and pays them">
+    <sbe:message name="TransferChanged" id="105" bourse:topics="Balance" description="A deposit or a withdrawal was made, or its state changed. The bank claims transfers that become APPROVED, and pays them">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -867,7 +887,7 @@
         <field name="state" id="16" type="TransferState" description="New state"/>
         <field name="cost" id="18" type="int64" sinceVersion="3" description="What the deposited shares have cost together, in quote units of the asset's first instrument. 0 if it is not known"/>
     </sbe:message>
-    <sbe:message name="BalanceAdjusted" id="259" sinceVersion="3" description="A balance changed without an order or a transfer">
+    <sbe:message name="BalanceAdjusted" id="259" sinceVersion="3" bourse:topics="Balance" description="A balance changed without an order or a transfer">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -881,7 +901,7 @@
         <field name="instrumentId" id="11" type="int32" description="The instrument of the cause"/>
         <field name="cause" id="12" type="AdjustmentCause" description="Why the balance changed"/>
     </sbe:message>
-    <sbe:message name="AssetAdded" id="106" description="An asset was added">
+    <sbe:message name="AssetAdded" id="106" bourse:topics="Listing" description="An asset was added">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -890,7 +910,7 @@
         <field name="decimals" id="6" type="int32" description="Decimals of the asset"/>
         <field name="symbol" id="7" type="Symbol" description="Symbol of the asset"/>
     </sbe:message>
-    <sbe:message name="InstrumentAdded" id="107" description="An instrument was added">
+    <sbe:message name="InstrumentAdded" id="107" bourse:topics="Listing" description="An instrument was added">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -906,7 +926,7 @@
         <field name="symbol" id="13" type="Symbol" description="Symbol of the instrument"/>
         <field name="tickDivisor" id="14" type="int32" sinceVersion="3" description="Divides tickQuoteUnits, and 0 means 1"/>
     </sbe:message>
-    <sbe:message name="InstrumentLimitsSet" id="108" description="The risk limits of an instrument were set. 0 means no limit, and -1 allows nothing">
+    <sbe:message name="InstrumentLimitsSet" id="108" bourse:topics="Rule" description="The risk limits of an instrument were set. 0 means no limit, and -1 allows nothing">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -922,7 +942,7 @@
         <field name="oldMaxPosition" id="13" type="int64" description="Value before the command"/>
         <field name="oldMaxDayVolume" id="14" type="int64" description="Value before the command"/>
     </sbe:message>
-    <sbe:message name="BoundsSet" id="130" description="The bounds of an instrument were set. Until then, it has the defaults">
+    <sbe:message name="BoundsSet" id="130" bourse:topics="Rule" description="The bounds of an instrument were set. Until then, it has the defaults">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -940,7 +960,7 @@
         <field name="instrumentId" id="15" type="int32" description="The instrument"/>
         <field name="padding" id="16" type="Padding4" description="Zero"/>
     </sbe:message>
-    <sbe:message name="TicksSet" id="222" sinceVersion="3" description="The tick table of an instrument was set. The cancellations of its orders came before">
+    <sbe:message name="TicksSet" id="222" sinceVersion="3" bourse:topics="Listing Book Order Trade" description="The tick table of an instrument was set. The cancellations of its orders came before">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -954,7 +974,7 @@
         <field name="oldSteps" id="11" type="TickColumn" description="Value before the command, in the earlier ticks"/>
         <field name="oldStarts" id="12" type="TickColumn" description="Value before the command"/>
     </sbe:message>
-    <sbe:message name="AccountLimitsSet" id="109" description="The risk limits of an account were set. 0 means no limit, and -1 allows nothing">
+    <sbe:message name="AccountLimitsSet" id="109" bourse:topics="Account" description="The risk limits of an account were set. 0 means no limit, and -1 allows nothing">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -974,7 +994,7 @@
         <field name="oldMaxPosition" id="17" type="int64" description="Value before the command"/>
         <field name="oldMaxDayVolume" id="18" type="int64" description="Value before the command"/>
     </sbe:message>
-    <sbe:message name="ShortLimitSet" id="250" sinceVersion="3" description="An account's limit for short sales was set">
+    <sbe:message name="ShortLimitSet" id="250" sinceVersion="3" bourse:topics="Account" description="An account's limit for short sales was set">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -984,7 +1004,7 @@
         <field name="accountId" id="7" type="int32" description="The account"/>
         <field name="assetId" id="8" type="int32" description="The currency"/>
     </sbe:message>
-    <sbe:message name="ShortMarked" id="251" sinceVersion="3" description="A short position was valued at the market price: at a close, or after a corporate action or a cancelled trade">
+    <sbe:message name="ShortMarked" id="251" sinceVersion="3" bourse:topics="Account" description="A short position was valued at the market price: at a close, or after a corporate action or a cancelled trade">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -996,7 +1016,7 @@
         <field name="accountId" id="9" type="int32" description="The account"/>
         <field name="instrumentId" id="10" type="int32" description="The instrument"/>
     </sbe:message>
-    <sbe:message name="CollateralChanged" id="252" sinceVersion="3" description="The short sales of an account in one currency after a change. If money has moved, a BalanceAdjusted came before">
+    <sbe:message name="CollateralChanged" id="252" sinceVersion="3" bourse:topics="Account" description="The short sales of an account in one currency after a change. If money has moved, a BalanceAdjusted came before">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1009,7 +1029,7 @@
         <field name="assetId" id="10" type="int32" description="The currency"/>
         <field name="uncovered" id="11" type="Flag" description="YES: so much is missing that the account may only reduce"/>
     </sbe:message>
-    <sbe:message name="FeesSet" id="110" description="The fees of an instrument were set">
+    <sbe:message name="FeesSet" id="110" bourse:topics="Rule" description="The fees of an instrument were set">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1024,7 +1044,7 @@
         <field name="oldMakerExtraPpm" id="22" type="int32" sinceVersion="3" description="Value before the command"/>
         <field name="oldTakerExtraPpm" id="23" type="int32" sinceVersion="3" description="Value before the command"/>
     </sbe:message>
-    <sbe:message name="MatchingPolicySet" id="129" description="The matching policy of an instrument was set">
+    <sbe:message name="MatchingPolicySet" id="129" bourse:topics="Rule" description="The matching policy of an instrument was set">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1033,7 +1053,7 @@
         <field name="policy" id="6" type="MatchingPolicy" description="Decides which of the orders at one price trade"/>
         <field name="oldPolicy" id="7" type="MatchingPolicy" description="Value before the command"/>
     </sbe:message>
-    <sbe:message name="PriceBandsSet" id="111" description="The collar, price band or reference price of an instrument changed. The cause is a command, the first trade, an auction or a new day">
+    <sbe:message name="PriceBandsSet" id="111" bourse:topics="Status Rule" description="The collar, price band or reference price of an instrument changed. The cause is a command, the first trade, an auction or a new day">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1048,7 +1068,7 @@
         <field name="oldReferencePrice" id="12" type="int64" description="Reference price before the change, or 0 for none"/>
         <field name="marketPrice" id="13" type="int64" description="Market price in ticks: the price of the last trade, or the reference price if that was set later. 0 for none"/>
     </sbe:message>
-    <sbe:message name="PhaseChanged" id="112" description="The phase of an instrument changed by command, by schedule, by a halt of the market, or because of the price band">
+    <sbe:message name="PhaseChanged" id="112" bourse:topics="Status" description="The phase of an instrument changed by command, by schedule, by a halt of the market, or because of the price band">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1057,7 +1077,7 @@
         <field name="phase" id="6" type="Phase" description="New phase"/>
         <field name="byPriceBand" id="7" type="Flag" description="YES: the price band started a volatility auction, or this auction ended by time"/>
     </sbe:message>
-    <sbe:message name="OrderAccepted" id="113" description="An order was accepted and its money or shares are held. Its executions follow">
+    <sbe:message name="OrderAccepted" id="113" bourse:topics="Order" description="An order was accepted and its money or shares are held. Its executions follow">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1081,7 +1101,7 @@
         <field name="postOnly" id="21" type="Flag" description="Whether the order is post-only"/>
         <field name="hasOptions" id="22" type="Flag" description="YES: the next output is OrderOptionsSet"/>
     </sbe:message>
-    <sbe:message name="Executed" id="114" description="One side of a match. Each match gives two of these outputs, first that of the taker, or that of the buyer in an auction">
+    <sbe:message name="Executed" id="114" bourse:topics="Book Order Trade Balance" description="One side of a match. Each match gives two of these outputs, first that of the taker, or that of the buyer in an auction">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1099,7 +1119,7 @@
         <field name="side" id="15" type="Side" description="Side of the order"/>
         <field name="liquidity" id="16" type="Liquidity" description="Maker, taker or auction"/>
     </sbe:message>
-    <sbe:message name="TradeAmended" id="242" sinceVersion="3" description="One side of a trade that was cancelled or corrected. The changes of the balances came before. The buyer's output is first, and the seller's follows at once. The order does not change">
+    <sbe:message name="TradeAmended" id="242" sinceVersion="3" bourse:topics="Trade" description="One side of a trade that was cancelled or corrected. The changes of the balances came before. The buyer's output is first, and the seller's follows at once. The order does not change">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1129,7 +1149,7 @@
         <field name="liquidity" id="27" type="Liquidity" description="As in Executed"/>
         <field name="sameDay" id="28" type="Flag" description="Whether the trade belongs to the current trading day"/>
     </sbe:message>
-    <sbe:message name="OrderCancelled" id="115" description="The open quantity of an order was cancelled and its held amount released">
+    <sbe:message name="OrderCancelled" id="115" bourse:topics="Book Order" description="The open quantity of an order was cancelled and its held amount released">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1144,7 +1164,7 @@
         <field name="side" id="12" type="Side" description="Side of the order"/>
         <field name="reason" id="13" type="CancelReason" description="Reason for the cancellation"/>
     </sbe:message>
-    <sbe:message name="OrderReplaced" id="116" description="The price or quantity of an order changed. Executions may follow">
+    <sbe:message name="OrderReplaced" id="116" bourse:topics="Book Order" description="The price or quantity of an order changed. Executions may follow">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1162,7 +1182,7 @@
         <field name="automatic" id="15" type="Flag" description="YES: a trailing stop moved, an exit order grew, shrank, was suspended or resumed, a stop leg replaced its limit leg, or the order entered or left an auction"/>
         <field name="suspended" id="16" type="Flag" sinceVersion="3" description="Whether the order is a suspended exit after the change"/>
     </sbe:message>
-    <sbe:message name="OrderRested" id="117" description="The open quantity of an order was added to the end of its price level. For an iceberg order, this output repeats for each new part. A market order in an auction has the price 0">
+    <sbe:message name="OrderRested" id="117" bourse:topics="Book" description="The open quantity of an order was added to the end of its price level. For an iceberg order, this output repeats for each new part. A market order in an auction has the price 0">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1176,7 +1196,7 @@
         <field name="side" id="11" type="Side" description="Side of the order"/>
         <field name="replenished" id="12" type="Flag" description="YES: the next part of an iceberg order"/>
     </sbe:message>
-    <sbe:message name="OrderTriggered" id="118" description="A trade reached the stop price of an order, which now enters the book">
+    <sbe:message name="OrderTriggered" id="118" bourse:topics="Order" description="A trade reached the stop price of an order, which now enters the book">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1186,7 +1206,7 @@
         <field name="instrumentId" id="7" type="int32" description="The instrument"/>
         <field name="side" id="8" type="Side" description="Side of the order"/>
     </sbe:message>
-    <sbe:message name="AllCancelled" id="119" description="A mass cancel is complete. The cancellations of its orders came before">
+    <sbe:message name="AllCancelled" id="119" bourse:topics="Request" description="A mass cancel is complete. The cancellations of its orders came before">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1197,7 +1217,7 @@
         <field name="reason" id="8" type="CancelReason" description="Reason for the cancellations"/>
         <field name="sides" id="9" type="Sides" sinceVersion="3" description="The sides whose orders were cancelled"/>
     </sbe:message>
-    <sbe:message name="KillSwitchSet" id="120" description="The kill switch of an account was set">
+    <sbe:message name="KillSwitchSet" id="120" bourse:topics="Account" description="The kill switch of an account was set">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1205,7 +1225,7 @@
         <field name="accountId" id="5" type="int32" description="The account"/>
         <field name="engaged" id="6" type="Flag" description="YES or NO"/>
     </sbe:message>
-    <sbe:message name="DayEnded" id="121" description="The trading day of a market ended. Its DAY orders have expired, and daily volumes and statistics restart">
+    <sbe:message name="DayEnded" id="121" bourse:topics="Status" description="The trading day of a market ended. Its DAY orders have expired, and daily volumes and statistics restart">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1214,7 +1234,7 @@
         <field name="marketId" id="6" type="int32" description="The market"/>
         <field name="date" id="7" type="int32" description="Trading date that ended in days since 1970, or 0 without a calendar"/>
     </sbe:message>
-    <sbe:message name="AuctionUncrossed" id="122" description="An auction ended and matched its orders at one price. The executions came before">
+    <sbe:message name="AuctionUncrossed" id="122" bourse:topics="Status" description="An auction ended and matched its orders at one price. The executions came before">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1224,7 +1244,7 @@
         <field name="price" id="7" type="int64" description="Clearing price in ticks, or 0 if nothing traded"/>
         <field name="quantity" id="8" type="int64" description="Traded quantity in lots"/>
     </sbe:message>
-    <sbe:message name="BookHashed" id="195" description="The hashes of an order book at this output, as the WebSocket of market data defines them">
+    <sbe:message name="BookHashed" id="195" bourse:topics="None" description="The hashes of an order book at this output, as the WebSocket of market data defines them">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1234,7 +1254,7 @@
         <field name="deepHash" id="7" type="int32" description="Hash of the best 50 levels of each side"/>
         <field name="padding" id="8" type="int32" description="Always 0"/>
     </sbe:message>
-    <sbe:message name="SnapshotMarked" id="123" description="Every replica takes a snapshot of the state after this output">
+    <sbe:message name="SnapshotMarked" id="123" bourse:topics="None" description="Every replica takes a snapshot of the state after this output">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1242,7 +1262,7 @@
         <field name="snapshotId" id="5" type="int64" description="Id of the snapshot in the command"/>
         <field name="stateHash" id="6" type="int64" description="Hash of the complete state of the core after this output"/>
     </sbe:message>
-    <sbe:message name="VersionOffered" id="170" description="A node can apply a version">
+    <sbe:message name="VersionOffered" id="170" bourse:topics="None" description="A node can apply a version">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1250,7 +1270,7 @@
         <field name="node" id="5" type="int32" description="Number of the node"/>
         <field name="offered" id="6" type="int32" description="The version"/>
     </sbe:message>
-    <sbe:message name="VersionSwitched" id="171" description="All nodes can apply a newer version, and it is in force from this output on">
+    <sbe:message name="VersionSwitched" id="171" bourse:topics="Journal" description="All nodes can apply a newer version, and it is in force from this output on">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1258,7 +1278,7 @@
         <field name="previous" id="5" type="int32" description="The version until now"/>
         <field name="inForce" id="6" type="int32" description="The version from now on"/>
     </sbe:message>
-    <sbe:message name="ApprovalLimitSet" id="124" description="The amount up to which transfers of an asset are approved at once was set">
+    <sbe:message name="ApprovalLimitSet" id="124" bourse:topics="Rule" description="The amount up to which transfers of an asset are approved at once was set">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1267,7 +1287,7 @@
         <field name="oldAmount" id="6" type="int64" description="Value before the command"/>
         <field name="assetId" id="7" type="int32" description="The asset"/>
     </sbe:message>
-    <sbe:message name="OrderOptionsSet" id="125" description="The options of the order that the previous output accepted. An option of 0 is not used">
+    <sbe:message name="OrderOptionsSet" id="125" bourse:topics="Order" description="The options of the order that the previous output accepted. An option of 0 is not used">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1289,7 +1309,7 @@
         <field name="reduceOnly" id="18" type="Flag" sinceVersion="3" description="Whether the order only makes a position smaller, and follows it"/>
         <field name="suspended" id="19" type="Flag" sinceVersion="3" description="Whether the order is an exit that begins suspended"/>
     </sbe:message>
-    <sbe:message name="FillPreviewed" id="126" description="One of the first ten price levels at which the order of a dry run would trade">
+    <sbe:message name="FillPreviewed" id="126" bourse:topics="Request" description="One of the first ten price levels at which the order of a dry run would trade">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1297,7 +1317,7 @@
         <field name="price" id="5" type="int64" description="Price in ticks"/>
         <field name="quantity" id="6" type="int64" description="Quantity in lots"/>
     </sbe:message>
-    <sbe:message name="OrderTermsChanged" id="267" sinceVersion="3" description="A replace changed the peak, the expiry, the trail or the bracket of an order. The next output is its OrderReplaced. A value of 0 stays as it was, except that one kind of trail ends the other">
+    <sbe:message name="OrderTermsChanged" id="267" sinceVersion="3" bourse:topics="Order" description="A replace changed the peak, the expiry, the trail or the bracket of an order. The next output is its OrderReplaced. A value of 0 stays as it was, except that one kind of trail ends the other">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1311,7 +1331,7 @@
         <field name="stopLossPrice" id="11" type="int64" description="Bracket: new stop price of the exit order in ticks"/>
         <field name="stopLossLimitPrice" id="12" type="int64" description="Bracket: new limit of the exit order after its stop price in ticks"/>
     </sbe:message>
-    <sbe:message name="OrderPreviewed" id="127" description="The order of a dry run would be accepted. Its fills came before. Hidden quantity is not counted">
+    <sbe:message name="OrderPreviewed" id="127" bourse:topics="Request" description="The order of a dry run would be accepted. Its fills came before. Hidden quantity is not counted">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1324,7 +1344,7 @@
         <field name="held" id="10" type="int64" description="Amount to hold, in quote units for a buy and in base units for a sell"/>
         <field name="collateral" id="49" type="int64" sinceVersion="3" description="Collateral that a short sale would add when it is accepted, in quote units"/>
     </sbe:message>
-    <sbe:message name="CancelTimerSet" id="128" description="A cancel timer was started, restarted or removed">
+    <sbe:message name="CancelTimerSet" id="128" bourse:topics="Request" description="A cancel timer was started, restarted or removed">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1333,7 +1353,7 @@
         <field name="cancelTime" id="6" type="int64" description="Time at which the orders are cancelled in microseconds, or 0 if the timer was removed"/>
         <field name="accountId" id="7" type="int32" description="The account"/>
     </sbe:message>
-    <sbe:message name="CapacitiesSet" id="200" description="The capacities of the exchange were set. The output has all of them">
+    <sbe:message name="CapacitiesSet" id="200" bourse:topics="Rule" description="The capacities of the exchange were set. The output has all of them">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1347,7 +1367,7 @@
         <field name="idSeconds" id="11" type="int32" description="Seconds for which each client order id is remembered"/>
         <field name="padding" id="12" type="Padding4" description="Zero"/>
     </sbe:message>
-    <sbe:message name="CalendarSet" id="85" description="The calendar of a market was set. Its scheduled transitions were deleted">
+    <sbe:message name="CalendarSet" id="85" bourse:topics="Rule" description="The calendar of a market was set. Its scheduled transitions were deleted">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1355,7 +1375,7 @@
         <field name="marketId" id="5" type="int32" description="The market"/>
         <field name="name" id="6" type="CalendarName" description="Name of the calendar"/>
     </sbe:message>
-    <sbe:message name="TransitionScheduled" id="86" description="A transition of a market was scheduled">
+    <sbe:message name="TransitionScheduled" id="86" bourse:topics="Rule" description="A transition of a market was scheduled">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1366,7 +1386,7 @@
         <field name="phase" id="8" type="Phase" description="Phase that the market enters"/>
         <field name="endsDay" id="9" type="Flag" description="Whether the trading day ends"/>
     </sbe:message>
-    <sbe:message name="DayOverridden" id="87" description="An operator changed a trading day. The remaining transitions of the day follow as TransitionScheduled, and replace all that were scheduled for it">
+    <sbe:message name="DayOverridden" id="87" bourse:topics="Rule" description="An operator changed a trading day. The remaining transitions of the day follow as TransitionScheduled, and replace all that were scheduled for it">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1377,7 +1397,7 @@
         <field name="action" id="8" type="DayOverride" description="Change of the trading day"/>
         <field name="reason" id="9" type="Reason" description="Reason that the operator gave"/>
     </sbe:message>
-    <sbe:message name="MarketTransition" id="88" description="A scheduled transition of a market takes place. Its effects on instruments and orders follow">
+    <sbe:message name="MarketTransition" id="88" bourse:topics="Rule" description="A scheduled transition of a market takes place. Its effects on instruments and orders follow">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1388,7 +1408,7 @@
         <field name="phase" id="8" type="Phase" description="Phase that the market enters"/>
         <field name="endsDay" id="9" type="Flag" description="Whether the trading day ends"/>
     </sbe:message>
-    <sbe:message name="TimelineBegan" id="173" description="A timeline began. It is the first output of a journal, and the first after a restore">
+    <sbe:message name="TimelineBegan" id="173" bourse:topics="Journal" description="A timeline began. It is the first output of a journal, and the first after a restore">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1398,7 +1418,7 @@
         <field name="fork" id="7" type="int64" description="Last output of the timeline before, or 0. Outputs of that timeline with higher numbers are lost"/>
         <field name="number" id="8" type="int32" description="Number of the timeline"/>
     </sbe:message>
-    <sbe:message name="WithdrawalFreezeSet" id="140" description="Withdrawals were frozen or released">
+    <sbe:message name="WithdrawalFreezeSet" id="140" bourse:topics="Account" description="Withdrawals were frozen or released">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1407,7 +1427,7 @@
         <field name="frozen" id="6" type="Flag" description="YES or NO"/>
         <field name="wasFrozen" id="7" type="Flag" description="Value before the command"/>
     </sbe:message>
-    <sbe:message name="MarketHaltSet" id="190" description="The whole market was halted or resumed. The phase changes of its instruments came before">
+    <sbe:message name="MarketHaltSet" id="190" bourse:topics="Status" description="The whole market was halted or resumed. The phase changes of its instruments came before">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1416,7 +1436,7 @@
         <field name="halted" id="6" type="Flag" description="YES or NO"/>
         <field name="wasHalted" id="7" type="Flag" description="Value before the command"/>
     </sbe:message>
-    <sbe:message name="DurationsSet" id="208" sinceVersion="3" description="The durations of an instrument were set. Until then, it has the defaults">
+    <sbe:message name="DurationsSet" id="208" sinceVersion="3" bourse:topics="Rule" description="The durations of an instrument were set. Until then, it has the defaults">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1433,7 +1453,7 @@
         <field name="oldRandomEndSeconds" id="14" type="int32" description="Value before the command"/>
         <field name="oldCalmSeconds" id="15" type="int32" description="Value before the command"/>
     </sbe:message>
-    <sbe:message name="CircuitBreakerSet" id="210" sinceVersion="3" description="The levels and times of the circuit breaker were set. Until then, it has the defaults">
+    <sbe:message name="CircuitBreakerSet" id="210" sinceVersion="3" bourse:topics="Rule" description="The levels and times of the circuit breaker were set. Until then, it has the defaults">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1449,7 +1469,7 @@
         <field name="oldHaltSeconds" id="13" type="int32" description="Value before the command"/>
         <field name="oldCutoffSeconds" id="14" type="int32" description="Value before the command"/>
     </sbe:message>
-    <sbe:message name="IndexMemberSet" id="212" sinceVersion="3" description="The weight of an instrument in the index was set, or a member was delisted">
+    <sbe:message name="IndexMemberSet" id="212" sinceVersion="3" bourse:topics="Rule" description="The weight of an instrument in the index was set, or a member was delisted">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1458,7 +1478,7 @@
         <field name="weight" id="6" type="int32" description="The weight, or 0 if it is no member"/>
         <field name="oldWeight" id="7" type="int32" description="Value before the command"/>
     </sbe:message>
-    <sbe:message name="IndexChanged" id="213" sinceVersion="3" description="The index has moved by 10 basis points since the last of these outputs, or the state of the circuit breaker has changed. It comes before the halt that it explains">
+    <sbe:message name="IndexChanged" id="213" sinceVersion="3" bourse:topics="Status" description="The index has moved by 10 basis points since the last of these outputs, or the state of the circuit breaker has changed. It comes before the halt that it explains">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1468,7 +1488,7 @@
         <field name="level" id="7" type="int32" description="Highest level that has halted the market today, or 0"/>
         <field name="halting" id="8" type="Flag" description="Whether the circuit breaker holds the market halted"/>
     </sbe:message>
-    <sbe:message name="FeeScheduleSet" id="215" sinceVersion="3" description="The fee schedule of an account or a firm was set or removed">
+    <sbe:message name="FeeScheduleSet" id="215" sinceVersion="3" bourse:topics="Account" description="The fee schedule of an account or a firm was set or removed">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1485,7 +1505,7 @@
         <field name="removed" id="14" type="Flag" description="YES: it has no schedule now"/>
         <field name="wasAbsent" id="15" type="Flag" description="YES: it had none before"/>
     </sbe:message>
-    <sbe:message name="InstrumentDelisted" id="191" description="An instrument was delisted. The cancellations of its orders came before">
+    <sbe:message name="InstrumentDelisted" id="191" bourse:topics="Status" description="An instrument was delisted. The cancellations of its orders came before">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1494,7 +1514,7 @@
         <field name="padding" id="6" type="Padding4" description="Zero"/>
         <field name="orders" id="7" type="int64" description="Number of cancelled orders"/>
     </sbe:message>
-    <sbe:message name="ActionChanged" id="231" sinceVersion="3" description="A corporate action was scheduled, was cancelled, has failed, or takes effect. The orders, transfers and give-ups that it cancels came before, and its adjustments follow">
+    <sbe:message name="ActionChanged" id="231" sinceVersion="3" bourse:topics="Listing" description="A corporate action was scheduled, was cancelled, has failed, or takes effect. The orders, transfers and give-ups that it cancels came before, and its adjustments follow">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1513,7 +1533,7 @@
         <field name="renamesAsset" id="16" type="Flag" description="YES if the base asset had the same symbol, and gets the new one too"/>
         <field name="failure" id="17" type="uint8" description="For FAILED, the number of the RejectReason, otherwise 0"/>
     </sbe:message>
-    <sbe:message name="InstrumentAdjusted" id="232" sinceVersion="3" description="A split or a dividend changes the prices of an instrument. It comes before the changes of balances and orders">
+    <sbe:message name="InstrumentAdjusted" id="232" sinceVersion="3" bourse:topics="Trade" description="A split or a dividend changes the prices of an instrument. It comes before the changes of balances and orders">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1527,7 +1547,7 @@
         <field name="oldShares" id="11" type="int32" description="1 for a dividend"/>
         <field name="instrumentId" id="12" type="int32" description="The instrument"/>
     </sbe:message>
-    <sbe:message name="OrderAdjusted" id="233" sinceVersion="3" description="A split or a dividend has changed an open order, which keeps its priority. A price of 0 means none">
+    <sbe:message name="OrderAdjusted" id="233" sinceVersion="3" bourse:topics="Book Order" description="A split or a dividend has changed an open order, which keeps its priority. A price of 0 means none">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1550,7 +1570,7 @@
         <field name="kind" id="20" type="ActionKind" description="Kind of the action"/>
         <field name="moved" id="21" type="Flag" description="YES if the order leaves its price level. OrderRested follows"/>
     </sbe:message>
-    <sbe:message name="FirmSet" id="160" description="A firm was created or changed">
+    <sbe:message name="FirmSet" id="160" bourse:topics="Account" description="A firm was created or changed">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1559,7 +1579,7 @@
         <field name="firmId" id="6" type="int32" description="Number of the firm, which no account has"/>
         <field name="maxAccounts" id="7" type="int32" description="Maximum number of accounts"/>
     </sbe:message>
-    <sbe:message name="FirmJoined" id="161" description="The account that was just opened belongs to a firm">
+    <sbe:message name="FirmJoined" id="161" bourse:topics="Account" description="The account that was just opened belongs to a firm">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1569,7 +1589,7 @@
         <field name="accountId" id="7" type="int32" description="The account"/>
         <field name="block" id="8" type="Flag" description="Whether it is a block account"/>
     </sbe:message>
-    <sbe:message name="AllocationChanged" id="162" description="An allocation began or ended. Within a firm, BOOKED follows PENDING in the same command">
+    <sbe:message name="AllocationChanged" id="162" bourse:topics="Account" description="An allocation began or ended. Within a firm, BOOKED follows PENDING in the same command">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1585,7 +1605,7 @@
         <field name="side" id="13" type="Side" description="Side of the trades"/>
         <field name="state" id="14" type="AllocationState" description="New state"/>
     </sbe:message>
-    <sbe:message name="Allocated" id="163" description="One side of a booked allocation, which changes available balances like a trade. The block account comes first, with the opposite side">
+    <sbe:message name="Allocated" id="163" bourse:topics="Balance" description="One side of a booked allocation, which changes available balances like a trade. The block account comes first, with the opposite side">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1599,7 +1619,7 @@
         <field name="instrumentId" id="11" type="int32" description="The instrument"/>
         <field name="side" id="12" type="Side" description="BUY if the account gets the shares"/>
     </sbe:message>
-    <sbe:message name="SessionChanged" id="284" sinceVersion="3" description="The result of a command about a FIX session">
+    <sbe:message name="SessionChanged" id="284" sinceVersion="3" bourse:topics="None" description="The result of a command about a FIX session">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>
@@ -1612,7 +1632,7 @@
         <field name="stream" id="10" type="int32" description="The stream that a refused part has named, or 0"/>
         <field name="result" id="11" type="SessionResult" description="What has happened"/>
     </sbe:message>
-    <sbe:message name="SessionData" id="285" sinceVersion="3" description="Words of a FIX session">
+    <sbe:message name="SessionData" id="285" sinceVersion="3" bourse:topics="None" description="Words of a FIX session">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
         <field name="commandNumber" id="2" type="int64" description="Number of the command that caused the output. Commands are numbered from 1 without gaps"/>
         <field name="timestamp" id="3" type="int64" description="Time of the command in microseconds"/>

@@ -35,8 +35,8 @@ final class CoreOutputs implements FollowedOutputs {
     CoreOutputs() {
         core.send(writer.addAsset(1, 1, 2, "USD"));
         core.send(writer.addAsset(1, 2, 0, "ACME"));
-        core.send(writer.addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME/USD"));
-        core.send(writer.addInstrument(1, 2, 2, 1, 0, 0, 1, 1, "EMPTY"));
+        core.send(writer.addInstrument(1, 1, 2, 1, "ACME/USD"));
+        core.send(writer.addInstrument(1, 2, 2, 1, "EMPTY"));
         core.send(writer.changePhase(1, 1, Phase.CONTINUOUS));
         for (int account = 1; account <= 2; account++) {
             core.send(writer.openAccount(1, account));

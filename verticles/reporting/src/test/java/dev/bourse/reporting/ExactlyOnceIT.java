@@ -186,7 +186,7 @@ class ExactlyOnceIT {
         CommandWriter commands = new CommandWriter(buffer);
         IntConsumer send =
                 length -> exchange.apply(buffer, length, exchange.core().timestamp());
-        send.accept(commands.addInstrument(0, 9, 2, 1, 0, 0, 1, 1, "EXITS"));
+        send.accept(commands.addInstrument(0, 9, 2, 1, "EXITS"));
         send.accept(commands.changePhase(0, 9, Phase.CONTINUOUS));
         send.accept(commands.openAccount(0, 21));
         send.accept(commands.changeKyc(0, 21, Kyc.VERIFIED));

@@ -78,7 +78,7 @@ final class ExampleMarket {
     private void open() {
         apply(writer.addAsset(0, USD, 2, "USD"));
         apply(writer.addAsset(0, ACME, 0, "ACME"));
-        apply(writer.addInstrument(0, STOCK, ACME, USD, 0, 10, 1, 1, "ACME"));
+        apply(writer.lengthOf(writer.instrument(0, STOCK, ACME, USD, "ACME").takerFeeBps(10)));
         apply(writer.changePhase(0, STOCK, Phase.CONTINUOUS));
         for (int account = 1; account <= 4; account++) {
             apply(writer.openAccount(0, account));

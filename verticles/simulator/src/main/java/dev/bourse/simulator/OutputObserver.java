@@ -1,6 +1,6 @@
 package dev.bourse.simulator;
 
-import dev.bourse.exchange.state.OutputListener;
+import dev.bourse.exchange.protocol.OutputListener;
 
 /** A listener that can begin at any output. It must not send a command while it receives an output. */
 public abstract class OutputObserver implements OutputListener {

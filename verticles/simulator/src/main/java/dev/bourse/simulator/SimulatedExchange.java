@@ -127,16 +127,20 @@ public final class SimulatedExchange implements FlowCommands {
         List<FlowInstrument> instruments = flow.instruments();
         // An account may use only a share of what is free.
         int holdings = 2 * (ownAccount() + Shares.OF_ACCOUNT) * (instruments.size() + 1);
-        writer.setCapacities(0, MAX_ORDERS, OrderBook.MAX_ORDERS_PER_SIDE, MAX_ORDERS, 0, holdings);
-        // A recording may have any number of orders in one second.
-        send(writer.withIds(Integer.MAX_VALUE, 0));
+        send(writer.lengthOf(writer.setCapacities(0)
+                .orders(MAX_ORDERS)
+                .ordersPerSide(OrderBook.MAX_ORDERS_PER_SIDE)
+                .ordersPerAccount(MAX_ORDERS)
+                .holdings(holdings)
+                // A recording may have any number of orders in one second.
+                .idsPerSecond(Integer.MAX_VALUE)));
         send(writer.seedAuctions(0, seed, ~seed));
         send(writer.addAsset(0, MONEY, 0, "MONEY"));
         for (int id = 1; id <= instruments.size(); id++) {
             FlowInstrument instrument = instruments.get(id - 1);
             int limit = instrument.banded() ? CommandWriter.KEEP_INT : 0;
             send(writer.addAsset(0, MONEY + id, 0, "S" + id));
-            send(writer.addInstrument(0, id, MONEY + id, MONEY, 0, 0, 1, 1, "S" + id));
+            send(writer.addInstrument(0, id, MONEY + id, MONEY, "S" + id));
             send(writer.setPriceBands(0, id, limit, limit, instrument.referencePrice()));
         }
     }

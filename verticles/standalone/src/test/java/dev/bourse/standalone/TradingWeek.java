@@ -60,7 +60,7 @@ final class TradingWeek {
     private void monday() {
         send(writer.addAsset(0, USD, 2, "USD"));
         send(writer.addAsset(0, ACME, 0, "ACME"));
-        send(writer.addInstrument(0, STOCK, ACME, USD, 0, 10, 1, 1, "ACME"));
+        send(writer.lengthOf(writer.instrument(0, STOCK, ACME, USD, "ACME").takerFeeBps(10)));
         send(writer.setPriceBands(0, STOCK, 0, 0, CommandWriter.KEEP));
         send(writer.changePhase(0, STOCK, Phase.CONTINUOUS));
         for (int account = ANN; account <= CLEO; account++) {

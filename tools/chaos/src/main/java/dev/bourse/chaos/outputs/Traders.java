@@ -46,7 +46,9 @@ final class Traders {
         commands.add(copy(writer.addAsset(++last, USD, 2, "USD")));
         for (int id = 1; id <= INSTRUMENTS; id++) {
             commands.add(copy(writer.addAsset(++last, USD + id, 0, "S" + id)));
-            commands.add(copy(writer.addInstrument(++last, id, USD + id, USD, 5, 10, 1, 1, "S" + id + "/USD")));
+            commands.add(copy(writer.lengthOf(writer.instrument(++last, id, USD + id, USD, "S" + id + "/USD")
+                    .makerFeeBps(5)
+                    .takerFeeBps(10))));
             commands.add(copy(writer.changePhase(++last, id, Phase.CONTINUOUS)));
         }
         for (int account = 1; account <= ACCOUNTS; account++) {

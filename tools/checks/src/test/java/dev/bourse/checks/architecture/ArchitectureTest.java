@@ -92,6 +92,29 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /**
+     * The compiler only finds a forgotten output in a reader that implements the listener of its topic. Tools and
+     * simulations may watch single outputs.
+     */
+    @Test
+    void everyReaderOfOutputsHasATopicAndEveryTopicHasAReader() {
+        JavaClass listener = CLASSES.get(ROOT + ".exchange.protocol.OutputListener");
+        List<JavaClass> topics = listener.getPackage().getClasses().stream()
+                .filter(type -> !type.equals(listener) && type.isAssignableTo(listener.getName()))
+                .toList();
+        List<JavaClass> readers = CLASSES.stream()
+                .filter(type -> !type.isInterface() && type.isAssignableTo(listener.getName()))
+                .filter(type -> !type.getName().matches(ROOT + ".(bench|chaos|cli|simulation|simulator)\\..*"))
+                .toList();
+
+        assertThat(readers)
+                .isNotEmpty()
+                .allMatch(reader -> topics.stream().anyMatch(topic -> reader.isAssignableTo(topic.getName())));
+        assertThat(topics)
+                .isNotEmpty()
+                .allMatch(topic -> readers.stream().anyMatch(reader -> reader.isAssignableTo(topic.getName())));
+    }
+
     @Test
     void coreUsesNoFramework() {
         rules.coreUsesNoFramework().check(CLASSES);

@@ -6,7 +6,9 @@ import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
+import dev.bourse.exchange.protocol.JournalListener;
 import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.ListingListener;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
@@ -14,6 +16,8 @@ import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.protocol.TimelineBeganDecoder;
 import dev.bourse.exchange.protocol.TradeAmendedDecoder;
+import dev.bourse.exchange.protocol.TradeListener;
+import dev.bourse.exchange.protocol.VersionSwitchedDecoder;
 import dev.bourse.exchange.state.Adjustment;
 import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.exchange.state.ExchangeInstrument;
@@ -21,7 +25,6 @@ import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.OutputDecoder;
-import dev.bourse.exchange.state.OutputListener;
 import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.files.record.InstrumentDirectory;
 import dev.bourse.files.record.RecordVerdict;
@@ -43,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * exchange's log in milliseconds. All processes share the maps of listed assets and instruments, so the saved state is
  * only the number of the last output. An output whose processing failed can be applied again. Used by one thread.
  */
-public final class ExchangeTrades implements ExchangeModel, OutputListener {
+public final class ExchangeTrades implements ExchangeModel, ListingListener, TradeListener, JournalListener {
     private static final int MICROS = 1_000;
 
     private final InstrumentDirectory instruments;
@@ -239,6 +242,10 @@ public final class ExchangeTrades implements ExchangeModel, OutputListener {
             }
         }
     }
+
+    /** Ticks follow the version of the cluster, and not that of the journal. */
+    @Override
+    public void onVersionSwitched(VersionSwitchedDecoder event) {}
 
     /** Uses the output of the resting order. In an auction both orders rest, so it uses that of the seller. */
     @Override

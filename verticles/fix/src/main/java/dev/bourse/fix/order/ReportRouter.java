@@ -5,20 +5,25 @@ import dev.bourse.exchange.protocol.AllCancelledDecoder;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.FillPreviewedDecoder;
 import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderListener;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderPreviewedDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderTermsChangedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.RejectedDecoder;
+import dev.bourse.exchange.protocol.RequestListener;
+import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.protocol.TradeAmendedDecoder;
+import dev.bourse.exchange.protocol.TradeListener;
 import dev.bourse.exchange.session.CommandStreams;
 import dev.bourse.exchange.state.OutputDecoder;
-import dev.bourse.exchange.state.OutputListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -32,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Passes each output to the sessions that it concerns: those of its request and order, and drop copies. Not
  * thread-safe.
  */
-public final class ReportRouter implements OutputListener {
+public final class ReportRouter implements OrderListener, TradeListener, RequestListener {
     private final OutputDecoder decoder = new OutputDecoder(this);
     private final Int2ObjectHashMap<OrderReporter> byStream = new Int2ObjectHashMap<>();
     private final Long2ObjectHashMap<OrderReporter> byOrder = new Long2ObjectHashMap<>();
@@ -132,6 +137,10 @@ public final class ReportRouter implements OutputListener {
         notify(requester(event.correlationId()), session -> session.previewed(event));
     }
 
+    /** The answer to a dry run only has the totals. */
+    @Override
+    public void onFillPreviewed(FillPreviewedDecoder event) {}
+
     @Override
     public void onCancelTimerSet(CancelTimerSetDecoder event) {
         notify(requester(event.correlationId()), session -> session.timerSet(event));
@@ -174,6 +183,14 @@ public final class ReportRouter implements OutputListener {
     public void onOrderAdjusted(OrderAdjustedDecoder event) {
         notifyWithCopies(byOrder.get(event.orderId()), session -> session.adjusted(event));
     }
+
+    /** A session converts the prices of an order when it reports the order. */
+    @Override
+    public void onTicksSet(TicksSetDecoder event) {}
+
+    /** The orders that it changes follow. */
+    @Override
+    public void onInstrumentAdjusted(InstrumentAdjustedDecoder event) {}
 
     @Override
     public void onOrderTriggered(OrderTriggeredDecoder event) {

@@ -56,7 +56,7 @@ final class SubscribedMarket implements MarketSubscriber {
     }
 
     void list(int instrument) {
-        core.send(writer.addInstrument(1, instrument, 2, 1, 0, 0, 1, 1, "S" + instrument));
+        core.send(writer.addInstrument(1, instrument, 2, 1, "S" + instrument));
     }
 
     void phase(int instrument, Phase phase) {

@@ -77,7 +77,7 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
         exchange.beginTerm(1, version, 1, nowMillis * 1_000);
         operate(writer.addAsset(0, 1, 2, "USD"));
         operate(writer.addAsset(0, 2, 0, "ACME"));
-        operate(writer.addInstrument(0, 1, 2, 1, 0, 10, 1, 1, "ACME"));
+        operate(writer.lengthOf(writer.instrument(0, 1, 2, 1, "ACME").takerFeeBps(10)));
         operate(writer.changePhase(0, 1, Phase.CONTINUOUS));
         for (int account = 1; account <= 2; account++) {
             operate(writer.openAccount(0, account));

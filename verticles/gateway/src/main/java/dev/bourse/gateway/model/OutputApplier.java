@@ -7,6 +7,7 @@ import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.protocol.AccountClosedDecoder;
 import dev.bourse.exchange.protocol.AccountLimitsSetDecoder;
+import dev.bourse.exchange.protocol.AccountListener;
 import dev.bourse.exchange.protocol.AccountOpenedDecoder;
 import dev.bourse.exchange.protocol.ActionChangedDecoder;
 import dev.bourse.exchange.protocol.ActionKind;
@@ -16,7 +17,10 @@ import dev.bourse.exchange.protocol.AllocatedDecoder;
 import dev.bourse.exchange.protocol.AllocationChangedDecoder;
 import dev.bourse.exchange.protocol.ApprovalLimitSetDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
+import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
 import dev.bourse.exchange.protocol.BalanceAdjustedDecoder;
+import dev.bourse.exchange.protocol.BalanceListener;
+import dev.bourse.exchange.protocol.BookListener;
 import dev.bourse.exchange.protocol.BoundsSetDecoder;
 import dev.bourse.exchange.protocol.CalendarSetDecoder;
 import dev.bourse.exchange.protocol.CancelReason;
@@ -38,15 +42,18 @@ import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetDecoder;
+import dev.bourse.exchange.protocol.JournalListener;
 import dev.bourse.exchange.protocol.KillSwitchSetDecoder;
 import dev.bourse.exchange.protocol.KycChangedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.ListingListener;
 import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
 import dev.bourse.exchange.protocol.MarketTransitionDecoder;
 import dev.bourse.exchange.protocol.MatchingPolicySetDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderListener;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
@@ -54,12 +61,15 @@ import dev.bourse.exchange.protocol.OrderTermsChangedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.PhaseChangedDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
+import dev.bourse.exchange.protocol.RuleListener;
 import dev.bourse.exchange.protocol.ShortLimitSetDecoder;
 import dev.bourse.exchange.protocol.ShortMarkedDecoder;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.StatusListener;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.protocol.TimelineBeganDecoder;
 import dev.bourse.exchange.protocol.TradeAmendedDecoder;
+import dev.bourse.exchange.protocol.TradeListener;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
@@ -75,7 +85,6 @@ import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.exchange.state.ExchangeCollateral;
 import dev.bourse.exchange.state.ExchangeTrade;
 import dev.bourse.exchange.state.IndexState;
-import dev.bourse.exchange.state.OutputListener;
 import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.exchange.state.Timeline;
 import dev.bourse.exchange.state.TradeAmendment;
@@ -91,7 +100,16 @@ import java.util.Objects;
  * Applies the outputs of the exchange to the model. An output about an order also changes the balances and the position
  * of its account, and has the amount that the order holds after it. Not thread-safe.
  */
-final class OutputApplier implements OutputListener {
+final class OutputApplier
+        implements ListingListener,
+                BookListener,
+                OrderListener,
+                TradeListener,
+                BalanceListener,
+                AccountListener,
+                StatusListener,
+                RuleListener,
+                JournalListener {
     private final ReadModel model;
 
     OutputApplier(ReadModel model) {
@@ -557,6 +575,10 @@ final class OutputApplier implements OutputListener {
     public void onPhaseChanged(PhaseChangedDecoder event) {
         instrument(event.instrumentId()).phase = event.phase();
     }
+
+    /** The executions before it have changed all that the model keeps. */
+    @Override
+    public void onAuctionUncrossed(AuctionUncrossedDecoder event) {}
 
     @Override
     public void onMarketHaltSet(MarketHaltSetDecoder event) {

@@ -9,7 +9,6 @@ import dev.bourse.exchange.protocol.CancelAllOfAccountEncoder;
 import dev.bourse.exchange.protocol.CancelAllOfInstrumentEncoder;
 import dev.bourse.exchange.protocol.CancelOrderEncoder;
 import dev.bourse.exchange.protocol.DayOverride;
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
@@ -136,7 +135,7 @@ public final class Commands {
 
     /** Engages or releases an account's kill switch. */
     public byte[] kill(int account, boolean engaged) {
-        return copy(writer.setKillSwitch(++correlationId, account, engaged ? Flag.YES : Flag.NO));
+        return copy(writer.setKillSwitch(++correlationId, account, engaged));
     }
 
     /** Adds an amount to an account. */
@@ -181,17 +180,17 @@ public final class Commands {
 
     /** Answers the identity check that the output with the given number has requested. */
     public byte[] answerCheck(int account, Kyc kyc, long check) {
-        return copy(writer.answerCheck(++correlationId, account, kyc, check));
+        return copy(writer.changeKyc(++correlationId, account, kyc, check));
     }
 
     /** Says whether the money is play money. The answer has the number of the last output. */
     public byte[] declareMarket(boolean simulated) {
-        return copy(writer.declareMarket(++correlationId, simulated ? Flag.YES : Flag.NO));
+        return copy(writer.declareMarket(++correlationId, simulated));
     }
 
     /** Says which store belongs to the exchange and how far it has got, or replaces the known one. */
     public byte[] declareStore(Store kind, long id, long progress, long settled, boolean replace) {
-        return copy(writer.declareStore(++correlationId, kind, id, progress, settled, replace ? Flag.YES : Flag.NO));
+        return copy(writer.declareStore(++correlationId, kind, id, progress, settled, replace));
     }
 
     /** Adds an asset, whose number the core chooses. */
@@ -201,17 +200,16 @@ public final class Commands {
 
     /** Adds an instrument, whose number the core chooses. */
     public byte[] addInstrument(NewInstrument terms) {
-        writer.addInstrument(
-                ++correlationId,
-                CommandWriter.NEXT_ID,
-                terms.base().id(),
-                terms.quote().id(),
-                FeeSchedule.wholeBps(terms.fees().makerPpm()),
-                FeeSchedule.wholeBps(terms.fees().takerPpm()),
-                terms.lotBaseUnits(),
-                terms.tickQuoteUnits(),
-                terms.symbol());
-        return copy(writer.withTickDivisor(terms.tickDivisor()));
+        return copy(writer.lengthOf(writer.addInstrument(++correlationId)
+                .instrumentId(CommandWriter.NEXT_ID)
+                .baseAssetId(terms.base().id())
+                .quoteAssetId(terms.quote().id())
+                .makerFeeBps(FeeSchedule.wholeBps(terms.fees().makerPpm()))
+                .takerFeeBps(FeeSchedule.wholeBps(terms.fees().takerPpm()))
+                .lotBaseUnits(terms.lotBaseUnits())
+                .tickQuoteUnits(terms.tickQuoteUnits())
+                .symbol(terms.symbol())
+                .tickDivisor(terms.tickDivisor() == 1 ? 0 : terms.tickDivisor())));
     }
 
     /** Sets the tick table of an instrument. */
@@ -251,22 +249,25 @@ public final class Commands {
 
     /** Sets an account's limits of its firm, or of the operator for firm 0, with values of {@link PartialUpdate}. */
     public byte[] setLimits(int account, int firm, Limits limits) {
-        writer.setAccountLimits(
-                ++correlationId,
-                account,
-                PartialUpdate.toInt(limits.maxOpenOrders()),
-                PartialUpdate.toInt(limits.maxOrdersPerSecond()),
-                limits.maxOrderLots(),
-                limits.maxOrderUnits(),
-                limits.maxPositionLots(),
-                limits.maxDayLots());
-        return copy(writer.byFirm(firm));
+        return copy(writer.lengthOf(writer.setAccountLimits(++correlationId)
+                .accountId(account)
+                .maxOpenOrders(PartialUpdate.toInt(limits.maxOpenOrders()))
+                .maxOrdersPerSecond(PartialUpdate.toInt(limits.maxOrdersPerSecond()))
+                .maxOrderQuantity(limits.maxOrderLots())
+                .maxOrderValue(limits.maxOrderUnits())
+                .maxPosition(limits.maxPositionLots())
+                .maxDayVolume(limits.maxDayLots())
+                .firmId(firm)));
     }
 
     /** Sets the limits of an instrument, with values of {@link PartialUpdate}. */
     public byte[] setLimits(int instrument, long orderQuantity, long orderValue, long position, long dayVolume) {
-        return copy(writer.setInstrumentLimits(
-                ++correlationId, instrument, orderQuantity, orderValue, position, dayVolume));
+        return copy(writer.lengthOf(writer.setInstrumentLimits(++correlationId)
+                .instrumentId(instrument)
+                .maxOrderQuantity(orderQuantity)
+                .maxOrderValue(orderValue)
+                .maxPosition(position)
+                .maxDayVolume(dayVolume)));
     }
 
     /** Sets the bounds of an instrument, with values of {@link PartialUpdate}. */
@@ -316,19 +317,19 @@ public final class Commands {
 
     /** Sets the capacities of the exchange, which the function gives by their names. A value of 0 stays as it is. */
     public byte[] setCapacities(ToIntFunction<String> capacity) {
-        writer.setCapacities(
-                ++correlationId,
-                capacity.applyAsInt("orders"),
-                capacity.applyAsInt("ordersPerSide"),
-                capacity.applyAsInt("ordersPerAccount"),
-                capacity.applyAsInt("accounts"),
-                capacity.applyAsInt("holdings"));
-        return copy(writer.withIds(capacity.applyAsInt("idsPerSecond"), capacity.applyAsInt("idSeconds")));
+        return copy(writer.lengthOf(writer.setCapacities(++correlationId)
+                .orders(capacity.applyAsInt("orders"))
+                .ordersPerSide(capacity.applyAsInt("ordersPerSide"))
+                .ordersPerAccount(capacity.applyAsInt("ordersPerAccount"))
+                .accounts(capacity.applyAsInt("accounts"))
+                .holdings(capacity.applyAsInt("holdings"))
+                .idsPerSecond(capacity.applyAsInt("idsPerSecond"))
+                .idSeconds(capacity.applyAsInt("idSeconds"))));
     }
 
     /** Halts the whole market, or resumes it. */
     public byte[] haltMarket(boolean halted) {
-        return copy(writer.setMarketHalt(++correlationId, halted ? Flag.YES : Flag.NO));
+        return copy(writer.setMarketHalt(++correlationId, halted));
     }
 
     /** Corrects a trade that has a revision, or cancels it if price and quantity are 0. */

@@ -96,7 +96,7 @@ class CorrectedPositionsTest {
             this.version = version;
             core.send(writer.addAsset(0, 1, 0, "USD"));
             core.send(writer.addAsset(0, 2, 0, "ACME"));
-            core.send(writer.addInstrument(0, 1, 2, 1, 0, 0, 1, 1, "ACME"));
+            core.send(writer.addInstrument(0, 1, 2, 1, "ACME"));
             core.send(writer.setPriceBands(0, 1, 0, 0, CommandWriter.KEEP));
             core.send(writer.changePhase(0, 1, Phase.CONTINUOUS));
             for (int account = 1; account <= 3; account++) {

@@ -76,7 +76,9 @@ final class TradedExchange {
         core.send(writer.addAsset(1, 1, 2, "USD"));
         for (int i = 1; i < ASSETS; i++) {
             core.send(writer.addAsset(2, i + 1, i, "S" + i));
-            core.send(writer.addInstrument(3, 6 + i, i + 1, 1, 10, 20, 1, 1, "S" + i + "/USD"));
+            core.send(writer.lengthOf(writer.instrument(3, 6 + i, i + 1, 1, "S" + i + "/USD")
+                    .makerFeeBps(10)
+                    .takerFeeBps(20)));
             core.send(writer.setBounds(3, 6 + i, new Bounds(i, 100, 20, 10, 3)));
             core.send(writer.changePhase(4, 6 + i, Phase.CONTINUOUS));
         }

@@ -5,10 +5,13 @@ import dev.bourse.exchange.book.InstrumentDefinition.AssetDefinition;
 import dev.bourse.exchange.protocol.ActionChangedDecoder;
 import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
+import dev.bourse.exchange.protocol.BookListener;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
+import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.ListingListener;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
@@ -16,6 +19,7 @@ import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.protocol.TradeAmendedDecoder;
+import dev.bourse.exchange.protocol.TradeListener;
 import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.exchange.state.ExchangeInstrument;
 import dev.bourse.exchange.state.ExchangeModel;
@@ -23,7 +27,6 @@ import dev.bourse.exchange.state.ExchangeOrder;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.OutputDecoder;
-import dev.bourse.exchange.state.OutputListener;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,7 +38,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * The order books of the exchange, and the rows of its trades and best prices. An output has a row of {@code books} if
  * it changes the best price of a side or the quantity there. Used by one thread.
  */
-public final class RecordedMarket implements ExchangeModel, OutputListener {
+public final class RecordedMarket implements ExchangeModel, ListingListener, BookListener, TradeListener {
     private final RowBuilder trades = new RowBuilder();
     private final RowBuilder amendments = new RowBuilder();
     private final RowBuilder books = new RowBuilder();
@@ -187,6 +190,10 @@ public final class RecordedMarket implements ExchangeModel, OutputListener {
                     .end();
         }
     }
+
+    /** Rows keep the prices of their time. */
+    @Override
+    public void onInstrumentAdjusted(InstrumentAdjustedDecoder event) {}
 
     @Override
     public void onOrderCancelled(OrderCancelledDecoder event) {

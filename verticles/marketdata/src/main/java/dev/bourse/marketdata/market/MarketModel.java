@@ -7,13 +7,18 @@ import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.AuctionUncrossedDecoder;
 import dev.bourse.exchange.protocol.BookHashedDecoder;
+import dev.bourse.exchange.protocol.BookListener;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.IndexChangedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
+import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
+import dev.bourse.exchange.protocol.JournalListener;
 import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.ListingListener;
+import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
@@ -22,8 +27,11 @@ import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.PhaseChangedDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.StatusListener;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
+import dev.bourse.exchange.protocol.TimelineBeganDecoder;
 import dev.bourse.exchange.protocol.TradeAmendedDecoder;
+import dev.bourse.exchange.protocol.TradeListener;
 import dev.bourse.exchange.protocol.VersionSwitchedDecoder;
 import dev.bourse.exchange.risk.BreakerRules;
 import dev.bourse.exchange.state.Adjustment;
@@ -35,7 +43,6 @@ import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.IndexState;
 import dev.bourse.exchange.state.OutputDecoder;
-import dev.bourse.exchange.state.OutputListener;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.marketdata.trade.AmendedTrade;
@@ -55,7 +62,8 @@ import org.jspecify.annotations.Nullable;
  * data. A book contains orders only while they rest, so incoming orders and waiting stop orders change none. The market
  * orders of an auction only show in its indicative result. One thread, without clock or I/O.
  */
-public final class MarketModel implements ExchangeModel, OutputListener {
+public final class MarketModel
+        implements ExchangeModel, ListingListener, BookListener, TradeListener, StatusListener, JournalListener {
     private final MarketLimits limits;
     private final MarketListener listener;
     private final OutputDecoder decoder = new OutputDecoder(this);
@@ -159,6 +167,10 @@ public final class MarketModel implements ExchangeModel, OutputListener {
         all.forEach(each -> each.version = version);
     }
 
+    /** The host of the model keeps track of the timelines. */
+    @Override
+    public void onTimelineBegan(TimelineBeganDecoder event) {}
+
     /** Completes all candles whose periods have ended by the given time. */
     public void advanceCandles(long timeMicros) {
         for (InstrumentMarket each : all) {
@@ -216,6 +228,14 @@ public final class MarketModel implements ExchangeModel, OutputListener {
         touched(id).setPhase(phase);
         listener.phaseChanged(number, time, id, phase, event.byPriceBand() == Flag.YES);
     }
+
+    /** The phase of each instrument has changed before. */
+    @Override
+    public void onMarketHaltSet(MarketHaltSetDecoder event) {}
+
+    /** The cancellations and the change of the phase came before. */
+    @Override
+    public void onInstrumentDelisted(InstrumentDelistedDecoder event) {}
 
     @Override
     public void onAuctionUncrossed(AuctionUncrossedDecoder event) {

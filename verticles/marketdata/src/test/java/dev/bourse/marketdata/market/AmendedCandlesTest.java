@@ -121,7 +121,7 @@ class AmendedCandlesTest {
             model = new MarketModel(limits, new MarketListener() {});
             core.send(writer.addAsset(1, 1, 2, "USD"));
             core.send(writer.addAsset(1, 2, 0, "ACME"));
-            core.send(writer.addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME"));
+            core.send(writer.addInstrument(1, 1, 2, 1, "ACME"));
             core.send(writer.setPriceBands(1, 1, 0, 0, CommandWriter.KEEP));
             core.send(writer.changePhase(1, 1, Phase.CONTINUOUS));
             for (int account = 1; account <= 2; account++) {

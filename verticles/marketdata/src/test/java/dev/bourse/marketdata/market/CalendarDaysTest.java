@@ -65,7 +65,7 @@ class CalendarDaysTest {
     private void open() {
         core.send(writer.addAsset(1, 1, 2, "USD"));
         core.send(writer.addAsset(1, 2, 0, "ACME"));
-        core.send(writer.addInstrument(1, 1, 2, 1, 0, 0, 1, 1, "ACME"));
+        core.send(writer.addInstrument(1, 1, 2, 1, "ACME"));
         for (int account = 1; account <= 2; account++) {
             core.send(writer.openAccount(1, account));
             core.send(writer.changeKyc(1, account, Kyc.VERIFIED));

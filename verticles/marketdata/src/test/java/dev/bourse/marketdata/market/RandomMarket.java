@@ -114,7 +114,7 @@ public final class RandomMarket {
         step -= INSTRUMENTS + 1;
         if (step < INSTRUMENTS) {
             int i = step + 1;
-            return writer.addInstrument(correlationId, i, i + 1, 1, 0, 0, 1, 1, "S" + i);
+            return writer.addInstrument(correlationId, i, i + 1, 1, "S" + i);
         }
         step -= INSTRUMENTS;
         if (step < INSTRUMENTS) {

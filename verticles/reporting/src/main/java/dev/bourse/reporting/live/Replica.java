@@ -5,11 +5,13 @@ import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.exchange.protocol.AllocatedDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.BalanceAdjustedDecoder;
+import dev.bourse.exchange.protocol.BalanceListener;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.ListingListener;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
@@ -18,6 +20,7 @@ import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.protocol.TradeAmendedDecoder;
+import dev.bourse.exchange.protocol.TradeListener;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.state.Adjustment;
 import dev.bourse.exchange.state.CorporateAction;
@@ -28,7 +31,6 @@ import dev.bourse.exchange.state.ExchangeOrder;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.OutputDecoder;
-import dev.bourse.exchange.state.OutputListener;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.market.snapshot.SnapshotException;
 import java.util.Collection;
@@ -45,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * A replica of the exchange's accounts and instruments, built from its outputs, for queries over all accounts. Outputs
  * must arrive in the order of their numbers. Used by one thread.
  */
-public final class Replica implements ExchangeModel, OutputListener {
+public final class Replica implements ExchangeModel, ListingListener, TradeListener, BalanceListener {
     /** The exchange's own account, which receives the fees. */
     private static final int EXCHANGE = 0;
 

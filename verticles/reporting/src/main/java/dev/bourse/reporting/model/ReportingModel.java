@@ -6,31 +6,39 @@ import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.exchange.protocol.AllocatedDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.BalanceAdjustedDecoder;
+import dev.bourse.exchange.protocol.BalanceListener;
+import dev.bourse.exchange.protocol.BookListener;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.FirmJoinedDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
+import dev.bourse.exchange.protocol.JournalListener;
 import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.ListingListener;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderListener;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
+import dev.bourse.exchange.protocol.OrderTermsChangedDecoder;
+import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.protocol.TimelineBeganDecoder;
 import dev.bourse.exchange.protocol.TradeAmendedDecoder;
+import dev.bourse.exchange.protocol.TradeListener;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.exchange.protocol.VersionSwitchedDecoder;
 import dev.bourse.exchange.state.Adjustment;
 import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
-import dev.bourse.exchange.state.OutputListener;
 import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.exchange.state.Timeline;
 import dev.bourse.exchange.state.Timelines;
@@ -44,7 +52,14 @@ import org.agrona.collections.Long2ObjectHashMap;
  * Collects the rows of outputs in a {@link RowBatch}. The database has the state between two runs, so there are no
  * snapshots. Not thread-safe.
  */
-public final class ReportingModel implements ExchangeModel, OutputListener {
+public final class ReportingModel
+        implements ExchangeModel,
+                ListingListener,
+                BookListener,
+                OrderListener,
+                TradeListener,
+                BalanceListener,
+                JournalListener {
     final Int2ObjectHashMap<TradedInstrument> instruments = new Int2ObjectHashMap<>();
     final Long2ObjectHashMap<ReportedOrder> orders = new Long2ObjectHashMap<>();
     final StoredState stored;
@@ -156,6 +171,10 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
     public void onTimelineBegan(TimelineBeganDecoder event) {
         timelines = timelines.with(Timeline.of(event));
     }
+
+    /** The rows are the same in all versions. */
+    @Override
+    public void onVersionSwitched(VersionSwitchedDecoder event) {}
 
     @Override
     public void onAssetAdded(AssetAddedDecoder event) {
@@ -324,6 +343,14 @@ public final class ReportingModel implements ExchangeModel, OutputListener {
         }
         order.change(event.price(), event.stopPrice(), event.quantity());
     }
+
+    /** The table of orders has none of these terms. */
+    @Override
+    public void onOrderTermsChanged(OrderTermsChangedDecoder event) {}
+
+    /** The outputs that follow say whether the order rests or trades. */
+    @Override
+    public void onOrderTriggered(OrderTriggeredDecoder event) {}
 
     @Override
     public void onOrderAdjusted(OrderAdjustedDecoder event) {

@@ -25,7 +25,7 @@ class StopOrdersTest {
     StopOrdersTest() {
         core.send(writer.addAsset(0, ACME, 0, "ACME"));
         core.send(writer.addAsset(0, USD, 2, "USD"));
-        core.send(writer.addInstrument(0, STOCK, ACME, USD, 0, 0, 1, 1, "ACME"));
+        core.send(writer.addInstrument(0, STOCK, ACME, USD, "ACME"));
         core.send(writer.changePhase(0, STOCK, Phase.CONTINUOUS));
         core.send(writer.openAccount(0, ACCOUNT));
         core.send(writer.changeKyc(0, ACCOUNT, Kyc.VERIFIED));

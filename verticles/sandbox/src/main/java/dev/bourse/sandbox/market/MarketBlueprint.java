@@ -98,8 +98,12 @@ public final class MarketBlueprint {
         byte[] command = new byte[CommandWriter.LONGEST];
         CommandWriter writer = new CommandWriter(new UnsafeBuffer(command));
         int orders = MAX_ORDERS + (others instanceof Others.Recorded(var recording) ? 2 * recording.peakOrders() : 0);
-        writer.setCapacities(0, orders, orders / 2, orders / 2, 0, 0);
-        return Arrays.copyOf(command, writer.withIds(IDS_PER_SECOND, 0));
+        int length = writer.lengthOf(writer.setCapacities(0)
+                .orders(orders)
+                .ordersPerSide(orders / 2)
+                .ordersPerAccount(orders / 2)
+                .idsPerSecond(IDS_PER_SECOND));
+        return Arrays.copyOf(command, length);
     }
 
     private JsonObject terms(FlowInstrument instrument) {

@@ -12,7 +12,6 @@ import com.sun.management.ThreadMXBean;
 import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.message.CommandWriter;
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.state.CorporateAction;
@@ -131,7 +130,7 @@ class CrowdTest {
     @Test
     void aCrowdWhoseOrdersAreRejectedSlowsDownAndComesBack() {
         CrowdTrial trial = CrowdTrial.atNoon(BUSIEST, 1);
-        for (Flag engaged : List.of(Flag.YES, Flag.NO)) {
+        for (boolean engaged : List.of(true, false)) {
             for (int account = 1; account < trial.exchange.ownAccount(); account++) {
                 trial.exchange.send(trial.exchange.writer().setKillSwitch(0, account, engaged));
             }

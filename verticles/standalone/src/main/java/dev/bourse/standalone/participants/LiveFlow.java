@@ -10,6 +10,8 @@ import dev.bourse.exchange.protocol.OrderRestedEncoder;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
+import dev.bourse.exchange.protocol.TradeAmendedDecoder;
+import dev.bourse.exchange.protocol.TradeListener;
 import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.platform.telemetry.Counter;
@@ -196,7 +198,7 @@ final class LiveFlow {
     }
 
     /** One flow, from its entry on. It also watches the outputs for what the flow cannot handle. */
-    private final class Visit extends OutputObserver implements FlowCommands {
+    private final class Visit extends OutputObserver implements FlowCommands, TradeListener {
         private final byte[] bytes = new byte[CommandWriter.LONGEST];
         private final CommandWriter writer = new CommandWriter(new UnsafeBuffer(bytes));
         private final UnsafeBuffer output = new UnsafeBuffer();
@@ -334,6 +336,10 @@ final class LiveFlow {
                 }
             }
         }
+
+        /** An amendment changes no order, and the participants trade on. */
+        @Override
+        public void onTradeAmended(TradeAmendedDecoder event) {}
 
         @Override
         public void onOrderAccepted(OrderAcceptedDecoder event) {

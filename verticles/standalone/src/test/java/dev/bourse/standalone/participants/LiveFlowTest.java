@@ -270,7 +270,7 @@ class LiveFlowTest {
             accounts = IntStream.rangeClosed(1, participants.accounts()).boxed().toList();
             core.send(writer.addAsset(0, 1, 2, "USD"));
             core.send(writer.addAsset(0, 2, 0, "ACME"));
-            core.send(writer.addInstrument(0, STOCK, 2, 1, 0, 0, 1, 1, "ACME"));
+            core.send(writer.addInstrument(0, STOCK, 2, 1, "ACME"));
             core.send(writer.setPriceBands(0, STOCK, 0, 0, PRICE));
             core.send(writer.changePhase(0, STOCK, Phase.CONTINUOUS));
             for (int account : accounts) {

@@ -1,16 +1,9 @@
 package dev.bourse.exchange.schema;
 
-import dev.bourse.exchange.protocol.MessageHeaderDecoder;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.ArrayList;
+import dev.bourse.exchange.protocol.MessageTable;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeMap;
-import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 
 /**
  * The messages of {@code core.xml}, and the length that each had in each version. A message grows only at its end, by
@@ -22,7 +15,7 @@ public final class CoreSchema {
     public static final int ABSENT = -1;
 
     /** The schema of this build. */
-    public static final CoreSchema CORE = new CoreSchema(read());
+    public static final CoreSchema CORE = new CoreSchema(MessageTable.rows(Message::new));
 
     private final List<Message> messages;
 
@@ -37,11 +30,6 @@ public final class CoreSchema {
         public int length(int version) {
             Integer changed = lengths.floorKey(version);
             return changed == null ? ABSENT : lengths.getOrDefault(changed, ABSENT);
-        }
-
-        /** Returns the class of the generated decoder. */
-        public Class<?> decoder() throws ClassNotFoundException {
-            return Class.forName(MessageHeaderDecoder.class.getPackageName() + "." + name + "Decoder");
         }
     }
 
@@ -77,47 +65,5 @@ public final class CoreSchema {
                 .findFirst()
                 .orElseThrow()
                 .getKey();
-    }
-
-    private static List<Message> read() {
-        List<Message> messages = new ArrayList<>();
-        try (InputStream in = Objects.requireNonNull(CoreSchema.class.getResourceAsStream("/protocol/core.xml"))) {
-            XMLStreamReader xml = XMLInputFactory.newDefaultFactory().createXMLStreamReader(in);
-            while (xml.hasNext()) {
-                if (xml.next() == XMLStreamReader.START_ELEMENT
-                        && xml.getLocalName().equals("message")) {
-                    messages.add(message(xml));
-                }
-            }
-        } catch (IOException | XMLStreamException | ReflectiveOperationException broken) {
-            throw new IllegalStateException("cannot read core.xml and its generated codecs", broken);
-        }
-        return messages;
-    }
-
-    private static Message message(XMLStreamReader xml) throws XMLStreamException, ReflectiveOperationException {
-        String name = xml.getAttributeValue(null, "name");
-        int templateId = Integer.parseInt(xml.getAttributeValue(null, "id"));
-        int version = since(xml);
-        xml.nextTag();
-        boolean command = xml.getAttributeValue(null, "name").equals("correlationId");
-        Message message = new Message(name, templateId, command, new TreeMap<>());
-        Class<?> decoder = message.decoder();
-        for (; xml.isStartElement(); xml.nextTag()) {
-            if (since(xml) > version) {
-                String offset = xml.getAttributeValue(null, "name") + "EncodingOffset";
-                message.lengths()
-                        .put(version, (Integer) decoder.getMethod(offset).invoke(null));
-                version = since(xml);
-            }
-            xml.nextTag();
-        }
-        message.lengths().put(version, decoder.getField("BLOCK_LENGTH").getInt(null));
-        return message;
-    }
-
-    private static int since(XMLStreamReader xml) {
-        String since = xml.getAttributeValue(null, "sinceVersion");
-        return since == null ? 0 : Integer.parseInt(since);
     }
 }

@@ -83,25 +83,29 @@ final class SimulatedMarket {
         Capacities defaults = new Capacities();
         int holdings = 2 * (makers * instruments + (accounts - makers) * traded);
         int orders = 2 * openOrders;
-        writer.setCapacities(
-                correlationId,
-                Math.max(defaults.orders(), orders),
-                Math.max(defaults.ordersPerSide(), Math.min(orders, OrderBook.MAX_ORDERS_PER_SIDE)),
-                0,
-                Math.max(defaults.accounts(), accounts),
-                Math.max(defaults.holdings(), holdings));
-        // Sessions are applied much faster than any market trades.
-        return writer.withIds(Integer.MAX_VALUE, 0);
+        return writer.lengthOf(writer.setCapacities(correlationId)
+                .orders(Math.max(defaults.orders(), orders))
+                .ordersPerSide(Math.max(defaults.ordersPerSide(), Math.min(orders, OrderBook.MAX_ORDERS_PER_SIDE)))
+                .accounts(Math.max(defaults.accounts(), accounts))
+                .holdings(Math.max(defaults.holdings(), holdings))
+                // Sessions are applied much faster than any market trades.
+                .idsPerSecond(Integer.MAX_VALUE));
     }
 
     private int instrumentCommand(long correlationId, int instrument, int part) {
         return switch (part) {
             case 0 ->
-                writer.addInstrument(
-                        correlationId, instrument, instrument + 1, USD, 5, 10, 1, 1, "S" + instrument + "/USD");
+                writer.lengthOf(writer.instrument(correlationId, instrument, instrument + 1, USD, "S" + instrument + "/USD")
+                        .makerFeeBps(5)
+                        .takerFeeBps(10));
             case 1 -> writer.setPriceBands(correlationId, instrument, 9_000, 5_000, REFERENCE_PRICE);
             case 2 ->
-                writer.setInstrumentLimits(correlationId, instrument, 1_000_000, 10_000_000_000L, 1_000_000_000, 0);
+                writer.lengthOf(writer.setInstrumentLimits(correlationId)
+                        .instrumentId(instrument)
+                        .maxOrderQuantity(1_000_000)
+                        .maxOrderValue(10_000_000_000L)
+                        .maxPosition(1_000_000_000)
+                        .maxDayVolume(0));
             default -> writer.changePhase(correlationId, instrument, Phase.CONTINUOUS);
         };
     }
@@ -111,8 +115,14 @@ final class SimulatedMarket {
             case 0 -> writer.openAccount(correlationId, account);
             case 1 -> writer.changeKyc(correlationId, account, Kyc.VERIFIED);
             case 2 ->
-                writer.setAccountLimits(
-                        correlationId, account, 100_000, 1_000_000, 0, 0, 2_000_000_000, 1_000_000_000_000L);
+                writer.lengthOf(writer.setAccountLimits(correlationId)
+                        .accountId(account)
+                        .maxOpenOrders(100_000)
+                        .maxOrdersPerSecond(1_000_000)
+                        .maxOrderQuantity(0)
+                        .maxOrderValue(0)
+                        .maxPosition(2_000_000_000)
+                        .maxDayVolume(1_000_000_000_000L));
             case 3 -> writer.deposit(correlationId, account, USD, CASH, ++reference);
             default -> writer.deposit(correlationId, account, instrument(account, part - 4) + 1, SHARES, ++reference);
         };

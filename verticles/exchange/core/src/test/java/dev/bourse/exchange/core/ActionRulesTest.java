@@ -198,9 +198,13 @@ class ActionRulesTest {
     @Test
     void allInstrumentsOfTheAssetAndTheirLimitsFollow() {
         exchange.send(w -> w.addAsset(0, 3, 2, "EUR"));
-        exchange.send(w -> w.addInstrument(0, 8, ACME, 3, 0, 0, 1, 1, "ACME/EUR"));
+        exchange.send(w -> w.addInstrument(0, 8, ACME, 3, "ACME/EUR"));
         exchange.send(w -> w.setPriceBands(0, 8, 0, 0, 800));
-        exchange.send(w -> w.setInstrumentLimits(0, 8, 100, 5_000, 0, -1));
+        exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0)
+                .instrumentId(8)
+                .maxOrderQuantity(100)
+                .maxOrderValue(5_000)
+                .maxDayVolume(-1)));
 
         assertThat(now(Terms.split(2, 1)))
                 .anyMatch(
@@ -243,7 +247,7 @@ class ActionRulesTest {
 
     @Test
     void aNewSymbolLeavesOrdersAloneAndTheFormerOneStaysReserved() {
-        exchange.send(w -> w.addInstrument(0, 8, ACME, USD, 0, 0, 1, 1, "ACME"));
+        exchange.send(w -> w.addInstrument(0, 8, ACME, USD, "ACME"));
         exchange.send(w -> w.scheduleAction(0, 8, 0, Terms.symbolChange("APEX")));
         restart();
 
@@ -252,7 +256,7 @@ class ActionRulesTest {
                         exchange.core.view().assetSymbol(ACME)))
                 .containsOnly("APEX");
         assertThat(reason(now(Terms.symbolChange("ACME")))).isEqualTo("INSTRUMENT_EXISTS");
-        assertThat(reason(exchange.send(w -> w.addInstrument(0, 9, ACME, USD, 0, 0, 1, 1, "ACME"))))
+        assertThat(reason(exchange.send(w -> w.addInstrument(0, 9, ACME, USD, "ACME"))))
                 .isEqualTo("INSTRUMENT_EXISTS");
         assertThat(reason(exchange.send(w -> w.addAsset(0, 9, 0, "ACME")))).isEqualTo("ASSET_EXISTS");
         exchange.buy(ALICE, 5, 990);
@@ -265,7 +269,7 @@ class ActionRulesTest {
         assertThat(reason(now(Terms.split(0, 1)))).isEqualTo("INVALID_SPLIT");
         assertThat(reason(now(Terms.dividend(10_000_000)))).isEqualTo("INVALID_DIVIDEND");
         assertThat(reason(now(Terms.symbolChange("=A")))).isEqualTo("INVALID_SYMBOL");
-        exchange.send(w -> w.addInstrument(0, 8, ACME, USD, 0, 0, 1, 1, "UNTRADED"));
+        exchange.send(w -> w.addInstrument(0, 8, ACME, USD, "UNTRADED"));
         assertThat(reason(exchange.send(w -> w.scheduleAction(0, 8, 0, Terms.split(1, 2)))))
                 .isEqualTo("ACTION_NEEDS_PRICE");
         exchange.deposit(BOB, ACME, 1L << 61);

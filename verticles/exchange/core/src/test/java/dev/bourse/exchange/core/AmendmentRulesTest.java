@@ -200,7 +200,7 @@ class AmendmentRulesTest {
     void aClosedAccountKeepsItsTradesButAKilledOneDoesNot() {
         ExchangeTrade first = trade(100, 1000);
         ExchangeTrade second = trade(100, 1000);
-        exchange.send(w -> w.setKillSwitch(0, ALICE, Flag.YES));
+        exchange.send(w -> w.setKillSwitch(0, ALICE, true));
         assertThat(cancel(first, 0).getLast()).startsWith("TradeAmended");
 
         exchange.withdrawn(BOB, USD, exchange.available(BOB, USD));
@@ -250,7 +250,7 @@ class AmendmentRulesTest {
 
     @Test
     void onlyATradeOfTodayGivesBackTheDaysVolume() {
-        exchange.send(w -> w.setInstrumentLimits(0, ACME_USD, 0, 0, 0, 100));
+        exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxDayVolume(100)));
         ExchangeTrade yesterday = trade(100, 1000);
         endDay();
         ExchangeTrade today = trade(100, 1000);

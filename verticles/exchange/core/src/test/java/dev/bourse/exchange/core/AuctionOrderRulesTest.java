@@ -229,9 +229,9 @@ class AuctionOrderRulesTest {
         exchange.phase(auction);
         market(ALICE, Side.BUY, 10, time);
         schedule(next, false);
-        exchange.send(w -> w.setMarketHalt(0, Flag.YES));
+        exchange.send(w -> w.setMarketHalt(0, true));
         restart();
-        exchange.send(w -> w.setMarketHalt(0, Flag.NO));
+        exchange.send(w -> w.setMarketHalt(0, false));
 
         limit(BOB, Side.SELL, 1010, time);
         pass(6);
@@ -279,7 +279,7 @@ class AuctionOrderRulesTest {
 
     @Test
     void aLowLimitForTheCloseDoesNotEvadeTheLargestValueOfAnOrder() {
-        exchange.send(w -> w.setInstrumentLimits(0, ACME_USD, 0, 9_999, 0, 0));
+        exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxOrderValue(9_999)));
 
         assertThat(reason(limit(BOB, Side.SELL, 1, TimeInForce.CLS))).isEqualTo("MAX_ORDER_VALUE");
         assertThat(reason(market(BOB, Side.SELL, 10, TimeInForce.CLS))).isEqualTo("MAX_ORDER_VALUE");

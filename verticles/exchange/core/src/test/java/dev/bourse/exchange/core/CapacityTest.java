@@ -19,7 +19,12 @@ class CapacityTest {
     private final TestExchange exchange = TestExchange.open();
 
     private List<String> setCapacities(int orders, int perSide, int perAccount, int accounts, int holdings) {
-        return exchange.send(w -> w.setCapacities(0, orders, perSide, perAccount, accounts, holdings));
+        return exchange.send(w -> w.lengthOf(w.setCapacities(0)
+                .orders(orders)
+                .ordersPerSide(perSide)
+                .ordersPerAccount(perAccount)
+                .accounts(accounts)
+                .holdings(holdings)));
     }
 
     @Test
@@ -55,7 +60,7 @@ class CapacityTest {
         exchange.sell(ALICE, 1, 100);
         assertThat(reason(exchange.sell(ALICE, 1, 101))).isEqualTo("MAX_OPEN_ORDERS");
 
-        exchange.send(w -> w.setAccountLimits(0, ALICE, 2, 0, 0, 0, 0, 0));
+        exchange.send(w -> w.lengthOf(w.setAccountLimits(0).accountId(ALICE).maxOpenOrders(2)));
         assertThat(exchange.sell(ALICE, 1, 101)).hasSize(2);
         assertThat(exchange.sell(BOB, 1, 101)).hasSize(2);
     }

@@ -224,7 +224,14 @@ class ContingentOrdersTest {
     void aFillInTheClosingAuctionIsProtectedDespiteTheAccountsLimits() {
         exchange.phase(Phase.CLOSING_AUCTION);
         exchange.placeWith(ALICE, BUY, 10, 100, order -> order.stopLossPrice(90).timeInForce(TimeInForce.DAY));
-        exchange.send(writer -> writer.setAccountLimits(1, ALICE, -1, -1, -1, -1, -1, -1));
+        exchange.send(writer -> writer.lengthOf(writer.setAccountLimits(1)
+                .accountId(ALICE)
+                .maxOpenOrders(-1)
+                .maxOrdersPerSecond(-1)
+                .maxOrderQuantity(-1)
+                .maxOrderValue(-1)
+                .maxPosition(-1)
+                .maxDayVolume(-1)));
         exchange.sell(BOB, 6, 100);
 
         exchange.phase(Phase.CLOSED);
@@ -234,7 +241,7 @@ class ContingentOrdersTest {
 
     @Test
     void aFullExchangeHasRoomForTheExit() {
-        exchange.send(writer -> writer.setCapacities(1, 2, 0, 0, 0, 0));
+        exchange.send(writer -> writer.lengthOf(writer.setCapacities(1).orders(2)));
         exchange.placeWith(ALICE, BUY, 10, 100, order -> order.takeProfitPrice(110));
         assertThat(reason(exchange.buy(BOB, 1, 50))).isEqualTo("CAPACITY");
 

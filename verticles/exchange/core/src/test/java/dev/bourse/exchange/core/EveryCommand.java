@@ -87,10 +87,10 @@ public final class EveryCommand {
     }
 
     private void market() {
-        send(writer.declareMarket(1, Flag.YES));
-        send(writer.declareStore(1, Store.USERS, 7, 0, 0, Flag.NO));
+        send(writer.declareMarket(1, true));
+        send(writer.declareStore(1, Store.USERS, 7, 0, 0, false));
         send(writer.offerVersion(1, 0, 3, DataVersion.NEWEST));
-        send(writer.setCapacities(1, 10_000, 0, 0, 0, 0));
+        send(writer.lengthOf(writer.setCapacities(1).orders(10_000)));
         send(writer.setCalendar(1, 0, 99, "stored"));
         send(writer.setCalendar(1, 1, 98, "other"));
         send(writer.scheduleTransition(1, 1, 5_000_000, Phase.CONTINUOUS, 1, false));
@@ -99,7 +99,9 @@ public final class EveryCommand {
         send(writer.addAsset(1, MONEY, 2, "MONEY"));
         send(writer.addAsset(1, SHARES, 0, "SHARES"));
         for (int instrument = INSTRUMENT; instrument <= INSTRUMENT + 1; instrument++) {
-            send(writer.addInstrument(1, instrument, SHARES, MONEY, 13, 27, 1, 1, "S" + instrument));
+            send(writer.lengthOf(writer.instrument(1, instrument, SHARES, MONEY, "S" + instrument)
+                    .makerFeeBps(13)
+                    .takerFeeBps(27)));
         }
         send(writer.setTicks(1, INSTRUMENT + 1, 4, TickTable.of(2)));
         send(writer.delistInstrument(1, INSTRUMENT + 1));

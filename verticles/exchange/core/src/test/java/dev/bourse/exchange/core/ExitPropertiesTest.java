@@ -87,7 +87,10 @@ class ExitPropertiesTest {
     }
 
     private void setUp(long seed) {
-        exchange.send(w -> w.addInstrument(0, OTHER_INSTRUMENT, ACME, USD, 0, 5, 3, 3, "ACME3/USD"));
+        exchange.send(w -> w.lengthOf(w.instrument(0, OTHER_INSTRUMENT, ACME, USD, "ACME3/USD")
+                .takerFeeBps(5)
+                .lotBaseUnits(3)
+                .tickQuoteUnits(3)));
         exchange.send(w -> w.changePhase(0, OTHER_INSTRUMENT, Phase.CONTINUOUS));
         if (hasFirm(seed)) {
             exchange.send(w -> w.setFirm(0, "North", 2));
@@ -131,7 +134,7 @@ class ExitPropertiesTest {
             case 45, 46, 47, 48, 49, 50 -> writer.changePhaseImmediately(0, ACME_USD, Phase.CONTINUOUS);
             case 51, 52, 53 -> exchange.trades.isEmpty() ? writer.tick(0) : amendment();
             case 54, 55 -> rare(account);
-            case 56, 57 -> writer.setKillSwitch(0, account, random.nextInt(20) == 0 ? Flag.YES : Flag.NO);
+            case 56, 57 -> writer.setKillSwitch(0, account, random.nextInt(20) == 0);
             default -> place(account);
         };
     }

@@ -364,7 +364,9 @@ class ExitRulesTest {
     }
 
     private void addOtherInstrument() {
-        exchange.send(w -> w.addInstrument(0, OTHER_INSTRUMENT, ACME, USD, 10, 20, 1, 1, "ACME2/USD"));
+        exchange.send(w -> w.lengthOf(w.instrument(0, OTHER_INSTRUMENT, ACME, USD, "ACME2/USD")
+                .makerFeeBps(10)
+                .takerFeeBps(20)));
         exchange.send(w -> w.changePhase(0, OTHER_INSTRUMENT, Phase.CONTINUOUS));
     }
 

@@ -15,11 +15,11 @@ import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.protocol.AllocationState;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OutputListener;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.state.OutputDecoder;
-import dev.bourse.exchange.state.OutputListener;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
@@ -177,8 +177,14 @@ class FirmPropertiesTest {
                     cap(model.position(id), 30 * room),
                     cap(model.volume(id), 40 * room));
             model.caps.put(id, caps);
-            send(writer.setAccountLimits(
-                    1, id, caps.openOrders(), caps.rate(), caps.lots(), caps.value(), caps.position(), caps.dayLots()));
+            send(writer.lengthOf(writer.setAccountLimits(1)
+                    .accountId(id)
+                    .maxOpenOrders(caps.openOrders())
+                    .maxOrdersPerSecond(caps.rate())
+                    .maxOrderQuantity(caps.lots())
+                    .maxOrderValue(caps.value())
+                    .maxPosition(caps.position())
+                    .maxDayVolume(caps.dayLots())));
         }
 
         long cap(long used, int room) {

@@ -68,7 +68,7 @@ class FirmsTest {
 
     @Test
     void aWithdrawalMakesRoomInThePositionOfTheFirm() {
-        exchange.send(w -> w.setAccountLimits(1, NORTH, 0, 0, 0, 0, 10, 0));
+        exchange.send(w -> w.lengthOf(w.setAccountLimits(1).accountId(NORTH).maxPosition(10)));
         assertThat(reason(exchange.buy(ADA, 1, 90))).isEqualTo("FIRM_MAX_POSITION");
 
         exchange.withdrawn(BLOCK, ACME, 1);
@@ -81,7 +81,7 @@ class FirmsTest {
     void theKillSwitchOfAFirmStopsAllItsAccountsAndNoOthers() {
         List.of(ALICE, ADA, BLOCK).forEach(account -> exchange.buy(account, 1, 90));
 
-        assertThat(exchange.send(w -> w.setKillSwitch(1, NORTH, Flag.YES)).getLast())
+        assertThat(exchange.send(w -> w.setKillSwitch(1, NORTH, true)).getLast())
                 .contains("orders=2 ");
 
         assertThat(List.of(

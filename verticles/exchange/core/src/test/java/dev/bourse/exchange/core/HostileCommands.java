@@ -89,7 +89,9 @@ final class HostileCommands {
         send(writer.addAsset(1, USD, 2, "USD"));
         send(writer.addAsset(1, ACME, 0, "ACME"));
         for (int instrument : new int[] {ACME_USD, OTHER_INSTRUMENT}) {
-            send(writer.addInstrument(1, instrument, ACME, USD, 10, 20, 1, 1, "I" + instrument));
+            send(writer.lengthOf(writer.instrument(1, instrument, ACME, USD, "I" + instrument)
+                    .makerFeeBps(10)
+                    .takerFeeBps(20)));
             send(writer.setBounds(1, instrument, bounds));
             send(writer.changePhase(1, instrument, Phase.CONTINUOUS));
         }
@@ -336,8 +338,8 @@ final class HostileCommands {
                 send(writer.changePhase(1, ACME_USD, Phase.CONTINUOUS));
             }
             case 5 -> {
-                send(writer.setKillSwitch(1, 2, Flag.YES));
-                send(writer.setKillSwitch(1, 2, Flag.NO));
+                send(writer.setKillSwitch(1, 2, true));
+                send(writer.setKillSwitch(1, 2, false));
             }
             case 6 -> send(random.nextBoolean() ? writer.endDay(1) : writer.setCancelTimer(1, 3, 0, 0));
             case 7, 8 -> {
@@ -369,8 +371,8 @@ final class HostileCommands {
             case 3 -> send(writer.cancelAllOfAccount(1, FIRM, OTHER_INSTRUMENT));
             case 4 -> send(writer.setCancelTimer(1, FIRM, random.nextInt(2), 0));
             case 5 -> {
-                send(writer.setMarketHalt(1, Flag.YES));
-                send(writer.setMarketHalt(1, Flag.NO));
+                send(writer.setMarketHalt(1, true));
+                send(writer.setMarketHalt(1, false));
             }
             default -> {
                 order(account, side, far(side), quantity());

@@ -8,7 +8,6 @@ import static dev.bourse.exchange.core.TestExchange.reason;
 import static dev.bourse.exchange.message.CommandWriter.NEXT_ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.Store;
 import dev.bourse.exchange.protocol.TimeInForce;
@@ -81,8 +80,8 @@ class IdentityTest {
     @Test
     void aRestoreFreezesTheWithdrawalsOfARealMarket() {
         TestExchange play = copy(original);
-        play.send(w -> w.declareMarket(0, Flag.YES));
-        original.send(w -> w.declareMarket(0, Flag.NO));
+        play.send(w -> w.declareMarket(0, true));
+        original.send(w -> w.declareMarket(0, false));
 
         assertThat(reason(restored(original, 2, 88).send(w -> w.withdraw(0, ALICE, USD, 5, "w"))))
                 .isEqualTo("WITHDRAWALS_FROZEN");
@@ -94,27 +93,27 @@ class IdentityTest {
 
     @Test
     void anotherStoreOrOneThatHasGoneBackIsRejectedUnlessItReplacesTheKnownOne() {
-        assertThat(declare(original, 5, 10, Flag.NO)).isEmpty();
+        assertThat(declare(original, 5, 10, false)).isEmpty();
         TestExchange loaded = copy(original);
 
-        assertThat(declare(loaded, 6, 10, Flag.NO)).contains("allowed=5").endsWith("OTHER_STORE");
-        assertThat(declare(loaded, 5, 9, Flag.NO)).contains("allowed=10").endsWith("STORE_BEHIND");
-        assertThat(loaded.send(w -> w.declareStore(0, Store.FIX, 6, 0, 0, Flag.NO)))
+        assertThat(declare(loaded, 6, 10, false)).contains("allowed=5").endsWith("OTHER_STORE");
+        assertThat(declare(loaded, 5, 9, false)).contains("allowed=10").endsWith("STORE_BEHIND");
+        assertThat(loaded.send(w -> w.declareStore(0, Store.FIX, 6, 0, 0, false)))
                 .isEmpty();
-        assertThat(declare(loaded, 6, 0, Flag.YES)).isEmpty();
-        assertThat(declare(loaded, 5, 10, Flag.NO)).endsWith("OTHER_STORE");
+        assertThat(declare(loaded, 6, 0, true)).isEmpty();
+        assertThat(declare(loaded, 5, 10, false)).endsWith("OTHER_STORE");
     }
 
     @Test
     void afterARestoreTheSameStoreMayBeOlderButAnotherOneIsStillRejected() {
-        declare(original, 5, 10, Flag.NO);
+        declare(original, 5, 10, false);
         TestExchange second = restored(original, 2, 88);
 
-        assertThat(declare(second, 6, 10, Flag.NO)).endsWith("OTHER_STORE");
-        assertThat(declare(second, 5, 3, Flag.NO)).isEmpty();
+        assertThat(declare(second, 6, 10, false)).endsWith("OTHER_STORE");
+        assertThat(declare(second, 5, 3, false)).isEmpty();
     }
 
-    private static String declare(TestExchange exchange, long id, long progress, Flag replace) {
+    private static String declare(TestExchange exchange, long id, long progress, boolean replace) {
         return String.join("", exchange.send(w -> w.declareStore(0, Store.USERS, id, progress, progress, replace)));
     }
 
@@ -125,7 +124,7 @@ class IdentityTest {
         exchange.send(w -> w.deposit(0, ALICE, USD, 5, 99));
         exchange.send(w -> w.setFirm(0, "north", 1));
         exchange.send(w -> w.addAsset(0, NEXT_ID, 0, "NEW"));
-        exchange.send(w -> w.addInstrument(0, NEXT_ID, ACME, USD, 0, 0, 1, 1, "NEW/USD"));
+        exchange.send(w -> w.addInstrument(0, NEXT_ID, ACME, USD, "NEW/USD"));
         return NEW_ID.matcher(String.join("\n", exchange.outputs))
                 .results()
                 .map(MatchResult::group)

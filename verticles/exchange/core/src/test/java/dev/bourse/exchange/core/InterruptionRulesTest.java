@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.message.CommandWriter;
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.risk.AuctionDurations;
@@ -99,10 +98,10 @@ class InterruptionRulesTest {
         exchange.phase(auction);
         cross(ACME_USD, 1010);
         schedule(0, next, false);
-        exchange.send(w -> w.setMarketHalt(0, Flag.YES));
+        exchange.send(w -> w.setMarketHalt(0, true));
         pass(HOUR);
 
-        exchange.send(w -> w.setMarketHalt(0, Flag.NO));
+        exchange.send(w -> w.setMarketHalt(0, false));
         pass(TWO_MINUTES);
         assertThat(phaseAndPrice()).isEqualTo(afterHalt + " 1000");
         pass(30 * SECOND);
@@ -142,7 +141,7 @@ class InterruptionRulesTest {
         exchange.phase(Phase.HALTED);
         exchange.send(w -> w.changePhaseImmediately(0, ACME_USD, Phase.CONTINUOUS));
         assertThat(phaseAndPrice()).startsWith("CONTINUOUS");
-        exchange.send(w -> w.setMarketHalt(0, Flag.YES));
+        exchange.send(w -> w.setMarketHalt(0, true));
         exchange.send(w -> w.resumeMarketImmediately(0));
         assertThat(phaseAndPrice()).startsWith("CONTINUOUS");
         exchange.send(w -> w.setDurations(0, ACME_USD, new AuctionDurations(1, 1, 0, 0, 0)));
@@ -237,7 +236,7 @@ class InterruptionRulesTest {
         index();
         cross(ACME_USD, 900);
 
-        exchange.send(w -> w.setMarketHalt(0, Flag.YES));
+        exchange.send(w -> w.setMarketHalt(0, true));
         pass(HOUR);
         assertThat(phaseAndPrice()).isEqualTo("HALTED 900");
         exchange.send(w -> w.resumeMarketImmediately(0));
@@ -322,7 +321,7 @@ class InterruptionRulesTest {
 
     /** Makes an index of ACME at 10.00 with a weight of 3, and another stock at 50.00 with a weight of 1. */
     private void index() {
-        exchange.send(w -> w.addInstrument(0, OTHER, ACME, USD, 0, 0, 1, 1, "OTHER"));
+        exchange.send(w -> w.addInstrument(0, OTHER, ACME, USD, "OTHER"));
         exchange.send(w -> w.changePhase(0, OTHER, Phase.CONTINUOUS));
         cross(OTHER, 5000);
         exchange.send(w -> w.setIndexMember(0, ACME_USD, 3));

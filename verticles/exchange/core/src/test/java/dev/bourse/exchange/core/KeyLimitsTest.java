@@ -158,7 +158,7 @@ class KeyLimitsTest {
     @Example
     @Label("an account that uses ever new keys has a share of their table, which the next day frees")
     void keysHaveAShare() {
-        exchange.send(w -> w.setCapacities(0, 0, 0, 0, 80, 0));
+        exchange.send(w -> w.lengthOf(w.setCapacities(0).accounts(80)));
         exchange.sell(BOB, 100, 100);
         int keys = 0;
         while (send(new OrderKey(++keys, 0, 1_000, 0), order(Side.BUY, 1, 100)).size() > 1) {

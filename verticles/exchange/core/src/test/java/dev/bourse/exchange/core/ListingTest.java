@@ -35,9 +35,9 @@ class ListingTest {
 
     @Test
     void theFirstDeclarationHoldsAlsoAfterASnapshot() {
-        assertThat(exchange.send(w -> w.declareMarket(0, Flag.NO))).isEmpty();
-        assertThat(exchange.send(w -> w.declareMarket(0, Flag.NO))).isEmpty();
-        assertThat(reason(exchange.send(w -> w.declareMarket(0, Flag.YES)))).isEqualTo("OTHER_KIND_OF_MARKET");
+        assertThat(exchange.send(w -> w.declareMarket(0, false))).isEmpty();
+        assertThat(exchange.send(w -> w.declareMarket(0, false))).isEmpty();
+        assertThat(reason(exchange.send(w -> w.declareMarket(0, true)))).isEqualTo("OTHER_KIND_OF_MARKET");
 
         ExchangeCore loaded = new ExchangeCore(1_000);
         SnapshotBytes.restore(SnapshotBytes.of(exchange.core), loaded);
@@ -46,7 +46,7 @@ class ListingTest {
     }
 
     private String list(String symbol) {
-        return exchange.send(w -> w.addInstrument(0, NEXT_ID, ACME, USD, 0, 0, 1, 1, symbol))
+        return exchange.send(w -> w.addInstrument(0, NEXT_ID, ACME, USD, symbol))
                 .getFirst();
     }
 

@@ -7,7 +7,6 @@ import static dev.bourse.exchange.core.TestExchange.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.protocol.DayOverride;
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
@@ -92,18 +91,18 @@ class MarketDaysTest {
     void aHaltedMarketResumesInTheDuePhase() {
         exchange.now = DAY + 10 * HOUR;
         exchange.tick();
-        exchange.send(w -> w.setMarketHalt(0, Flag.YES));
+        exchange.send(w -> w.setMarketHalt(0, true));
         exchange.now = DAY + 16 * HOUR;
         exchange.tick();
         assertThat(phase()).isEqualTo("HALTED");
-        exchange.send(w -> w.setMarketHalt(0, Flag.NO));
+        exchange.send(w -> w.setMarketHalt(0, false));
         assertThat(phase()).isEqualTo("CLOSING_AUCTION");
 
         exchange.phase(Phase.HALTED);
-        exchange.send(w -> w.setMarketHalt(0, Flag.YES));
+        exchange.send(w -> w.setMarketHalt(0, true));
         exchange.now = DAY + 17 * HOUR;
         exchange.tick();
-        exchange.send(w -> w.setMarketHalt(0, Flag.NO));
+        exchange.send(w -> w.setMarketHalt(0, false));
         assertThat(phase()).isEqualTo("HALTED");
     }
 
@@ -156,11 +155,8 @@ class MarketDaysTest {
     @DisplayName("Each market has its own trading days")
     void eachMarketHasItsOwnDays() {
         exchange.send(w -> w.setCalendar(0, 1, 7, "other"));
-        exchange.send(w -> {
-            int length = w.addInstrument(0, 8, TestExchange.ACME, TestExchange.USD, 0, 0, 1, 1, "ACME.B");
-            w.inMarket(1);
-            return length;
-        });
+        exchange.send(w -> w.lengthOf(w.instrument(0, 8, TestExchange.ACME, TestExchange.USD, "ACME.B")
+                .marketId(1)));
         exchange.send(w -> w.scheduleTransition(0, 1, DAY + HOUR, Phase.CONTINUOUS, 1, false));
         exchange.now = DAY + HOUR;
         exchange.tick();

@@ -9,7 +9,6 @@ import static dev.bourse.exchange.core.TestExchange.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.message.CommandWriter;
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.Side;
@@ -85,7 +84,7 @@ class OrderLifeTest {
     @DisplayName("a repeated order is reported as a duplicate, even if its account can no longer trade")
     void aRepeatedOrderIsADuplicateAfterTheKillSwitch() {
         assertThat(placeUnfilled(ALICE, "x")).isEqualTo("taken");
-        exchange.send(w -> w.setKillSwitch(0, ALICE, Flag.YES));
+        exchange.send(w -> w.setKillSwitch(0, ALICE, true));
         assertThat(placeUnfilled(ALICE, "x")).isEqualTo("DUPLICATE_CLIENT_ORDER_ID");
         assertThat(placeUnfilled(ALICE, "y")).isEqualTo("ACCOUNT_KILLED");
     }

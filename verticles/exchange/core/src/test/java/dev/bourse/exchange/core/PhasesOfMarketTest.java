@@ -9,7 +9,6 @@ import static dev.bourse.exchange.core.TestExchange.reason;
 import static dev.bourse.exchange.message.CommandWriter.KEEP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Phase;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -70,11 +69,11 @@ class PhasesOfMarketTest {
     @DisplayName("one command halts all instruments, and one resumes each with an auction")
     void marketHalt() {
         for (int instrument : new int[] {OTHER, CLOSED}) {
-            exchange.send(w -> w.addInstrument(0, instrument, ACME, USD, 0, 0, 1, 1, "S" + instrument));
+            exchange.send(w -> w.addInstrument(0, instrument, ACME, USD, "S" + instrument));
         }
         exchange.send(w -> w.changePhase(0, OTHER, Phase.OPENING_AUCTION));
 
-        assertThat(exchange.send(w -> w.setMarketHalt(0, Flag.YES)))
+        assertThat(exchange.send(w -> w.setMarketHalt(0, true)))
                 .containsExactly(
                         "PhaseChanged instrumentId=7 phase=HALTED byPriceBand=NO",
                         "PhaseChanged instrumentId=8 phase=HALTED byPriceBand=NO",
@@ -82,7 +81,7 @@ class PhasesOfMarketTest {
         assertThat(reason(exchange.buy(ALICE, 1, 100))).isEqualTo("PHASE_REFUSES_ORDERS");
         assertThat(reason(exchange.phase(Phase.CONTINUOUS))).isEqualTo("MARKET_HALTED");
 
-        assertThat(exchange.send(w -> w.setMarketHalt(0, Flag.NO)))
+        assertThat(exchange.send(w -> w.setMarketHalt(0, false)))
                 .containsExactly(
                         "PhaseChanged instrumentId=7 phase=REOPENING_AUCTION byPriceBand=NO",
                         "PhaseChanged instrumentId=8 phase=OPENING_AUCTION byPriceBand=NO",
@@ -104,9 +103,9 @@ class PhasesOfMarketTest {
         assertThat(exchange.available(ALICE, ACME)).isEqualTo(1_000);
         assertThat(reason(exchange.buy(ALICE, 1, 100))).isEqualTo("INSTRUMENT_DELISTED");
         assertThat(reason(exchange.phase(Phase.CONTINUOUS))).isEqualTo("INSTRUMENT_DELISTED");
-        assertThat(reason(exchange.send(w -> w.addInstrument(0, ACME_USD, ACME, USD, 0, 0, 1, 1, "NEW"))))
+        assertThat(reason(exchange.send(w -> w.addInstrument(0, ACME_USD, ACME, USD, "NEW"))))
                 .isEqualTo("INSTRUMENT_EXISTS");
-        assertThat(reason(exchange.send(w -> w.addInstrument(0, 99, ACME, USD, 0, 0, 1, 1, "ACME/USD"))))
+        assertThat(reason(exchange.send(w -> w.addInstrument(0, 99, ACME, USD, "ACME/USD"))))
                 .isEqualTo("INSTRUMENT_EXISTS");
     }
 }

@@ -99,8 +99,11 @@ final class RandomCommands {
         step -= ASSETS;
         if (step < INSTRUMENTS) {
             int i = step + 1;
-            return writer.addInstrument(
-                    correlationId, i, base(i), quote(i), maker(i), taker(i), lot(i), tick(i), "I" + i);
+            return writer.lengthOf(writer.instrument(correlationId, i, base(i), quote(i), "I" + i)
+                    .makerFeeBps(maker(i))
+                    .takerFeeBps(taker(i))
+                    .lotBaseUnits(lot(i))
+                    .tickQuoteUnits(tick(i)));
         }
         step -= INSTRUMENTS;
         if (step < INSTRUMENTS) {
@@ -174,7 +177,7 @@ final class RandomCommands {
         return switch (random.nextInt(19)) {
             case 0 -> writer.cancelAllOfAccount(correlationId, account(), random.nextInt(INSTRUMENTS + 2), sides());
             case 1 -> writer.cancelAllOfInstrument(correlationId, instrument(), sides());
-            case 2, 3 -> writer.setKillSwitch(correlationId, account(), random.nextInt(8) == 0 ? Flag.YES : Flag.NO);
+            case 2, 3 -> writer.setKillSwitch(correlationId, account(), random.nextInt(8) == 0);
             case 4 -> writer.endDay(correlationId);
             case 5 -> writer.changePhase(correlationId, instrument(), Phase.get((short) random.nextInt(7)));
             case 6, 7 -> writer.changePhaseImmediately(correlationId, instrument(), Phase.CONTINUOUS);
@@ -186,11 +189,21 @@ final class RandomCommands {
                         random.nextInt(2) * 800,
                         95 + random.nextInt(10));
             case 9 ->
-                writer.setAccountLimits(
-                        correlationId, account(), some(20), some(50), some(60), some(20_000), some(50_000), some(900));
+                writer.lengthOf(writer.setAccountLimits(correlationId)
+                        .accountId(account())
+                        .maxOpenOrders(some(20))
+                        .maxOrdersPerSecond(some(50))
+                        .maxOrderQuantity(some(60))
+                        .maxOrderValue(some(20_000))
+                        .maxPosition(some(50_000))
+                        .maxDayVolume(some(900)));
             case 10 ->
-                writer.setInstrumentLimits(
-                        correlationId, instrument(), some(70), some(20_000), some(50_000), some(900));
+                writer.lengthOf(writer.setInstrumentLimits(correlationId)
+                        .instrumentId(instrument())
+                        .maxOrderQuantity(some(70))
+                        .maxOrderValue(some(20_000))
+                        .maxPosition(some(50_000))
+                        .maxDayVolume(some(900)));
             case 11 ->
                 random.nextBoolean()
                         ? writer.setMatchingPolicy(
@@ -209,7 +222,7 @@ final class RandomCommands {
                 random.nextInt(20) == 0
                         ? writer.delistInstrument(correlationId, instrument())
                         : random.nextInt(4) == 0
-                                ? writer.setMarketHalt(correlationId, Flag.YES)
+                                ? writer.setMarketHalt(correlationId, true)
                                 : writer.resumeMarketImmediately(correlationId);
             case 16 -> writer.setApprovalLimit(correlationId, asset(), random.nextInt(3_000));
             case 17 -> writer.setTicks(correlationId, instrument(), 1, TickTable.of(random.nextInt(4) == 0 ? 2 : 1));

@@ -9,7 +9,6 @@ import static dev.bourse.exchange.message.CommandWriter.KEEP;
 import static dev.bourse.exchange.message.CommandWriter.KEEP_INT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
@@ -22,11 +21,23 @@ class RiskTest {
     private final TestExchange exchange = TestExchange.open();
 
     private void limitInstrument(long quantity, long value, long position, long dayVolume) {
-        exchange.send(w -> w.setInstrumentLimits(0, ACME_USD, quantity, value, position, dayVolume));
+        exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0)
+                .instrumentId(ACME_USD)
+                .maxOrderQuantity(quantity)
+                .maxOrderValue(value)
+                .maxPosition(position)
+                .maxDayVolume(dayVolume)));
     }
 
     private void limitAccount(int openOrders, int rate, long quantity, long value, long position, long dayVolume) {
-        exchange.send(w -> w.setAccountLimits(0, ALICE, openOrders, rate, quantity, value, position, dayVolume));
+        exchange.send(w -> w.lengthOf(w.setAccountLimits(0)
+                .accountId(ALICE)
+                .maxOpenOrders(openOrders)
+                .maxOrdersPerSecond(rate)
+                .maxOrderQuantity(quantity)
+                .maxOrderValue(value)
+                .maxPosition(position)
+                .maxDayVolume(dayVolume)));
     }
 
     @Test
@@ -137,17 +148,22 @@ class RiskTest {
     @DisplayName("single limits can be changed, and the output has all limits before and after the change")
     void partOfTheLimits() {
         limitInstrument(10, 0, 0, 7);
-        assertThat(exchange.send(w -> w.setInstrumentLimits(0, ACME_USD, KEEP, 5_000, KEEP, 0)))
+        assertThat(exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0)
+                .instrumentId(ACME_USD)
+                .maxOrderValue(5_000)
+                .maxDayVolume(0))))
                 .containsExactly("InstrumentLimitsSet instrumentId=7 padding=[0,0,0,0] maxOrderQuantity=10"
                         + " maxOrderValue=5000 maxPosition=0 maxDayVolume=0 oldMaxOrderQuantity=10 oldMaxOrderValue=0"
                         + " oldMaxPosition=0 oldMaxDayVolume=7");
         limitAccount(5, 6, 0, 0, 0, 0);
-        assertThat(exchange.send(w -> w.setAccountLimits(0, ALICE, KEEP_INT, -1, KEEP, KEEP, KEEP, KEEP)))
+        assertThat(exchange.send(w -> w.lengthOf(w.setAccountLimits(0).accountId(ALICE).maxOrdersPerSecond(-1))))
                 .singleElement()
                 .asString()
                 .contains("maxOpenOrders=5 maxOrdersPerSecond=-1 oldMaxOpenOrders=5 oldMaxOrdersPerSecond=6");
         assertThat(reason(exchange.buy(ALICE, 1, 100))).isEqualTo("ORDER_RATE");
-        assertThat(reason(exchange.send(w -> w.setInstrumentLimits(0, ACME_USD, -2, 0, 0, 0))))
+        assertThat(reason(exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0)
+                .instrumentId(ACME_USD)
+                .maxOrderQuantity(-2)))))
                 .isEqualTo("INVALID_LIMIT");
         assertThat(exchange.send(w -> w.setFees(0, ACME_USD, KEEP_INT, 0)))
                 .containsExactly(
@@ -196,7 +212,7 @@ class RiskTest {
         exchange.sell(ALICE, 2, 110);
         long second = exchange.lastOrderId;
 
-        var outputs = exchange.send(w -> w.setKillSwitch(0, ALICE, Flag.YES));
+        var outputs = exchange.send(w -> w.setKillSwitch(0, ALICE, true));
 
         assertThat(outputs).hasSize(4);
         assertThat(outputs.get(0)).isEqualTo("KillSwitchSet accountId=1 engaged=YES");
@@ -208,7 +224,7 @@ class RiskTest {
         assertThat(reason(exchange.buy(ALICE, 1, 100))).isEqualTo("ACCOUNT_KILLED");
         assertThat(reason(exchange.send(w -> w.withdraw(0, ALICE, USD, 1, 999))))
                 .isEqualTo("ACCOUNT_KILLED");
-        exchange.send(w -> w.setKillSwitch(0, ALICE, Flag.NO));
+        exchange.send(w -> w.setKillSwitch(0, ALICE, false));
         assertThat(exchange.buy(ALICE, 1, 100)).hasSize(2);
     }
 

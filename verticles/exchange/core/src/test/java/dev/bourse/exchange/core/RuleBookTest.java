@@ -8,7 +8,6 @@ import static dev.bourse.exchange.core.TestExchange.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.matching.OrderBook;
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
@@ -54,9 +53,9 @@ class RuleBookTest {
         schedule(next, false);
         assertThat(phaseAndPrice()).isEqualTo("VOLATILITY_AUCTION 1000");
 
-        exchange.send(w -> w.setMarketHalt(0, Flag.YES));
+        exchange.send(w -> w.setMarketHalt(0, true));
         restart();
-        exchange.send(w -> w.setMarketHalt(0, Flag.NO));
+        exchange.send(w -> w.setMarketHalt(0, false));
         passTwoMinutes();
         assertThat(phaseAndPrice()).isEqualTo(next + " 850");
     }
@@ -234,7 +233,7 @@ class RuleBookTest {
     @Test
     void aLowLimitInAnAuctionDoesNotEvadeTheLargestValueOfAnOrder() {
         begin(3);
-        exchange.send(w -> w.setInstrumentLimits(0, ACME_USD, 0, 50_000, 0, 0));
+        exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxOrderValue(50_000)));
         exchange.phase(Phase.OPENING_AUCTION);
         exchange.sell(BOB, 50, 1);
 

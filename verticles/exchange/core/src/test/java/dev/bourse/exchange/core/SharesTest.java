@@ -10,17 +10,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.message.CommandWriter;
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.RejectedDecoder;
+import dev.bourse.exchange.protocol.SetAccountLimitsEncoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,8 +54,7 @@ class SharesTest {
     @Test
     @DisplayName("a busy account's ids are recognised for 15 s, and what cannot be remembered is refused")
     void aBusyAccountIsRefusedAndNotForgotten() {
-        writer.setCapacities(0, 0, 0, 0, 0, 0);
-        apply(writer.withIds(40_000, 0));
+        apply(writer.lengthOf(writer.setCapacities(0).idsPerSecond(40_000)));
         for (int second = 0; second <= 15; second++) {
             long first = second * 100_000L;
             assertThat(untilRefused(i -> unfilled(ALICE, first + i))).isEqualTo(17_500);
@@ -86,7 +84,7 @@ class SharesTest {
     @ValueSource(strings = {"limit", "stop", "bracket"})
     @DisplayName("a firm with many accounts cannot fill the exchange or a side with orders of any kind")
     void aFirmHasAShareOfTheOrders(String kind) {
-        apply(writer.setCapacities(0, 4_000, 2_000, 100, 0, 0));
+        apply(writer.lengthOf(writer.setCapacities(0).orders(4_000).ordersPerSide(2_000).ordersPerAccount(100)));
         firm(40, false);
 
         int placed = untilRefused(i -> resting(FIRM + 1 + i % 40, kind, 10 + i % 50));
@@ -116,8 +114,8 @@ class SharesTest {
     @Test
     @DisplayName("a limit of the operator replaces the share, and does not open the reserve")
     void aGrantLeavesTheReserve() {
-        apply(writer.setCapacities(0, 1_600, 0, 0, 0, 0));
-        apply(writer.setAccountLimits(0, ALICE, 1_000_000, 0, 0, 0, 0, 0));
+        apply(writer.lengthOf(writer.setCapacities(0).orders(1_600)));
+        apply(writer.lengthOf(writer.setAccountLimits(0).accountId(ALICE).maxOpenOrders(1_000_000)));
 
         assertThat(untilRefused(i -> resting(ALICE, "limit", 10))).isEqualTo(1_400);
         assertThat(apply(resting(BOB, "limit", 10))).isEqualTo(RejectReason.NULL_VAL);
@@ -127,7 +125,7 @@ class SharesTest {
     @ValueSource(booleans = {false, true})
     @DisplayName("a firm cannot fill the holdings, with or without block accounts")
     void aFirmHasAShareOfTheHoldings(boolean block) {
-        apply(writer.setCapacities(0, 0, 0, 0, 0, 400));
+        apply(writer.lengthOf(writer.setCapacities(0).holdings(400)));
         firm(400, block);
 
         assertThat(untilRefused(i -> resting(FIRM + 1 + i, "limit", 10))).isLessThan(120);
@@ -140,7 +138,7 @@ class SharesTest {
     @Test
     @DisplayName("a firm cannot open the last accounts")
     void aFirmLeavesAccounts() {
-        apply(writer.setCapacities(0, 0, 0, 0, 80, 0));
+        apply(writer.lengthOf(writer.setCapacities(0).accounts(80)));
         apply(writer.setFirm(0, "North", Integer.MAX_VALUE));
 
         untilRefused(i -> writer.openFirmAccount(0, FIRM, "customer " + i, false));
@@ -153,11 +151,11 @@ class SharesTest {
     @DisplayName(
             "accounts that were closed without ever having had a balance give their room back, but not their numbers")
     void abandonedAccountsDoNotFillTheExchange() {
-        apply(writer.setCapacities(0, 0, 0, 0, 13, 0));
+        apply(writer.lengthOf(writer.setCapacities(0).accounts(13)));
         for (int first = 10; first < 100; first += 10) {
             int from = first;
             assertThat(untilRefused(i -> writer.openAccount(0, from + i))).isEqualTo(10);
-            apply(writer.setKillSwitch(0, from, Flag.YES));
+            apply(writer.setKillSwitch(0, from, true));
             assertThat(untilRefused(i -> writer.closeAccount(0, from + i))).isEqualTo(10);
             SnapshotBytes.restore(SnapshotBytes.of(exchange.core), exchange.core);
         }
@@ -172,7 +170,7 @@ class SharesTest {
     @Test
     @DisplayName("a firm has a share of the timers, which it gets back, and unverified accounts have none")
     void aFirmHasAShareOfTheTimers() {
-        apply(writer.setCapacities(0, 0, 0, 0, 200, 0));
+        apply(writer.lengthOf(writer.setCapacities(0).accounts(200)));
         firm(10, false);
         apply(writer.openAccount(0, 3));
         IntUnaryOperator timer = i -> writer.setCancelTimer(0, FIRM + 1 + i % 10, 1L + i, SECOND);
@@ -214,27 +212,25 @@ class SharesTest {
     void aFirmCannotLiftTheOperatorsLimits() {
         firm(1, false);
         int account = FIRM + 1;
-        apply(writer.setCapacities(0, 0, 0, 2, 0, 0));
-        apply(writer.setAccountLimits(0, account, 0, 0, 10, 0, 0, 0));
+        apply(writer.lengthOf(writer.setCapacities(0).ordersPerAccount(2)));
+        apply(writer.lengthOf(writer.setAccountLimits(0).accountId(account).maxOrderQuantity(10)));
 
-        byFirm(w -> w.setAccountLimits(0, account, 100, 0, 0, 0, 0, 0));
+        byFirm(writer.setAccountLimits(0).accountId(account).maxOpenOrders(100));
         assertThat(reason(exchange.buy(account, 11, 10))).isEqualTo("MAX_ORDER_QUANTITY");
-        byFirm(w -> w.setAccountLimits(0, account, 100, 0, 5, 0, 0, 0));
+        byFirm(writer.setAccountLimits(0).accountId(account).maxOpenOrders(100).maxOrderQuantity(5));
         assertThat(exchange.buy(account, 6, 10).getFirst()).contains("allowed=5");
-        byFirm(w -> w.setAccountLimits(0, account, 100, 0, 50, 0, 0, 0));
+        byFirm(writer.setAccountLimits(0).accountId(account).maxOpenOrders(100).maxOrderQuantity(50));
         assertThat(exchange.buy(account, 11, 10).getFirst()).contains("allowed=10");
 
         assertThat(untilRefused(i -> resting(account, "limit", 10)))
                 .as("the general maximum")
                 .isEqualTo(2);
-        assertThat(reason(byFirm(w -> w.setAccountLimits(0, BOB, 1, 0, 0, 0, 0, 0))))
+        assertThat(reason(byFirm(writer.setAccountLimits(0).accountId(BOB).maxOpenOrders(1))))
                 .isEqualTo("UNKNOWN_FIRM");
     }
 
-    private List<String> byFirm(ToIntFunction<CommandWriter> limits) {
-        int length = limits.applyAsInt(writer);
-        writer.byFirm(FIRM);
-        return exchange.apply(length);
+    private List<String> byFirm(SetAccountLimitsEncoder limits) {
+        return exchange.apply(writer.lengthOf(limits.firmId(FIRM)));
     }
 
     private void firm(int accounts, boolean block) {

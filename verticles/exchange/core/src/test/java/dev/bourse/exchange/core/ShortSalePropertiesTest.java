@@ -46,7 +46,10 @@ class ShortSalePropertiesTest {
     @MethodSource("seeds")
     void whatIsOwedIsSecuredAndARestoredCoreGoesOnAlike(long seed) {
         random = new SplittableRandom(seed);
-        exchange.send(w -> w.addInstrument(0, OTHER_INSTRUMENT, ACME, USD, 0, 5, 3, 3, "ACME3/USD"));
+        exchange.send(w -> w.lengthOf(w.instrument(0, OTHER_INSTRUMENT, ACME, USD, "ACME3/USD")
+                .takerFeeBps(5)
+                .lotBaseUnits(3)
+                .tickQuoteUnits(3)));
         exchange.send(w -> w.changePhase(0, OTHER_INSTRUMENT, Phase.CONTINUOUS));
         for (int i = FIRST_POOR; i <= LAST; i++) {
             int account = i;

@@ -274,8 +274,8 @@ class ShortSaleRulesTest {
         exchange.send(w -> w.openFirmAccount(0, FIRM, "block", true));
         assertThat(reason(limit(FIRM, 1))).isEqualTo("ACCOUNT_IS_FIRM");
         assertThat(reason(limit(FIRM + 1, 1))).isEqualTo("ACCOUNT_IS_BLOCK");
-        exchange.send(w -> w.setAccountLimits(0, FIRM, 0, 0, 0, 0, 15, 0));
-        exchange.send(w -> w.setInstrumentLimits(0, ACME_USD, 0, 0, 10, 0));
+        exchange.send(w -> w.lengthOf(w.setAccountLimits(0).accountId(FIRM).maxPosition(15)));
+        exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxPosition(10)));
         for (int account : new int[] {FIRM + 2, FIRM + 3}) {
             exchange.send(w -> w.openFirmAccount(0, FIRM, "client" + account, false));
             exchange.deposit(account, USD, 50_000);

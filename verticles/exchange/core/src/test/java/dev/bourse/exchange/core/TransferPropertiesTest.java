@@ -6,7 +6,6 @@ import dev.bourse.exchange.core.LedgerModel.Place;
 import dev.bourse.exchange.core.LedgerModel.Units;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderType;
@@ -103,7 +102,7 @@ class TransferPropertiesTest {
                     INSTRUMENT, new Units(2, 1, ONE, ONE, BigInteger.valueOf(30), BigInteger.valueOf(70)));
             send(w -> w.addAsset(0, 1, 2, "USD"));
             send(w -> w.addAsset(0, 2, 0, "ACME"));
-            send(w -> w.addInstrument(0, INSTRUMENT, 2, 1, 30, 70, 1, 1, "ACME/USD"));
+            send(w -> w.lengthOf(w.instrument(0, INSTRUMENT, 2, 1, "ACME/USD").makerFeeBps(30).takerFeeBps(70)));
             send(w -> w.changePhase(0, INSTRUMENT, Phase.CONTINUOUS));
             for (int account = 1; account <= ACCOUNTS; account++) {
                 int each = account;
@@ -141,8 +140,8 @@ class TransferPropertiesTest {
                 case CORRECT_DOWN -> correct(step, TransferType.WITHDRAWAL);
                 case BUY -> order(step, Side.BUY);
                 case SELL -> order(step, Side.SELL);
-                case KILL -> send(w -> w.setKillSwitch(0, account, Flag.YES));
-                case RELEASE -> send(w -> w.setKillSwitch(0, account, Flag.NO));
+                case KILL -> send(w -> w.setKillSwitch(0, account, true));
+                case RELEASE -> send(w -> w.setKillSwitch(0, account, false));
                 case SET_RULE -> send(w -> w.setApprovalLimit(0, step.asset(), step.amount()));
                 case RESTORE -> {
                     byte[] snapshot = SnapshotBytes.of(core);

@@ -16,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.exchange.core.money.TransferCommands;
 import dev.bourse.exchange.core.table.Announcements;
 import dev.bourse.exchange.message.TransferKey;
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
@@ -132,9 +131,9 @@ class TransfersTest {
     @DisplayName("the kill switch and a suspension also stop the approval of a withdrawal")
     void approvalNeedsAnAccountInGoodStanding() {
         TransferKey withdrawal = withdraw(ALICE, 300, "rent");
-        exchange.send(w -> w.setKillSwitch(0, ALICE, Flag.YES));
+        exchange.send(w -> w.setKillSwitch(0, ALICE, true));
         assertThat(reason(change(withdrawal, APPROVED))).isEqualTo("ACCOUNT_KILLED");
-        exchange.send(w -> w.setKillSwitch(0, ALICE, Flag.NO));
+        exchange.send(w -> w.setKillSwitch(0, ALICE, false));
         exchange.send(w -> w.changeKyc(0, ALICE, Kyc.SUSPENDED));
         assertThat(reason(change(withdrawal, APPROVED))).isEqualTo("ACCOUNT_NOT_VERIFIED");
         assertThat(change(withdrawal, REFUSED)).hasSize(1);
@@ -186,11 +185,11 @@ class TransfersTest {
         long first = exchange.core.outputNumber();
         exchange.send(w -> w.changeKyc(0, 3, Kyc.PENDING));
         long second = exchange.core.outputNumber();
-        assertThat(reason(exchange.send(w -> w.answerCheck(0, 3, Kyc.REJECTED, first))))
+        assertThat(reason(exchange.send(w -> w.changeKyc(0, 3, Kyc.REJECTED, first))))
                 .isEqualTo("CHECK_NOT_PENDING");
-        assertThat(exchange.send(w -> w.answerCheck(0, 3, Kyc.VERIFIED, second)))
+        assertThat(exchange.send(w -> w.changeKyc(0, 3, Kyc.VERIFIED, second)))
                 .containsExactly("KycChanged accountId=3 kyc=VERIFIED");
-        assertThat(reason(exchange.send(w -> w.answerCheck(0, 3, Kyc.REJECTED, second))))
+        assertThat(reason(exchange.send(w -> w.changeKyc(0, 3, Kyc.REJECTED, second))))
                 .isEqualTo("CHECK_NOT_PENDING");
     }
 
@@ -271,11 +270,11 @@ class TransfersTest {
     @Test
     @DisplayName("withdrawals wait while the whole market is halted, and then go on")
     void halts() {
-        exchange.send(w -> w.setMarketHalt(0, Flag.YES));
+        exchange.send(w -> w.setMarketHalt(0, true));
         TransferKey withdrawal = withdraw(ALICE, 300, "rent");
         change(withdrawal, APPROVED);
         assertThat(reason(change(withdrawal, SENT))).isEqualTo("WITHDRAWALS_HALTED");
-        exchange.send(w -> w.setMarketHalt(0, Flag.NO));
+        exchange.send(w -> w.setMarketHalt(0, false));
         assertThat(change(withdrawal, SENT).getLast()).endsWith("state=SENT");
     }
 

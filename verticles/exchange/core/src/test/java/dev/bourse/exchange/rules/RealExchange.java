@@ -52,7 +52,7 @@ final class RealExchange {
         FeeRules.Schedule fees = FeeRules.Schedule.OF_INSTRUMENT;
         core.send(writer.addAsset(0, USD, 2, "USD"));
         core.send(writer.addAsset(0, ACME, 0, "ACME"));
-        core.send(writer.addInstrument(0, INSTRUMENT, ACME, USD, 0, 0, 1, 1, "ACME/USD"));
+        core.send(writer.addInstrument(0, INSTRUMENT, ACME, USD, "ACME/USD"));
         core.send(writer.setFeesInPpm(0, INSTRUMENT, fees.maker(), fees.taker()));
         core.send(writer.setPriceBands(0, INSTRUMENT, 0, 0, CommandWriter.KEEP));
         core.send(writer.changePhase(0, INSTRUMENT, Phase.CONTINUOUS));

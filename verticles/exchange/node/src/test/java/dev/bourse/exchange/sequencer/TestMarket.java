@@ -36,7 +36,9 @@ final class TestMarket {
         List<byte[]> commands = new ArrayList<>();
         commands.add(command(w -> w.addAsset(next(), USD, 2, "USD")));
         commands.add(command(w -> w.addAsset(next(), ACME, 0, "ACME")));
-        commands.add(command(w -> w.addInstrument(next(), ACME_USD, ACME, USD, 10, 20, 1, 1, "ACME/USD")));
+        commands.add(command(w -> w.lengthOf(w.instrument(next(), ACME_USD, ACME, USD, "ACME/USD")
+                .makerFeeBps(10)
+                .takerFeeBps(20))));
         commands.add(command(w -> w.changePhase(next(), ACME_USD, Phase.CONTINUOUS)));
         for (int account = 1; account <= 2; account++) {
             int each = account;
@@ -94,7 +96,7 @@ final class TestMarket {
 
     /** Sets the maximum number of open orders of an account. */
     byte[] allowOpenOrders(int account, int orders) {
-        return command(w -> w.setAccountLimits(next(), account, orders, 0, 0, 0, 0, 0));
+        return command(w -> w.lengthOf(w.setAccountLimits(next()).accountId(account).maxOpenOrders(orders)));
     }
 
     /** Returns an order that expires at the end of the day. */

@@ -174,7 +174,10 @@ class AlgorithmsTest {
     @Test
     void anOrderWaitsDuringAHaltPausesAtARiskLimitAndExpiresAtItsEnd() {
         market.send(market.writer.changePhase(1, 1, Phase.HALTED));
-        market.send(market.writer.setAccountLimits(1, AlgorithmMarket.TRADER, 0, 0, 5, 0, 0, 0));
+        market.send(market.writer.lengthOf(market.writer
+                .setAccountLimits(1)
+                .accountId(AlgorithmMarket.TRADER)
+                .maxOrderQuantity(5)));
         market.start(TWAP);
         market.run(10, 0);
         assertThat(market.status()).isEqualTo("running no-liquidity");
