@@ -139,7 +139,9 @@ export class ReconnectingChannel {
     });
   }
 
-  /** After the program has stood still, its timer runs before the messages that wait. So one check never decides. */
+  /**
+   * After a pause of the program, the timer fires before the waiting messages are handled, so one check is not enough.
+   */
   private watch(wasIdle = false): void {
     this.cancelTimer();
     this.cancelTimer = this.clock.after(CHECK_INTERVAL, () => {

@@ -46,7 +46,7 @@ export class EventStream {
   private readonly channel: ReconnectingChannel;
   private token: string | undefined;
   private chosen: { readonly account?: number } = {};
-  /** The timeline on which `sequence` counts. A restore of the exchange begins another one. */
+  /** The timeline that `sequence` belongs to. A restore of the exchange starts a new one. */
   private timeline: number | undefined;
   private isSignedIn = false;
   private isLive = false;
@@ -68,7 +68,7 @@ export class EventStream {
         }
       },
       released: () => this.released(),
-      // Heartbeats begin with the subscription. A slow load comes before it, and some roles have none.
+      // Heartbeats start only with the subscription. A slow load precedes it, and some roles have no subscription.
       idle: () => this.isSignedIn && !this.isLive && this.channel.send({ type: 'ping' }),
     });
   }

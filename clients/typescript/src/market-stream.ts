@@ -16,7 +16,7 @@ export interface MarketStreamListener {
   connected?(): void;
   book?(message: BookMessage): void;
   trades?(trades: readonly Trade[], symbol: string): void;
-  /** Operators have given the trade with this id other terms. Without terms, they have cancelled it. */
+  /** Operators have corrected the trade with this id. If there are no terms, they have cancelled it. */
   amended?(id: string, terms: Pick<Trade, 'price' | 'quantity'> | undefined, symbol: string): void;
   /** All trades from now on arrive. Earlier ones are in `GET /v1/marketdata/trades`. */
   subscribed?(symbol: string): void;

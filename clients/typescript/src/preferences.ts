@@ -27,7 +27,7 @@ export class Preferences {
     return (await this.caller.call('GET', '/v1/preferences')).names;
   }
 
-  /** The version of each document by its name. One call tells which of them others have changed. */
+  /** The version of each document by name, so that one call shows which documents have changed elsewhere. */
   async versions(): Promise<Readonly<Record<string, string>>> {
     return (await this.caller.call('GET', '/v1/preferences')).versions;
   }
@@ -47,7 +47,7 @@ export class Preferences {
     return versioned(await this.caller.call('POST', pathOfName(name), body, { repeatable: true }));
   }
 
-  /** Replaces the whole document, with all that others have changed. */
+  /** Replaces the whole document, overwriting changes made elsewhere. */
   async put(name: string, document: unknown): Promise<void> {
     await this.caller.call('PUT', pathOfName(name), { content: JSON.stringify(document) }, { repeatable: true });
   }

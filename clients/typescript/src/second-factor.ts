@@ -3,7 +3,7 @@ import { Problem } from './request.ts';
 /** After five wrong codes, the server makes the client wait. */
 const MAX_QUESTIONS = 5;
 
-/** Refusals that have ended a request. A call that has signed in on its way must not ask about them again. */
+/** Errors that have already ended a request. A call that signed in along the way must not prompt for them again. */
 const final = new WeakSet<Problem>();
 
 /**

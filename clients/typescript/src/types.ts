@@ -96,7 +96,7 @@ export type TimeInForce = Order['timeInForce'];
 /** Without an `orderType`, an order with a price is a limit order, and one without is a market order. */
 export type NewOrder = Omit<Schema<'NewOrder'>, 'orderType'> & { readonly orderType?: OrderType };
 
-/** What the events of an open order say about it. */
+/** The state of an open order, as derived from its events. */
 export type OpenOrder = Omit<Order, 'filledQuantity' | 'status' | 'updateTime'>;
 
 export type BatchCommand =

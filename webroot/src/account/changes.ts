@@ -6,7 +6,7 @@ import type { PreferenceChange } from '../../../clients/typescript/src/bourse.ts
 
 type Items = Map<string, unknown>;
 
-/* The limits of a path at the server. What lies beyond them is one item. */
+/* The server's limits for a path. Anything deeper is treated as one item. */
 const MAX_DEPTH = 16;
 const MAX_KEY_LENGTH = 64;
 

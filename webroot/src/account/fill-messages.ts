@@ -87,7 +87,7 @@ export class FillMessages {
       this.clock.after(Math.max(GATHER, this.lastRound + PAUSE - this.clock.now()), async () => {
         const patience = new Promise<undefined>((resolve) => this.clock.after(PATIENCE, () => resolve(undefined)));
         const after = await Promise.race([this.page.load(), patience]);
-        // The events that the answer includes can still be on their way.
+        // The events that the answer includes may not have arrived yet.
         this.clock.after(GATHER, () => this.announce(after));
       });
     }

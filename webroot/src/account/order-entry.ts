@@ -29,7 +29,7 @@ export interface OrderQuestion {
   /** Text and colour of the button that confirms. */
   readonly action: string;
   readonly tone: Side | 'danger';
-  /** Turns such questions off. A question that is asked in any case lacks it. */
+  /** Turns such confirmations off. It is missing for a confirmation that is always required. */
   readonly stopAsking?: (() => void) | undefined;
 }
 
@@ -353,7 +353,7 @@ export class OrderEntry {
     const answer = await (cancelOnDisconnect
       ? this.account.stream.placeUntilDisconnect(order)
       : this.bourse.place(order));
-    // The message of a fill also says what has become of the rest.
+    // The message of a fill also says what happened to the rest of the order.
     const isAnnounced = !isZero(answer.filledQuantity ?? '0') && !answer.repeated && this.account.state === 'live';
     if (!isAnnounced) {
       this.page.notify(describeAnswer(order, answer), answer.status === 'cancelled' ? 'warning' : 'success');
@@ -363,7 +363,7 @@ export class OrderEntry {
   private async route(order: EnteredOrder): Promise<void> {
     const body = { ...order, account: this.bourse.firm.account };
     const parent = await this.bourse.call('POST', '/v1/routing/orders', body, { repeatable: true });
-    // The message of its fills says all about an order that is filled at once.
+    // For an order that is filled at once, the message about its fills is enough.
     if (parent.status !== 'filled' || parent.paper || this.account.state !== 'live') {
       this.report(parent);
     }

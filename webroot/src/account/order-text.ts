@@ -45,7 +45,7 @@ export const ALGORITHMS: Record<Algorithm, string> = {
 /** Reasons of cancellations that the trader has asked for, or that the message of a fill implies. */
 const REQUESTED = ['requested', 'account', 'position-closed'];
 
-/** Why an order has ended or waits, if its code does not say that in plain words. */
+/** Explanations of why an order has ended or waits, for codes that are not self-explanatory. */
 const REASONS: Readonly<Record<string, string | undefined>> = {
   requested: 'on request',
   unfilled: 'nothing more to trade with',
@@ -99,7 +99,7 @@ export function formatAverage(price: string): string {
   return formatDecimal(roundDecimal(price, price.startsWith('0.') ? 8 : 4));
 }
 
-/** Describes all that an order asks for. `quote` is the asset of its prices. */
+/** Describes all terms of an order. `quote` is the asset of its prices. */
 export function describeOrder(order: EnteredOrder, quote: string): string {
   const { side, symbol, orderType, timeInForce, algorithm } = order;
   const part = (field: keyof NewOrder, words: string): string => phrase(order, field, words);

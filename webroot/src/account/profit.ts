@@ -3,7 +3,7 @@ import type { Position } from '../../../clients/typescript/src/bourse.ts';
 import { abs, average, decimal, isZero, minus, text, times, trimmed, ZERO } from '../format/decimal.ts';
 import { decimalsOf, formatDecimal, roundDecimal } from '../format/number.ts';
 
-/** A profit or a loss. Its sign says the same as its colour. */
+/** A profit or a loss. Both its sign and its colour show which. */
 export function profit(amount: string): TemplateResult {
   const way = isZero(amount) ? '' : amount.startsWith('-') ? 'down' : 'up';
   return html`<span class=${way}>${way === 'up' ? '+' : ''}${formatDecimal(amount)}</span>`;

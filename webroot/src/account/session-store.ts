@@ -63,7 +63,7 @@ export class SessionStore extends Store {
     this.changed();
   }
 
-  /** Takes up a session that another call has put into the cookie. */
+  /** Resumes a session that another call has stored in the cookie. */
   async signInByCookie(): Promise<void> {
     this.session.forget();
     this.state = 'restoring';

@@ -48,7 +48,7 @@ export function mayReverse(account: Account | undefined, { quantity, asset }: Po
   return quantity.startsWith('-') || maySellShort(account, asset);
 }
 
-/** Says what ends the state of an account that may only reduce. */
+/** Explains how an account gets out of the reduce-only state. */
 export function reduceOnlyWarning(account: Account | undefined): unknown {
   const deposits = (account?.shortSales ?? [])
     .filter(({ shortfall }) => !isZero(shortfall))

@@ -9,11 +9,13 @@ export const alertSound = preference('alert-sound', true);
 
 /** Frequencies of the chime in hertz. */
 const NOTES = [660, 990];
-/** More firings at once are counted, and not told one by one. */
+/** If more alerts fire at once, only their number is announced. */
 const MAX_ANNOUNCED = 3;
 let audio: AudioContext | undefined;
 
-/** Tells what fires. What fires while the page is closed or hidden is told when the user returns. */
+/**
+ * Announces alerts that fire. Those that fire while the page is closed or hidden are announced when the user returns.
+ */
 export function announce(list: Readable<AlertList | undefined>, alerts: AlertCalls, until: AbortSignal): void {
   let known: number | undefined;
   let shown = 0;

@@ -7,13 +7,13 @@ import { during, Value, type Readable } from '../kit/value.ts';
 import { onPrices, type Alert, type AlertCalls, type AlertList } from './alert.ts';
 
 const PAUSE = 1_000;
-/** While no alert waits, the page asks only each so many times. */
+/** While no alert is waiting, the page polls only once in this many turns. */
 const IDLE_TURNS = 3;
 
 const { bourse, session } = trading;
 const list = new Value<AlertList | undefined>(undefined);
 const waiting = new Value<readonly Alert[]>([]);
-/** Counts what makes an answer that is on its way outdated. */
+/** Counts the changes that make a pending answer outdated. */
 let changes = 0;
 
 /** Alerts, firings and webhook. Undefined until they are loaded. */

@@ -67,7 +67,7 @@ class ChartPanel {
   private markedBars = 0;
   private signals: readonly SignalPart[] = [];
 
-  /** The past that another panel has asked for, and the period from before. */
+  /** The past span that another panel has requested, and the period that was shown before. */
   private visit: { readonly span: Span; readonly period: Period; isShown: boolean } | undefined;
 
   private readonly refresh = onNextFrame(() => this.render());

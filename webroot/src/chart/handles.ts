@@ -53,7 +53,10 @@ export class Handles {
   private sketch: Sketch | undefined;
   /** The handle that the user has used last. It has a tag also if the lane is full. */
   private chosen = '';
-  /** The place of the last price. It rests while the pointer is on a tag, so that it pushes no other one there. */
+  /**
+   * The position of the last price. It is frozen while the pointer is on a tag, so that it does not push another tag
+   * under it.
+   */
   private lastY = 0;
   private isPointedAt = false;
   private laneWidth = 0;

@@ -2,7 +2,7 @@
 
 /** A tag in the lane beside the candles. */
 export interface Row {
-  /** The middle that it would like to have. */
+  /** The preferred position of its middle. */
   readonly y: number;
   readonly height: number;
   /** A heavy row pushes its neighbours aside, and hardly moves itself. */
@@ -26,7 +26,7 @@ const GAP = 2;
  * not be higher than the lane.
  */
 export function stack(rows: readonly Row[], laneHeight: number): number[] {
-  // Rows that touch form a block, which lies where the pulls of its rows balance.
+  // Rows that touch form a block, which is centred on the preferred positions of its rows.
   const blocks: { members: number[]; height: number; weight: number; top: number }[] = [];
   for (const [index, { y, height, weight }] of [...rows.entries()].sort(([, upper], [, lower]) => upper.y - lower.y)) {
     let block = { members: [index], height, weight, top: clamp(y - height / 2, 0, laneHeight - height) };
@@ -49,7 +49,7 @@ export function stack(rows: readonly Row[], laneHeight: number): number[] {
   return tops;
 }
 
-/** The room that the candles leave free. What is placed in it takes its part. */
+/** The space that the candles leave free. Each item that is placed uses up a part of it. */
 export class FreeSpace {
   private readonly taken: Box[] = [];
 

@@ -7,7 +7,7 @@ import type { Mark } from './markers.ts';
 
 const ARROW = 10;
 const LINE = 13;
-/** More marks than these on one screen say nothing. */
+/** More marks than this on one screen are unreadable. */
 const MAX_SHOWN = 100;
 const SIMULATED = 'Simulated history';
 
@@ -37,7 +37,7 @@ export class MarkLayer {
     palette.watch(() => this.widths.clear(), until);
   }
 
-  /** Where room is short, earlier marks of the list get it. */
+  /** If space is short, marks earlier in the list take precedence. */
   show(marks: readonly Mark[]): void {
     this.marks = marks;
     this.widths.clear();

@@ -68,7 +68,10 @@ function figuresOfExit(exit: OpenOrder, holding: Holding, commands: ExitCommands
     }));
 }
 
-/** A new leg joins an exit that lacks it, so that one cancels the other. Else it is for the shares without one. */
+/**
+ * A new leg is added to an exit that lacks it, so that one cancels the other. Otherwise it covers the shares without an
+ * exit.
+ */
 function offerOf(leg: Leg, holding: Holding, commands: ExitCommands): NonNullable<Figure['offers']> {
   const { position, exits, last } = holding;
   const held = decimal(position.quantity);

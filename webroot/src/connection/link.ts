@@ -185,7 +185,10 @@ export class Link {
     this.update({ kind: 'dropped', cause });
   }
 
-  /** After the page has stood still, its timer runs before the frames that wait. So a late check leaves it to the next. */
+  /**
+   * After a pause of the page, the timer fires before the waiting frames are handled, so a late check defers to the
+   * next one.
+   */
   private check(waits = false): void {
     const now = this.clock.now();
     if (!waits) {

@@ -40,7 +40,7 @@ export interface Form {
   readonly inputs?: readonly Input[];
   /** Text of the button that sends the form. */
   readonly action: string;
-  /** The action harms somebody, so `Enter` alone does not start it. */
+  /** The action is destructive, so `Enter` alone does not start it. */
   readonly danger?: boolean;
   /** Message after a success. */
   readonly done?: string;

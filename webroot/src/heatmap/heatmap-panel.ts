@@ -90,7 +90,7 @@ class HeatmapPanel {
   add(market: InstrumentMarket, fresh: readonly Print[]): void {
     const { shown } = this;
     if (['loading', 'stale', 'disconnected'].includes(market.state)) {
-      // The picture stands still. The next recording loads what was missed.
+      // The picture is frozen. The next recording loads what was missed.
       this.recording = undefined;
     } else if (this.picture !== undefined && this.recording?.fits(market)) {
       this.recording.add(market, fresh);

@@ -2,7 +2,7 @@ import { Turns } from './turns.ts';
 
 const turns = new Turns();
 const planTurn = onNextFrame(() => {
-  // As tasks of their own, they do not fail together.
+  // Each runs as a separate task, so that one failure does not stop the others.
   turns.take(performance.now()).forEach((work) => queueMicrotask(work));
   if (!turns.isEmpty) {
     planTurn();

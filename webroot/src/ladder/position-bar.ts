@@ -15,7 +15,7 @@ const CANCELS = [
 
 /** The position below the ladder, with the two ways out: cancel the orders, or also close the position. */
 export class PositionBar {
-  /** It has its place while the account loads, so that the ladder centres with its final height. */
+  /** It reserves its space while the account loads, so that the ladder centres with its final height. */
   readonly element = Object.assign(make('div', 'ladder-position'), {
     role: 'group',
     ariaLabel: 'Position',

@@ -9,7 +9,7 @@ type Book = Pick<InstrumentMarket, 'bids' | 'asks' | 'tick' | 'last'> &
 /** A range of a tick table: its lowest price and its step, scaled, and the number of allowed prices below it. */
 type Range = readonly [from: number, step: number, place: number];
 
-/** With fewer gaps between levels, a book says nothing about its usual one. */
+/** With fewer gaps between levels, the usual gap of a book cannot be estimated. */
 const MIN_GAPS = 6;
 
 /**

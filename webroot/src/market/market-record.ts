@@ -104,7 +104,7 @@ export class MarketRecord implements InstrumentMarket {
     return fresh.reverse();
   }
 
-  /** Gives a trade other terms, or drops it if it has none. */
+  /** Amends a trade, or drops it if there are no terms. */
   amendTrade(id: string, terms: Pick<ReportedTrade, 'price' | 'quantity'> | undefined): void {
     this.amendments++;
     const old = this.trades.find((print) => print.id === id);

@@ -49,7 +49,7 @@ export class MarketStore {
       amended: (id, terms, symbol) =>
         this.update(symbol, (each) => {
           each.market.amendTrade(id, terms);
-          // An answer that is on its way can still have the old terms.
+          // An answer that is in flight can still have the old terms.
           each.needsTrades ||= each.isCalling;
           notify(each, []);
         }),
@@ -164,7 +164,7 @@ export class MarketStore {
     }
   }
 
-  /** All pages get the hash that one of them requests. The random part lets one page be the first. */
+  /** All pages receive the hash that one of them requests. The random delay lets one page go first. */
   private postponeHash(each: Watched): void {
     each.hashDue = this.clock.now() + HASH_INTERVAL * (1 + Math.random());
   }

@@ -182,7 +182,7 @@ export function mount(panel: Panel): void {
   });
   const content = (): HTMLElement => {
     const { algorithms } = account;
-    // The row of an algorithm stands for its slices.
+    // The row of an algorithm represents its slices.
     const plain = [...account.orders.values()].filter((order) => algorithms.get(parentOf(order)) === undefined);
     open.setRows([...plain, ...algorithms.open].reverse());
     return view.value === 'Open' ? open.element : history.show();

@@ -18,7 +18,7 @@ const { account, orders, session } = trading;
 export function showTradeBar(root: HTMLElement, workspace: Workspace, until: AbortSignal): void {
   const draw = inTurn(() => {
     const symbol = mainGroup.symbol.value;
-    // The ticket has its own buttons, and needs the room.
+    // The ticket has its own buttons, and needs the space.
     const isUseful = workspace.active?.type.id !== 'ticket' && (session.role ?? 'trader') === 'trader';
     root.hidden = until.aborted || !isUseful || symbol === undefined || markets.get(symbol)?.isListed === false;
     if (symbol !== undefined && !root.hidden) {

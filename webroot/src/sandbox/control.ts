@@ -1,4 +1,4 @@
-/* The calls below /v1/sandbox, and what they have last said. */
+/* The calls below /v1/sandbox, and their latest results. */
 import { Problem } from '../../../clients/typescript/src/bourse.ts';
 import { PAGE_HEADER, problemOf } from '../../../clients/typescript/src/request.ts';
 import { trading } from '../account/trading.ts';

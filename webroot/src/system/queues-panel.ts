@@ -23,7 +23,7 @@ export function mount(panel: Panel): void {
     const ofKind = (wanted: string): MeterTotal[] => meters.filter((meter) => meter.kind === wanted);
     const option = (value: string): { value: string; label: string } => {
       const total = ofKind(value).reduce((sum, meter) => sum + meter.value, 0);
-      // The length of queues changes all the time, which would move the other buttons.
+      // The length of queues changes all the time, which would shift the other buttons.
       return {
         value,
         label: humanise(value === 'queued' || meters.length === 0 ? value : `${value} ${formatCount(total)}`),

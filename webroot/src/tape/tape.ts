@@ -37,7 +37,7 @@ export class Tape {
     this.offset = this.waiting = 0;
   }
 
-  /** Scrolling to older trades pauses, so that they stand still. */
+  /** Scrolling to older trades pauses the list, so that they do not move. */
   scroll(rows: number): void {
     this.offset = Math.max(0, this.offset + rows);
     if (this.offset > 0) {

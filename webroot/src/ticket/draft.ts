@@ -1,4 +1,4 @@
-/* The input of the ticket, and the order that it stands for. */
+/* The input of the ticket, and the order that it describes. */
 import type { Instrument, NewOrder, OrderType, Side, TimeInForce } from '../../../clients/typescript/src/bourse.ts';
 import type { Algorithm } from '../account/algorithms.ts';
 import { faultOf, readNumber } from '../account/entered-number.ts';
@@ -149,7 +149,7 @@ export function sizeOf(draft: Draft): Draft['size'] {
   return sizesOf(draft).includes(draft.size) ? draft.size : 'quantity';
 }
 
-/** Changes the unit of the exits. Their numbers would mean something else in it. */
+/** Changes the unit of the exits. Their numbers would have another meaning in the new unit. */
 export function withExitUnit(draft: Draft, exitUnit: Draft['exitUnit']): Draft {
   return { ...draft, exitUnit, values: { ...draft.values, takeProfitPrice: '', stopLossPrice: '' } };
 }

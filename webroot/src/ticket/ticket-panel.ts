@@ -208,7 +208,7 @@ class Ticket {
   private take({ price, side = this.typed.side, quantity }: PickedPrice): void {
     const { kind, values } = this.typed;
     if (price === undefined && kind === 'limit') {
-      // A side alone begins a new order, so its limit is that of the market again.
+      // Choosing only a side starts a new order, so its limit follows the market again.
       const { price: _, ...others } = values;
       this.suggested = undefined;
       this.keep({ ...this.typed, side, values: others });
@@ -471,7 +471,7 @@ class Ticket {
     </button>`;
   }
 
-  /** Warnings, cost and risk. They stand below the fields, so that they never move one. */
+  /** Warnings, cost and risk. They are shown below the fields, so that they never shift a field. */
   private outlook(current: EnteredOrder, instrument: Instrument): unknown {
     if (Object.keys(this.faults).length > 0 || this.error !== undefined) {
       return nothing;

@@ -19,7 +19,7 @@ export interface Sources {
   readonly days: DayPrices;
 }
 
-/** What a row reads from its list, and asks of it. */
+/** The data and actions that a list provides to its rows. */
 export interface QuoteContext {
   readonly symbols: readonly string[];
   readonly sources: Sources | undefined;

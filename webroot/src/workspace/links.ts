@@ -31,7 +31,9 @@ export class LinkGroup {
   }
 }
 
-/** Names this tab and the windows that it has opened, and survives a reload. Other tabs have their own instruments. */
+/**
+ * Identifies this tab and the windows that it has opened, and survives a reload. Other tabs have their own instruments.
+ */
 export const family = new URLSearchParams(location.search).get('window') ?? (window.name ||= newClientId());
 
 const groups = new Map<LinkColour, LinkGroup>(

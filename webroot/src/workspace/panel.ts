@@ -69,7 +69,7 @@ export interface Hotkey {
   run(mayBeText?: boolean): void;
 }
 
-/** What the workspace gives to one open panel. */
+/** The interface of the workspace for one open panel. */
 export interface Panel {
   /** Unique on the page. Use it as the prefix of element ids. */
   readonly id: string;

@@ -111,7 +111,7 @@ function rightsText({ role, accounts }: Member): string {
   return role === 'none' ? 'No rights' : `${wordText(role)}${accounts ? ` of ${accounts.join(', ')}` : ''}`;
 }
 
-/** What is no number stays a text, so that the server names it. */
+/** Anything that is not a number stays a text, so that the server's error names it. */
 function numbersOf(text = ''): readonly (number | string)[] | undefined {
   return text.match(/[^\s,]+/g)?.map((each) => (/^\d+$/.test(each) ? Number(each) : each));
 }

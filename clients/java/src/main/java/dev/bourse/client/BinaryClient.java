@@ -286,7 +286,7 @@ public final class BinaryClient implements AutoCloseable {
         try {
             send(HeartbeatEncoder.BLOCK_LENGTH);
         } catch (IOException ended) {
-            // The messages that have arrived come first. The read after them fails.
+            // The messages that have already arrived are delivered first, and the read after them fails.
         }
     }
 

@@ -122,7 +122,7 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
         }
     }
 
-    /** One login for all groups works, but whoever breaks into one group then has the tables of all. */
+    /** A single login for all groups works, but an attacker who breaks into one group can then reach all tables. */
     private void warnOfFurtherRights(String schema) throws SQLException {
         try (Connection connection = connectBlocking();
                 PreparedStatement query = connection.prepareStatement(FURTHER_RIGHTS)) {

@@ -126,7 +126,10 @@ interface ArrowCells {
         };
     }
 
-    /** A view has the length of its text, and then up to 12 bytes of it, or else its start and its place. */
+    /**
+     * A view holds the length of its text, followed by the text if it has up to 12 bytes, or else by a prefix and its
+     * location.
+     */
     private static ArrowCells views(Validity valid, LittleEndianInput views, ArrowBatch batch) throws IOException {
         List<byte[]> texts = new ArrayList<>();
         for (int left = batch.nextViewBuffers(); left > 0; left--) {

@@ -33,7 +33,7 @@ final class ArrowRows implements RowSource {
     private static final int MAX_ROW_BYTES = 4 << 20;
     private static final int MAX_COLUMNS = 20_000;
 
-    /** What a text takes in memory besides its characters. */
+    /** The memory overhead of a text, beyond its characters. */
     private static final int TEXT_BYTES = 48;
 
     private final SourceFile file;
@@ -180,7 +180,7 @@ final class ArrowRows implements RowSource {
         return new ArrowBatch(channel, header, block.offset() + block.metaDataLength());
     }
 
-    /** A message begins with its length, and since 2019 with -1 before that. */
+    /** A message starts with its length. Since 2019, the marker -1 precedes the length. */
     private static Message message(FileChannel channel, Block block) throws IOException {
         ByteBuffer bytes = metadata(channel, block.offset(), block.metaDataLength());
         return Message.getRootAsMessage(bytes.position(bytes.getInt(0) == -1 ? 8 : 4));

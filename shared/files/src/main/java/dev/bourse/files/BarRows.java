@@ -19,9 +19,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the rows of bars until all files are read, and then gives their ticks the times at which they were known. The
- * prices of a bar come in its last nanosecond, and a {@link TickFlags#BAR_OPENING} comes at its start. Bars of the same
- * time are in the order of their symbols, so the order of the rows has no effect. Used by one thread.
+ * Buffers the rows of bars until all files are read, and then stamps their ticks with the times at which they became
+ * known. A bar's prices come in its last nanosecond, and a {@link TickFlags#BAR_OPENING} comes at its start. Bars with
+ * the same time are sorted by symbol, so the order of the rows has no effect. Used by one thread.
  */
 final class BarRows implements AutoCloseable {
     /** No tick of a row is an opening yet, so this kind can mark the head of a row. Its price is the local time. */
@@ -185,7 +185,7 @@ final class BarRows implements AutoCloseable {
         return TickFlags.isOfBar(tick.flags) || TickFlags.isQuote(tick.flags);
     }
 
-    /** The ids give the ticks their order within a moment. Returns the last one. */
+    /** The ids order the ticks that have the same time. Returns the last id. */
     private static long emit(TimedRow timed, long end, Consumer<FileTick> sink) {
         StoredRow row = timed.row;
         long id = timed.lastId;

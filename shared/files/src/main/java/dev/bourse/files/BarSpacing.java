@@ -62,7 +62,7 @@ final class BarSpacing {
         private long earliestOfDay = DAY;
         private boolean onlyMidnights = true;
 
-        /** The least length of the symbol's bars, whatever the other symbols of its file have. */
+        /** The minimum length of this symbol's bars, regardless of the other symbols in its file. */
         long ownLength() {
             return repeats >= MIN_REPEATS && 2 * repeats > steps ? shortest : onlyMidnights && steps > 0 ? DAY : 0;
         }

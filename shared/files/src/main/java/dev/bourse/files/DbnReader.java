@@ -28,7 +28,7 @@ public final class DbnReader implements Closeable {
     /** Stands for no price, as on a side without orders. */
     public static final long NO_PRICE = Long.MAX_VALUE;
 
-    /** Stands for no time. */
+    /** The value of a missing timestamp. */
     public static final long NO_TIME = -1;
 
     /** The flag of the last record of an event of the venue. Only then is the book consistent. */

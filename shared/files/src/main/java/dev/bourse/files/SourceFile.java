@@ -199,7 +199,7 @@ public final class SourceFile {
         return name.substring(zip.getName().length() + 1, name.lastIndexOf('/') + 1) + other;
     }
 
-    /** Bounds a part of the file that has a compression of its own. */
+    /** Applies the size limit to a part of the file that is compressed separately. */
     void requireAllowed(long unpacked) throws IOException {
         if (unpacked > allowance.bytes) {
             throw new IOException(allowance.refusal);
@@ -237,8 +237,8 @@ public final class SourceFile {
     }
 
     /**
-     * Counts the bytes that a compressed file unpacks to, which are 0 for other files. DuckDB knows no bound, so they
-     * are counted before it gets the file.
+     * Returns the unpacked size of a compressed file, or 0 for other files. DuckDB does not limit it, so it is measured
+     * before DuckDB gets the file.
      *
      * @throws BoundedInput.TooLargeException if they are too many
      */

@@ -45,7 +45,7 @@ final class TickSorter implements AutoCloseable {
     /** The places of the ticks in memory, in their order. */
     private int[] order = {};
 
-    /** Not a channel, which an interrupt of one reader would close for all. */
+    /** Not a channel, because interrupting one reader would close a channel for all. */
     private @Nullable RandomAccessFile file;
 
     private record Run(long position, int ticks, long lastNanos) {}

@@ -49,12 +49,15 @@ record RunningRedis(String url, long pid) {
         }
     }
 
-    /** Whether the server goes on. It ends by itself some moments after the process that started it. */
+    /** Whether the server keeps running. It exits shortly after the process that started it. */
     boolean staysAlive() {
         return ServerProcess.staysAlive(pid);
     }
 
-    /** A server listens some moments after its start. To take it for absent would start a second one on its files. */
+    /**
+     * A server starts listening only shortly after its start. Treating it as absent would start a second one on its
+     * files.
+     */
     private boolean isStarting(Path address) throws IOException {
         Duration age = Duration.between(
                 Files.getLastModifiedTime(address).toInstant(), Instant.ofEpochMilli(Clock.SYSTEM.millis()));

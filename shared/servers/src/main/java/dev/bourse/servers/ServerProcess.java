@@ -141,7 +141,7 @@ final class ServerProcess implements AutoCloseable {
     public void close() {
         endedOnPurpose = true;
         if (!process.isAlive()) {
-            // Its number may belong to another process by now.
+            // Its process id may have been reused by now.
             return;
         }
         try {

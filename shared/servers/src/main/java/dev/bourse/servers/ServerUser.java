@@ -55,7 +55,7 @@ enum ServerUser {
         return own(data);
     }
 
-    /** Gives a file to this user. */
+    /** Makes this user the owner of a file. */
     Path own(Path file) throws IOException {
         if (Installer.isRoot()) {
             Files.setAttribute(file, "unix:uid", id);

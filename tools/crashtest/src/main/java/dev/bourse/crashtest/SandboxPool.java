@@ -8,7 +8,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 
-/** Lends sandboxes to runs. It resets those that it has, which is far cheaper than a start. Safe for all threads. */
+/**
+ * A pool of sandboxes for runs. It resets and reuses them, which is far cheaper than starting one. Safe for all
+ * threads.
+ */
 public final class SandboxPool implements AutoCloseable {
     private final SandboxOptions options;
     private final Queue<Sandbox> all = new ConcurrentLinkedQueue<>();

@@ -1,4 +1,4 @@
-/** A door that is compatible with Binance's spot API. */
+/** An API that is compatible with Binance's spot API. */
 @NullMarked
 package dev.bourse.binance;
 

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  * processes. The results are handled in the order of the batches. Used on the partition's context.
  */
 final class AsyncEngines {
-    /** So many offers after a close can have states of other instruments that were read before it. */
+    /** This many offers after a close can still have states of other instruments that were read before it. */
     private static final int STALE_OFFERS = 4;
 
     private final Node node;

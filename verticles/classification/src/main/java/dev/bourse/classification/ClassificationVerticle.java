@@ -199,7 +199,7 @@ final class ClassificationVerticle extends VerticleBase {
         context.runOnContext(ignored -> drain());
     }
 
-    /** An instrument has another symbol. Safe for all threads. */
+    /** Renames an instrument. Safe for all threads. */
     void rename(int instrument) {
         context.runOnContext(ignored -> {
             classifiers.cheap().rename(instrument);

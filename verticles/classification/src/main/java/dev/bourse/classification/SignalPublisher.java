@@ -160,7 +160,10 @@ final class SignalPublisher {
         }
     }
 
-    /** Publishes what the full log has taken, so that its readers can make room for the rest. */
+    /**
+     * Publishes the entries that the full log has accepted, so that its readers can advance and free space for the
+     * rest.
+     */
     private void waitForReaders(long logged) {
         full.run();
         while (!closed && !waiting.isEmpty() && waiting.element().isUpTo(logged)) {

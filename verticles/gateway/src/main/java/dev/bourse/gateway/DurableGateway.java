@@ -121,7 +121,7 @@ final class DurableGateway {
         return usersStore.summary();
     }
 
-    /** Loads the users, begins to store what changes, and asks the exchange whether these are its stores. */
+    /** Loads the users, starts storing changes, and checks with the exchange that these are its stores. */
     private Future<Void> load(List<CheckedStore> checked, Runnable closeUnauthenticated) {
         ExchangeService exchange = gateway.exchange();
         return gateway.users()

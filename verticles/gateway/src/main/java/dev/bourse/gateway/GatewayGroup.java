@@ -48,7 +48,7 @@ public final class GatewayGroup implements Group {
     public static final String SIGN_IN =
             "For the console, choose the layout Operate and sign in as operator with the password in ";
 
-    /** Begins the line that says whether the market is real or simulated. */
+    /** The prefix of the line that says whether the market is real or simulated. */
     public static final String MARKET = "The market is ";
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayGroup.class);
@@ -261,7 +261,7 @@ public final class GatewayGroup implements Group {
     @Override
     public Future<?> stop() {
         Vertx vertx = ownVertx;
-        // The exchange learns how far the stores have got, while their connections are still open.
+        // Reports the progress of the stores to the exchange while their connections are still open.
         Future<Void> prepared = deployed == null || stopping.getAndSet(true)
                 ? Future.succeededFuture()
                 : parts().call(gateway().storeChecks()::stop);

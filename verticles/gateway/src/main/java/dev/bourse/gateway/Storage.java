@@ -44,7 +44,7 @@ record Storage(Folder folder, boolean isNewSecret, Secret secret, Database datab
             return GatewayDatabase.replaceSecret(database, secret, mismatch.accept(clock))
                     .mapEmpty();
         }
-        // A new secret would stand where the operator has to put the right one.
+        // Creating a new secret would occupy the place where the operator has to put the right one.
         return database.vertx()
                 .executeBlocking(() -> isNewSecret && Files.deleteIfExists(options.secretFile()))
                 .compose(deleted -> Future.failedFuture(mismatch.refusal()));

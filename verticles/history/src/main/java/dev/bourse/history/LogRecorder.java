@@ -173,7 +173,7 @@ final class LogRecorder {
         });
     }
 
-    /** Has the log keep what follows, in case this process stands still or starts again. */
+    /** Makes the log retain later entries, in case this process stalls or restarts. */
     private Future<Void> hold(int partition) {
         long sequence = positions[partition].sequence();
         if (passes % HOLD_PASSES != 0 || sequence == held[partition]) {
@@ -222,7 +222,7 @@ final class LogRecorder {
         while (!waiting.isEmpty()) {
             Batch batch = waiting.element();
             long next = positions[partition].sequence() + 1;
-            // The first batch of all comes from the log, which may have earlier ones.
+            // The very first batch is read from the log, which may have earlier ones.
             boolean isNext = !log.keeps() || (batch.header().sequence() == next && next > 1);
             if (batch.header().sequence() >= next && !(isNext && record(partition, batch))) {
                 return;

@@ -33,7 +33,7 @@ final class RecentAnswers<Q, A> {
         this.rows = rows;
     }
 
-    /** The answer to a question. It is asked if there is no recent answer, or if the last one failed. */
+    /** The cached answer to a query. The query runs if there is no recent answer, or if the last one failed. */
     Future<A> get(Q question, Supplier<Future<A>> ask) {
         Answer<A> known = answers.get(question);
         long now = clock.monotonicMillis();

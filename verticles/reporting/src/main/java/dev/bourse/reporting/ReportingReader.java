@@ -107,7 +107,7 @@ public final class ReportingReader extends ModelHost<ReportingModel> {
         return stored.output();
     }
 
-    /** A model that has run has changed the database, so the next one needs its state afresh. */
+    /** A model that has run has changed the database, so the next one must read its state again. */
     private boolean isCurrent(StoredState stored) {
         if (!writer.isIdle()) {
             return false;
@@ -167,7 +167,7 @@ public final class ReportingReader extends ModelHost<ReportingModel> {
     protected void update(ReportingModel model, boolean history) {
         catchesUp = history;
         long now = nanoTime();
-        // Large batches cost less for each row, so only a full one begins beside another.
+        // Large batches cost less for each row, so a second batch starts in parallel only if it is full.
         boolean due = writer.isIdle()
                 ? model.rows() >= MANY_ROWS || now - writtenAt >= INTERVAL_NANOS
                 : model.rows() >= MAX_ROWS && !writer.isBusy();

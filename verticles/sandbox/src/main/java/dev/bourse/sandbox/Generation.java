@@ -56,7 +56,7 @@ final class Generation implements Backends {
     private @Nullable EmbeddedMarketData marketData;
     private int binancePort;
 
-    /** What all generations of a sandbox share, because it takes long to make. */
+    /** The resources that all generations of a sandbox share, because they are slow to create. */
     record Shared(
             Vertx vertx,
             MarketBlueprint blueprint,
@@ -88,7 +88,7 @@ final class Generation implements Backends {
         this.market = market;
     }
 
-    /** Completes when all doors show the market at the end of its course. Call it on the sandbox's context. */
+    /** Completes when all APIs show the market at the end of its course. Call it on the sandbox's context. */
     static Future<Generation> start(Shared shared, Saved from) {
         return shared.vertx()
                 .executeBlocking(() ->
@@ -173,7 +173,7 @@ final class Generation implements Backends {
         return new HouseFaults(market);
     }
 
-    /** Starts a door for its first client, so that all others pay for it neither with time nor with memory. */
+    /** Starts an API when its first client arrives, so that other users pay for it with neither time nor memory. */
     private synchronized Future<Integer> onDemand(Door door, Supplier<Future<Integer>> start) {
         return stopping
                 ? Future.failedFuture(Problem.of(ErrorCode.UNAVAILABLE, "The sandbox was reset, restored or stopped"))

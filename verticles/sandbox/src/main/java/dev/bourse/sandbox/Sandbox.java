@@ -37,8 +37,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An exchange for tests of trading programs: the real core and the real doors around a market whose time calls drive.
- * It keeps nothing on disk, and any number of them can run in one process. Thread-safe.
+ * An exchange for tests of trading programs: the real core and the real APIs around a market whose clock is driven by
+ * calls. It keeps nothing on disk, and any number of them can run in one process. Thread-safe.
  *
  * <pre>{@code
  * Sandbox sandbox = Sandbox.start(SandboxOptions.DEFAULTS.withPaused(true)).await();

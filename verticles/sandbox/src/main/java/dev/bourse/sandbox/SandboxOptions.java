@@ -83,13 +83,13 @@ public record SandboxOptions(
         return new SandboxOptions(host, port, scenario, others, seed, Optional.of(time), pace, page);
     }
 
-    /** Lets so many seconds pass in one. */
+    /** Sets the market's seconds for each real second. */
     public SandboxOptions withSpeed(BigDecimal speed) {
         return new SandboxOptions(
                 host, port, scenario, others, seed, start, new MarketPace(pace.paused(), speed), page);
     }
 
-    /** Begins with a clock that stands still. */
+    /** Starts with the clock paused. */
     public SandboxOptions withPaused(boolean paused) {
         return new SandboxOptions(
                 host, port, scenario, others, seed, start, new MarketPace(paused, pace.speed()), page);

@@ -10,6 +10,6 @@ public interface FlowCommands {
     /** Sends the command that the writer has written last, which has this length in bytes. */
     void send(int length);
 
-    /** Tells everybody a piece of news. */
+    /** Publishes a news item. */
     void publish(Headline headline);
 }

@@ -232,7 +232,7 @@ public final class SimulatedExchange implements FlowCommands {
         }
     }
 
-    /** Applies a command that has its own bytes, at the present time. */
+    /** Applies an already encoded command at the current time. */
     public void send(byte[] command) {
         apply(new UnsafeBuffer(command), command.length);
     }

@@ -150,8 +150,8 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     }
 
     /**
-     * The inputs change only as a checkpoint begins. So whoever computes the states after it again starts from that
-     * checkpoint, and gives the engines the same values.
+     * The inputs change only at the start of a checkpoint. Any later recomputation of the states starts from that
+     * checkpoint, and so gives the engines the same values.
      */
     private void request(List<BarInput> inputs) {
         requested = inputs;

@@ -232,7 +232,7 @@ public final class WebServer extends VerticleBase {
 
     /** Sends the configuration that the page reads at its start. */
     private void sendConfiguration(RoutingContext context) {
-        // This is read first, so that an answer without it has all that the start has set.
+        // Read first, so that an answer without it includes everything that the startup has set.
         Optional<JsonObject> starting = upstreams
                 .starting()
                 .map(step -> JsonObject.of("text", step.text(), "number", step.number(), "steps", step.steps()));

@@ -7,7 +7,7 @@ import dev.bourse.market.instrument.Decimals;
  * The value of a column in the current row: a text in the reader's buffer, or a number of a file with types. Mutable.
  */
 public final class Cell {
-    /** Stands for a value that {@link PlainTrades} leaves to the general reader. So does any other negative one. */
+    /** Marks a value that {@link PlainTrades} leaves to the general reader, as does any other negative number. */
     public static final long NOT_PLAIN = -1;
 
     /** So many digits always fit a price. */

@@ -144,7 +144,7 @@ final class CodedColumns {
         };
     }
 
-    /** See {@link FileTick#id}. Each venue counts by itself, so the lowest bits tell the venues apart. */
+    /** See {@link FileTick#id}. Each venue numbers its trades independently, so the lowest bits identify the venue. */
     long id(Row row) {
         long id = writtenId(row);
         return layout.has(ColumnRole.VENUE) ? atVenue(id, venue(row)) : id;

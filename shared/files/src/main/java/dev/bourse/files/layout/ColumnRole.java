@@ -27,7 +27,7 @@ public enum ColumnRole {
     /** The side of the resting order. True means buy. */
     MAKER_SIDE("isbuyermaker buyermaker makerside"),
     ID("tradeid aggtradeid trdmatchid execid matchid tid id"),
-    /** The venue that has given the id. */
+    /** The venue that assigned the id. */
     VENUE("exchange venue ex publisherid"),
     /** MetaTrader's mask of what has changed. Rows with a new quote repeat the last trade. */
     CHANGE_MASK(""),

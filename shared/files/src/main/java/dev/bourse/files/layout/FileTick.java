@@ -7,7 +7,7 @@ public final class FileTick {
     /** The id of a tick that has none. */
     public static final long NO_ID = 0;
 
-    /** Stands for no id, and puts a tick after all others of its time. */
+    /** The id of a tick without one. It sorts after all other ticks with the same time. */
     static final long LAST = Long.MAX_VALUE;
 
     /** Nanoseconds of a millisecond. */
@@ -32,8 +32,8 @@ public final class FileTick {
     public long local = NOT_LOCAL;
 
     /**
-     * Above 0 and in their order for ids that are numbers. Below 0 for the hash of any other id. The id of a quote only
-     * gives it its place among the trades.
+     * Positive and ordered for numeric ids, and negative for the hash of any other id. The id of a quote only sorts it
+     * among the trades.
      */
     public long id;
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * one thread.
  */
 public final class PlainTrades {
-    /** The columns that give flags. Those that can make a row something else than a trade come first. */
+    /** The columns that set flags. Those that can turn a row into something other than a trade come first. */
     private static final List<ColumnRole> CODED = List.of(
             ColumnRole.KIND,
             ColumnRole.SUSPICIOUS,

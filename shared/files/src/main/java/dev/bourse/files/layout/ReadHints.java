@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the user knows about files. All that is empty is found from their content and their names.
+ * The user's hints about the files. Whatever is left empty is detected from their content and their names.
  *
  * @param columns see {@link ColumnRole#parseColumns}
  * @param symbol symbol of rows that have none

@@ -16,7 +16,7 @@ import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the rows of one file into ticks, as its {@link Survey} has understood them. Used by one thread. */
+/** Turns the rows of one file into ticks, using what its {@link Survey} has detected. Used by one thread. */
 public final class RowReader {
     /** Begins a note on something that can make the result of a backtest wrong. */
     public static final String DOUBT = "for backtests: ";

@@ -114,7 +114,7 @@ final class RowTicks {
                 && units(row, ColumnRole.SIZE, false) <= 0;
     }
 
-    /** Vendors write 0 for a price that they do not have. It is a real one only where prices also fall below 0. */
+    /** Vendors write 0 for a missing price. It counts as a real price only in files that also have negative prices. */
     private boolean hasZeroForPrice(Row row) {
         boolean any = false;
         boolean all = true;

@@ -16,8 +16,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Looks at the first rows of a file to learn how it writes dates and numbers, and whether it begins with the newest
- * row. If these rows leave a doubt, it goes on until one of them decides.
+ * Examines the first rows of a file to detect how it writes dates and numbers, and whether it starts with the newest
+ * row. If these rows are ambiguous, it reads on until a row settles the question.
  */
 public final class Survey {
     private static final int SAMPLE = 200;

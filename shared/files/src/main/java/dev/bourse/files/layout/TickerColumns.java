@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * A table in which each ticker has columns of its own, as yfinance makes it. It splits each row into one for each
- * ticker, so that all else sees a table with a column of symbols. Immutable.
+ * ticker, so that the rest of the code sees a table with a column of symbols. Immutable.
  */
 public final class TickerColumns {
     /** What yfinance and pandas-datareader call the two lines of their header. */

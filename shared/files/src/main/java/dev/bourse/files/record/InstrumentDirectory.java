@@ -15,7 +15,7 @@ public interface InstrumentDirectory {
      */
     Optional<Instrument> findOrAdd(InstrumentDraft draft);
 
-    /** Gives the instrument that has or had a symbol another one, if the directory can change. May block. */
+    /** Renames the instrument with this current or former symbol, if the directory can be changed. May block. */
     default void rename(String from, String to) {}
 
     /** Changes when an instrument is added or removed, since earlier results may be wrong then. */

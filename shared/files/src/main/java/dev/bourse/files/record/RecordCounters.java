@@ -35,7 +35,7 @@ public final class RecordCounters {
         }
     }
 
-    /** Counts a rejected record that has its number already. */
+    /** Counts a rejected record that has already been numbered. */
     public void count(Rejection rejection) {
         adjust(rejection.verdict(), 1);
         reject(rejection);

@@ -20,7 +20,7 @@ public enum RecordVerdict {
     NOT_PRINTABLE(Kind.NOT_A_TICK, "not_printable"),
     /** A cross without a trade. */
     EMPTY_CROSS(Kind.NOT_A_TICK, "empty_cross"),
-    /** A trade that the venue has cancelled, or the message that says so. */
+    /** A trade that the venue has cancelled, or the message that cancels it. */
     BROKEN_TRADE(Kind.NOT_A_TICK, "broken_trade"),
     /** A record with a sequence that was already received. */
     REPEATED(Kind.NOT_A_TICK, "repeated"),

@@ -99,7 +99,7 @@ final class BinanceEvents {
         }
     }
 
-    /** Returns the time of the message, or 0 if it has none that counts. */
+    /** Returns the time of the message, or 0 if it has no usable time. */
     private long receive(String line, long number) {
         JsonValue whole = parse(line);
         JsonValue data = whole.get("data").isPresent() ? whole.get("data") : whole;
@@ -113,7 +113,7 @@ final class BinanceEvents {
         } else if (List.of("depthUpdate", "trade", "aggTrade").contains(type)
                 && market.wants(data.get("s").text())) {
             long time = whole(data, data.get("T").isPresent() ? "T" : "E");
-            // The venue sends microseconds if it is asked to.
+            // The venue sends microseconds on request.
             long millis = time > 100_000_000_000_000L ? time / 1_000 : time;
             waiting.add(new Message(number, line.length(), type, millis, data));
             waitingBytes += line.length();

@@ -26,7 +26,10 @@ final class DbnEvents {
 
     /** The event of the venue that is being read. */
     private static final class Trading {
-        /** By order: what its fills have taken off, which the cancel that follows must not take again. */
+        /**
+         * For each order, the size that its fills have already removed, which the following cancel must not remove
+         * again.
+         */
         private final Map<Long, Long> filled = new HashMap<>();
 
         /** The orders that the snapshot which is being read has not repeated yet. */
@@ -186,7 +189,7 @@ final class DbnEvents {
         }
     }
 
-    /** The levels of a trade are those before it, and the next record has those after it. */
+    /** A trade's record has the levels from before the trade, and the next record has those after it. */
     private void applyLevels(ShadowBook book) {
         boolean trade = dbn.action() == 'T';
         if (!trade || onlyTrades || book.orderCount() == 0) {

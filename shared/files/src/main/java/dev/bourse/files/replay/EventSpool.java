@@ -29,7 +29,7 @@ final class EventSpool implements AutoCloseable {
     private static final int PLACE_SHIFT = 2;
     private static final List<BookEvent.Place> PLACES = List.of(BookEvent.Place.values());
 
-    /** Not a channel, which the interruption of one reader would close for all. */
+    /** Not a channel, because interrupting one reader would close a channel for all. */
     private final RandomAccessFile file;
 
     private final ByteBuffer unwritten = ByteBuffer.allocate(BUFFER);

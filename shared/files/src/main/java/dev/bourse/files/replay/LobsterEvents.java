@@ -55,7 +55,8 @@ final class LobsterEvents {
         boolean executes = reader.type() == LobsterReader.Type.EXECUTE;
         Order order = book.find(reader.orderId());
         if (reader.levels() > 0 && (order == null || order.size < reader.size())) {
-            // The order came unseen, or a correction has taken it for one that went unseen.
+            // The order's arrival was not recorded, or an earlier correction removed it on the assumption that it had
+            // left.
             if (executes) {
                 book.trade(!reader.isBuy(), reader.price(), reader.size());
             }

@@ -107,7 +107,7 @@ final class ShadowBook {
         this.notation = notation;
     }
 
-    /** The most orders that the book has had. */
+    /** The highest number of orders that the book has held. */
     int peak() {
         return peak;
     }
@@ -163,7 +163,10 @@ final class ShadowBook {
         }
     }
 
-    /** A taker of which only this trade is known. Better levels, which it has not met, wait outside for the moment. */
+    /**
+     * Executes a taker of which only this trade is known. Better levels that it did not trade with are taken out of the
+     * book for the moment.
+     */
     void execute(Order order, long size) {
         if (order.level != null) {
             List.copyOf(side(order.buy).upTo(order.price, false)).forEach(better -> turn(side(order.buy), better));
@@ -171,7 +174,7 @@ final class ShadowBook {
         take(!order.buy, order.price, size, List.of(new Execution(order, size)));
     }
 
-    /** A taker with its limit and its size, and the trades that it had. */
+    /** Executes a taker whose limit, size and trades are known. */
     void take(boolean buy, long limit, long size, List<Execution> executions) {
         List<BookEvent.Fill> fills = new ArrayList<>();
         for (Execution execution : executions) {
@@ -206,7 +209,10 @@ final class ShadowBook {
         }
     }
 
-    /** Executes an order in a recording where orders go unseen. Its trade proves that those ahead of it have gone. */
+    /**
+     * Executes an order in a recording that omits some removals. The trade proves that the orders ahead of it have left
+     * the book.
+     */
     void executeAsFirst(Order order, long size) {
         removePassed(!order.buy, order.price, List.of());
         while (order.level != null && !order.level.orders.getFirst().equals(order)) {
@@ -235,7 +241,7 @@ final class ShadowBook {
 
     /**
      * A trade in a recording by level, which is newer than the levels. It proves that no better level is left, and that
-     * its own has the size. The next {@link #update} undoes what it does not confirm.
+     * its own level has at least its size. The next {@link #update} undoes any change that it does not confirm.
      */
     void trade(boolean takerBuys, long price, long size) {
         Map<Quote, Long> proven = new LinkedHashMap<>();
@@ -430,7 +436,7 @@ final class ShadowBook {
         }
     }
 
-    /** Shows a level that waits, or withdraws one that is shown. */
+    /** Shows a level that is being held back, or withdraws one that is shown. */
     private void turn(Side side, Level level) {
         side.levels(level.shown).remove(side.rank(level.price));
         level.shown = !level.shown;

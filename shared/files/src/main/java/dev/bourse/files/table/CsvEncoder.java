@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 /** Writes values as CSV by RFC 4180, and notes the digits of each column. For one thread at a time. */
 final class CsvEncoder implements AutoCloseable {
     private static final int FLUSH_BYTES = 1 << 16;
-    /** A number with so many decimals fits the room that is reserved for it. */
+    /** A number with this many decimals fits in the reserved space. */
     private static final int MAX_DECIMALS = 38;
 
     private static final int LONGEST_NUMBER = 56;

@@ -4,7 +4,9 @@ import dev.bourse.market.bar.BarSize;
 import java.util.List;
 import java.util.Optional;
 
-/** What an engine can read from the completed bars of one size. Its name says all that is needed to compute it. */
+/**
+ * An input that an engine reads from the completed bars of one size. Its name contains everything needed to compute it.
+ */
 public sealed interface BarInput permits BarIndicator, BarWindow {
     /** The most inputs that are computed on the request of engines. */
     int MAX_REQUESTED = 64;

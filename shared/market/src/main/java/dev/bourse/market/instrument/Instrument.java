@@ -70,7 +70,7 @@ public record Instrument(
         this(id, symbol, priceDecimals, sizeDecimals, tickSize, lotSize, referencePrice, List.of());
     }
 
-    /** All symbols that it has had, oldest first. The last is the present one. */
+    /** All current and former symbols, oldest first. */
     public List<String> symbols() {
         return Stream.concat(formerSymbols.stream(), Stream.of(symbol)).toList();
     }

@@ -11,6 +11,6 @@ public sealed interface InstrumentChange {
     /** An instrument was removed. */
     record Removed(Instrument instrument) implements InstrumentChange {}
 
-    /** An instrument has another symbol, and keeps its id and its state. */
+    /** An instrument was renamed. It keeps its id and its state. */
     record Renamed(Instrument instrument) implements InstrumentChange {}
 }

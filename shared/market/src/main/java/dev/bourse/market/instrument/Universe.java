@@ -37,7 +37,7 @@ public final class Universe {
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** The instrument that has a symbol, or else the one that had it. */
+    /** Finds an instrument by its current symbol, or else by a former one. */
     public Optional<Instrument> bySymbol(String symbol) {
         return Optional.ofNullable(bySymbol.get(symbol));
     }

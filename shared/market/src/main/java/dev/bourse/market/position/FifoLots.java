@@ -116,7 +116,7 @@ public final class FifoLots {
         return new Transfer(id, change, change < 0 ? limited(before.subtract(in.openAmount())) : paid);
     }
 
-    /** Gives a trade other terms, which are 0 if it is cancelled. */
+    /** Amends a trade. The terms are 0 if it is cancelled. */
     public void amend(boolean buy, long id, long time, Terms before, Terms after) {
         LotQueue side = buy ? in : out;
         Lot lot = side.find(id);
@@ -131,7 +131,7 @@ public final class FifoLots {
         pairAgain();
     }
 
-    /** Adds shares to a transfer or takes them from it, at the cost that each of its shares has. */
+    /** Adds shares to a transfer or removes them, at its cost for each share. */
     public void correct(Transfer original, long time, long change) {
         LotQueue side = change > 0 ? in : out;
         long rest = Math.abs(change) - takeBack(other(side), original, time, Math.abs(change));
@@ -146,7 +146,7 @@ public final class FifoLots {
             Terms grown = new Terms(own.quantity + rest, Lot.sum(own.amount, cost));
             change(side, own, grown, grown);
         } else if (rest > 0) {
-            // A transfer whose lot is gone was older than all lots that are left.
+            // If a transfer's lot is gone, it was older than all remaining lots.
             boolean grows = Long.signum(change) == Long.signum(original.quantity);
             side.lots.add(grows ? 0 : side.lots.size(), new Lot(-original.id, time, rest, cost));
         }
@@ -245,7 +245,7 @@ public final class FifoLots {
         return part;
     }
 
-    /** Gives a lot other terms. Settled shares that it no longer has are booked back at the price of {@code old}. */
+    /** Amends a lot. Settled shares that it no longer contains are booked back at the price of {@code old}. */
     private void change(LotQueue side, Lot lot, Terms terms, Terms old) {
         long booked = lot.amount(0, lot.settled);
         long lost = Math.max(0, lot.settled - terms.quantity);
@@ -279,7 +279,10 @@ public final class FifoLots {
         return cost;
     }
 
-    /** Counts whole new shares from the newest lot back. A lot that completes none gives its cost to the one before. */
+    /**
+     * Counts whole new shares, starting at the newest lot. A lot that yields no whole share passes its cost to the
+     * previous lot.
+     */
     private static long convert(LotQueue side, long newShares, long oldShares) {
         long before = 0;
         long after = 0;

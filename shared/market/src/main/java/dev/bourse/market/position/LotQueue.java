@@ -43,7 +43,7 @@ final class LotQueue {
         }
     }
 
-    /** Opens all that is not settled. */
+    /** Reopens all shares that are not settled. */
     void rewind() {
         next = 0;
         used = lots.isEmpty() ? 0 : current().settled;

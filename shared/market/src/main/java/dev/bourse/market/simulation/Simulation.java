@@ -5,7 +5,7 @@ import dev.bourse.market.bar.BarSize;
 import java.util.List;
 import java.util.Optional;
 
-/** What a simulated market invents beside its orders. Nothing of it is stored. Safe for all threads. */
+/** The data that a simulated market invents in addition to its orders. None of it is stored. Safe for all threads. */
 public interface Simulation {
     /** The company behind a stock. */
     record Company(String symbol, String name, String sector) {}

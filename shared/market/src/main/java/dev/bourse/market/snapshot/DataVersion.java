@@ -13,7 +13,10 @@ public final class DataVersion {
     /** The oldest version that this build reads. */
     public static final int OLDEST = 2;
 
-    /** The newest version that this build knows. It is no constant for the compiler, which would copy it to callers. */
+    /**
+     * The newest version that this build supports. It is not a compile-time constant, because the compiler would inline
+     * it into callers.
+     */
     public static final int NEWEST = Integer.parseInt("3");
 
     private static final ScopedValue<IntSupplier> SIMULATED = ScopedValue.newInstance();
@@ -32,8 +35,8 @@ public final class DataVersion {
     }
 
     /**
-     * Returns the version in which to write what another process of the cluster may read: the highest that all members
-     * know. The exchange has its own, which its log switches.
+     * Returns the version in which to write data that other processes of the cluster may read: the highest that all
+     * members support. The exchange has a separate version, which is switched through its log.
      */
     public static int ofCluster() {
         return ofCluster;

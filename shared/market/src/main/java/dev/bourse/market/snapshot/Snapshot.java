@@ -87,7 +87,7 @@ public abstract class Snapshot {
         return checked(name, integer(name, value), min, max);
     }
 
-    /** Transfers the number of the things that follow. */
+    /** Transfers the number of items that follow. */
     public final int count(String name, int value) {
         return integer(name, value, 0, Integer.MAX_VALUE);
     }
@@ -206,8 +206,8 @@ public abstract class Snapshot {
     }
 
     /**
-     * Transfers mutable objects. Each is stored as its key, which is a value with all that it takes to create the
-     * object, followed by its fields.
+     * Transfers mutable objects. Each is stored as its key, which has everything needed to create the object, followed
+     * by its fields.
      *
      * @param create only called while loading. Creates the object of a key, and adds it to its owner
      * @param fields transfers the fields of an object

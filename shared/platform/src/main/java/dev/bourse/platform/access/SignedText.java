@@ -23,7 +23,7 @@ final class SignedText {
         return text.length() <= maxLength && text.startsWith(header);
     }
 
-    /** The content that a text claims to have, whoever has written it. */
+    /** Returns the content of a text without verifying its signature. */
     Optional<String> unverified(String text) {
         int signature = text.lastIndexOf('.');
         try {

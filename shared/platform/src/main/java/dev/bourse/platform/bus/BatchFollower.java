@@ -89,7 +89,7 @@ public final class BatchFollower<B extends Batch> {
                 .transform(either -> unobserved);
     }
 
-    /** Tells the log how far this follower has come, unless it is still behind. */
+    /** Reports this follower's position to the log, unless it is still behind. */
     private void hold() {
         long applied = sequence.applied();
         if (applied > held && catchUp.done() && holding.isComplete()) {

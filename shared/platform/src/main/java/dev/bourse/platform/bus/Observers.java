@@ -158,8 +158,8 @@ public final class Observers<B extends Batch> {
             window = new ObserverWindow(newest, millis());
             windows.put(observer, window);
         }
-        // Batches that were sent before this answer have arrived by then, or are lost. The observer says which one is
-        // its last.
+        // Batches sent before this reply have either arrived by then or are lost. The observer reports the last one
+        // that it has.
         message.reply(
                 new JsonObject().put("epoch", epoch).put("sent", window.last()).put("last", newest));
         acknowledged(observer, window, sequence);

@@ -34,7 +34,7 @@ public record Retry(Duration first, Duration max, int attempts) {
                         result -> new Attempts<>(this, timer, temporary, call, result).complete(null, failure)));
     }
 
-    /** Asks a question with pauses until its answer is yes, however long that takes. Fails if the question fails. */
+    /** Polls a condition with pauses until it is true, without a timeout. Fails if the check fails. */
     public static Future<Void> until(Vertx vertx, Duration pause, Supplier<Future<Boolean>> question) {
         Throwable notYet = new IllegalStateException("not yet");
         return new Retry(pause, pause, Integer.MAX_VALUE)

@@ -2,7 +2,7 @@ package dev.bourse.platform.cache;
 
 /** The live values of one partition. Used on the partition's context. */
 public interface CacheSource {
-    /** A batch before all others: {@link #write} then writes all values. */
+    /** A position before the first batch, from which {@link #write} writes all values. */
     long BEGINNING = -1;
 
     /** Whether the values are up to date. Until then, nothing is written. */

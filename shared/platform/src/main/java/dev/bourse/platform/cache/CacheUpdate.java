@@ -55,7 +55,7 @@ public final class CacheUpdate {
     }
 
     /**
-     * The command. Its answer is the position after it, which is another one if nothing was written.
+     * The command. It returns the position after it, which differs from the expected one if nothing was written.
      *
      * @param expected the position in Redis before the update
      * @param all whether the update has all values, so that the hashes of other instruments are deleted

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CacheWriter {
     private static final Logger LOG = LoggerFactory.getLogger(CacheWriter.class);
-    /** Not a position, so Redis answers with its own. */
+    /** An invalid position, so that Redis answers with the stored one. */
     private static final String UNKNOWN = "?";
 
     private final Vertx vertx;

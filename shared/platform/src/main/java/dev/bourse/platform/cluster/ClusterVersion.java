@@ -61,7 +61,7 @@ final class ClusterVersion implements MembershipListener {
 
     @Override
     public void memberAdded(MembershipEvent event) {
-        // The version never goes back.
+        // The version never decreases.
     }
 
     @Override

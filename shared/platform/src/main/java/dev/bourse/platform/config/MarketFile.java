@@ -150,7 +150,7 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
                 });
     }
 
-    /** The key {@code <<} takes the fields of other mappings, unless this one has them itself. */
+    /** The key {@code <<} merges in the fields of other mappings. This mapping's own fields take precedence. */
     private Map<String, Entry> fields(MappingNode mapping, int depth, Consumer<String> faults) {
         Map<String, Entry> own = new LinkedHashMap<>();
         Map<String, Entry> merged = new LinkedHashMap<>();

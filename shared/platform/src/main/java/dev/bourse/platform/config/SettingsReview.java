@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a process says about a change of the shared configuration, before it is made.
+ * A process's review of a change of the shared configuration, before it is made.
  *
  * @param faults faults that the process would have with it, and does not have now
  * @param known the changed keys that the process reads

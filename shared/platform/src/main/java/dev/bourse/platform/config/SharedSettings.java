@@ -5,8 +5,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Decides what the configuration in Redis may contain. Whoever can change it has no account on the machines, so it has
- * only the settings that are marked in {@code settings.properties}, and a new setting is local until it gets the mark.
+ * Decides what the configuration in Redis may contain. Being able to change it must not give access to the machines, so
+ * it accepts only the settings that are marked in {@code settings.properties}. A new setting is local until it is
+ * marked.
  */
 public final class SharedSettings {
     /** An entry of {@code data.feed} that is the name of a feed, with or without markets, and therefore no path. */

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * A stream that fails when it has delivered too much. A few kilobytes of zip, gzip or zstd can stand for terabytes, so
- * whatever unpacks a file reads through one. Used by one thread.
+ * A stream that fails once it has delivered too many bytes. A few kilobytes of zip, gzip or zstd can expand to
+ * terabytes, so all code that unpacks a file reads through this stream. Used by one thread.
  */
 public final class BoundedInput extends InputStream {
     /** Market data shrinks 5 to 30 times. Files that are made to do harm shrink 1,000 times and more. */

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 /**
  * Limits the open connections of a server, so that neither one {@link Party} nor slow clients can take them all. It
  * closes connections from blocked addresses, those that {@link Connections} evicts, and those that are too slow. A
- * connection counts for its address until the server learns whose it is. Used on the server's context.
+ * connection is attributed to its address until the server has identified its user. Used on the server's context.
  */
 public final class ConnectionGuard {
     /** A header of responses to a proxy, with the user whose share the proxy's client may use from now on. */
@@ -104,7 +104,7 @@ public final class ConnectionGuard {
             return client;
         }
 
-        /** Counts the connection for a user who has just used it. A later anonymous request does not take it away. */
+        /** Attributes the connection to the user who has just used it. A later anonymous request does not undo that. */
         public void usedBy(Party party) {
             if (party instanceof Party.Named && connections.contains(this)) {
                 connections.put(this, party);
@@ -116,7 +116,10 @@ public final class ConnectionGuard {
             connections.remove(this);
         }
 
-        /** Sends all that one turn of the event loop writes in one system call. Vert.x does so only while it reads. */
+        /**
+         * Combines all writes of one iteration of the event loop into one system call. Vert.x does this only while it
+         * reads.
+         */
         public void joinWrites() {
             channel.pipeline()
                     .addFirst(new FlushConsolidationHandler(

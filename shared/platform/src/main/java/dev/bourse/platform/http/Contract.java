@@ -153,7 +153,7 @@ public final class Contract {
     }
 
     /**
-     * What a method and a path stand for.
+     * The operation that a method and a path resolve to.
      *
      * @param parameters the decoded parameters of the path, in a map that {@link #check} can change
      */

@@ -15,7 +15,8 @@ public final class PoolPermits {
     private PoolPermits() {}
 
     /**
-     * Starts the work in its turn, on the caller's context. Frees its place when it has completed, failed or thrown.
+     * Starts the work in its turn, on the caller's context. Releases its permit when it has completed, failed or
+     * thrown.
      *
      * @throws Problem if the party gets no place. The work is not started then
      */

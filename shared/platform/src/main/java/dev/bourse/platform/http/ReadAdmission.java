@@ -114,7 +114,10 @@ public final class ReadAdmission {
                 : read.put("status", code.status()).put("code", code.word());
     }
 
-    /** Work keeps its place until it has ended, even if its client has left. Work that has not begun is dropped. */
+    /**
+     * Running work keeps its permit until it ends, even if its client has disconnected. Work that has not started is
+     * dropped.
+     */
     private static Future<Reply> inTurn(
             FairPool pool, Address address, String user, RoutingContext context, Supplier<Future<Reply>> work) {
         Promise<FairPool.Place> turn = Promise.promise();

@@ -60,7 +60,7 @@ public final class Tokens implements BiPredicate<String, String> {
         return byVendor.isEmpty();
     }
 
-    /** Compares in constant time, so that the duration tells nothing about the right token. */
+    /** Compares in constant time, so that the duration reveals nothing about the correct token. */
     @Override
     public boolean test(String vendor, String token) {
         byte[] expected = byVendor.get(vendor);

@@ -57,7 +57,7 @@ public final class TrustedProxies {
         if (!request.headers().contains(FORWARDED_FOR)) {
             return address;
         }
-        // A proxy may add a line of its own behind those of the client. RFC 9110 reads them as one list.
+        // A proxy may append its own header line after those of the client. RFC 9110 treats them as one list.
         String[] hops =
                 String.join(",", request.headers().getAll(FORWARDED_FOR)).split(",", -1);
         for (int hop = hops.length - 1; hop >= 0 && contains(address); hop--) {

@@ -22,7 +22,7 @@ public record Distribution(SortedMap<Long, Long> buckets) {
         return buckets.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** The latency that this share of all does not exceed, or 0 if there is none. */
+    /** The latency that this fraction of all samples does not exceed, or 0 if there are none. */
     public long quantile(double share) {
         long rank = (long) Math.ceil(share * (double) count());
         for (Map.Entry<Long, Long> bucket : buckets.entrySet()) {

@@ -20,8 +20,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Gives all commands the same manners. Each has {@code --help}. A wrong command line and a failure that the user can
- * mend are one line on standard error that begins with {@code bourse:}, without a stack trace.
+ * Makes all commands behave alike. Each has {@code --help}. A wrong command line and a failure that the user can fix
+ * are one line on standard error that begins with {@code bourse:}, without a stack trace.
  */
 public final class CommandLines {
     private static final String PREFIX = "bourse: ";

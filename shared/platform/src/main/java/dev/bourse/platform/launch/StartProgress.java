@@ -3,7 +3,7 @@ package dev.bourse.platform.launch;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Prints each step of a start once, and says again and again what a start waits for that stands still. */
+/** Prints each step of the startup once, and repeats what it is waiting for while it makes no progress. */
 final class StartProgress {
     private static final long REMINDER_MILLIS = 15_000;
 

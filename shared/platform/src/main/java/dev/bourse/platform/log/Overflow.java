@@ -7,8 +7,9 @@ public enum Overflow {
     /** It drops its oldest entries, even if readers still need them. */
     DROP_OLDEST,
     /**
-     * It drops the oldest entries that all readers have, and so usually fills only one part in {@link #RESERVE} of its
-     * size. If it is full of unread entries, it rejects the new one, unless their reader has been silent for a minute.
+     * Drops the oldest entries that all readers have read, and so usually fills only one part in {@link #RESERVE} of
+     * its size. If the log is full of unread entries, it rejects the new one, unless their reader has been silent for a
+     * minute.
      */
     DROP_READ;
 

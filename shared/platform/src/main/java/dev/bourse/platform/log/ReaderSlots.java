@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How far the readers of a log have come, like the replication slots of PostgreSQL. Nobody can tell a reader that
- * stands still from a dead one, so a slot counts for less the longer its reader is silent. Only the writer's clock
- * measures that time. Used by one thread at a time.
+ * The positions of a log's readers, like the replication slots of PostgreSQL. A stalled reader cannot be told from a
+ * dead one, so a slot loses its hold on the log as its reader stays silent. Only the writer's clock measures that time.
+ * Used by one thread at a time.
  */
 final class ReaderSlots {
     /** Silence after which a full log no longer waits for a reader. */
@@ -20,7 +20,7 @@ final class ReaderSlots {
 
     static final int MAX_SLOTS = 256;
 
-    /** The most that one append adds to a silence, because the writer may have paused, or be another one. */
+    /** The maximum that one append adds to a reader's silence, because the writer may have paused or been replaced. */
     private static final long MAX_STEP_MILLIS = 2_000;
 
     /** What one report takes from a silence. So a reader that seldom catches up cannot slow the writer for ever. */
@@ -61,12 +61,12 @@ final class ReaderSlots {
         slots.values().removeIf(slot -> slot.after() < first - 1);
     }
 
-    /** The last entry that all readers have. */
+    /** The last entry that all readers have read. */
     long read() {
         return read(FORGET_MILLIS);
     }
 
-    /** The last entry that all readers have which are worth waiting for. */
+    /** The last entry read by all readers that the log still waits for. */
     long readByAwaited() {
         return read(WAIT_MILLIS);
     }

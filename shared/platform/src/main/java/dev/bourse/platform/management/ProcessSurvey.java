@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Asks all processes a query and collects their answers. Without Redis, it asks its own process. Runs on the context
- * that created it.
+ * Sends a query to all processes and collects their answers. Without Redis, it queries only its own process. Runs on
+ * the context that created it.
  */
 public final class ProcessSurvey {
     /** Longer than a member waits for a silent member of the cluster. */

@@ -31,7 +31,7 @@ public final class FreePorts {
     private FreePorts() {}
 
     /**
-     * A TCP port of the loopback address that nobody else gets, even while its server is down.
+     * Reserves a TCP port on the loopback address. It stays reserved while its server is down.
      *
      * @throws IllegalStateException if all blocks are in use
      */
@@ -42,8 +42,8 @@ public final class FreePorts {
     }
 
     /**
-     * The first of {@code count} consecutive UDP ports that nobody else gets. The caller also has the 31 TCP ports that
-     * follow the first number.
+     * Reserves {@code count} consecutive UDP ports and returns the first. The 31 TCP ports after that number are
+     * reserved too.
      *
      * @param count 1 to 32
      * @throws IllegalStateException if all blocks are in use

@@ -23,8 +23,8 @@ public interface Clock {
     }
 
     /**
-     * Nanoseconds that never jump, and that mean nothing to another process. They begin at the time of day, so 0 is
-     * long ago. A clock of a test that nobody sets needs no second time.
+     * Monotonic nanoseconds, which are meaningless in another process. They start at the time of day, so 0 is far in
+     * the past. A test's clock that is never set needs no separate monotonic time.
      */
     default long monotonicNanos() {
         return nanos();

@@ -3,7 +3,7 @@ package dev.bourse.platform.time;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 
-/** The chance that spreads retries and timers. A simulation replaces it, so that its seed decides them, too. */
+/** The source of randomness that spreads out retries and timers. A simulation replaces it with a seeded one. */
 public final class Jitter {
     private static final ScopedValue<RandomGenerator> SEEDED = ScopedValue.newInstance();
 

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A program of another maker: how to recognise it, and which packages have it. Immutable.
+ * A third-party program: how to recognise it, and which packages contain it. Immutable.
  *
  * @param id names its folder in the cache
  * @param title names it in messages, with the versions that will do

@@ -71,7 +71,7 @@ public final class Installer {
         return findAll(program).findFirst();
     }
 
-    /** All executables of a program that will do: those of the machine, then that in the cache. Checks them lazily. */
+    /** All suitable executables of a program: those of the machine, then the one in the cache. Checks them lazily. */
     public Stream<Path> findAll(ExternalProgram program) {
         Path folder = cache.resolve(program.id());
         Stream<Path> cached = Files.exists(folder.resolve(COMPLETE)) ? installedIn(folder, program) : Stream.empty();

@@ -1,6 +1,6 @@
 package dev.bourse.programs;
 
-/** The programs of other makers that Bourse and its tests use. */
+/** The third-party programs that Bourse and its tests use. */
 public final class Programs {
     /** The server {@code postgres}. The other programs of PostgreSQL, such as {@code initdb}, are in its folder. */
     public static final ExternalProgram POSTGRES = ExternalProgram.named(

@@ -94,7 +94,7 @@ public final class BacktestCommand implements Callable<Integer> {
     @Mixin
     private final SweepOptions sweep = new SweepOptions();
 
-    /** Other commands need files. This one has other markets too. */
+    /** Files are optional here, unlike in other commands, because a backtest can also run against other markets. */
     static final class OptionalFiles implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec command) {
@@ -174,7 +174,7 @@ public final class BacktestCommand implements Callable<Integer> {
     private int run(NamedEngines followed) throws IOException {
         BacktestTerms plain = trading.terms(analysis.rules().calendar());
         var period = new BacktestRun.Period(account.from(plain.calendar()), account.to(plain.calendar()));
-        // Only the crowd has a seed that is drawn, so that other runs always give the same bytes.
+        // Only the crowd gets a random seed, so that all other runs are reproducible.
         long seed = isCrowd() || crowd.hasSeed() ? crowd.seed() : 0;
         List<PythonSweep.Case> cases = sweep.cases(seed);
         try (ResultFolder results = new ResultFolder(directory);

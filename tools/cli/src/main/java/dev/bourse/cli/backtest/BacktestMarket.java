@@ -18,7 +18,7 @@ interface BacktestMarket extends AutoCloseable {
     /** Sentences about doubtful data. */
     List<String> warnings();
 
-    /** Says what has become of the input, and returns the command's exit code. Only the first call does anything. */
+    /** Prints a summary of the input, and returns the command's exit code. Only the first call does anything. */
     int conclude() throws IOException;
 
     @Override

@@ -59,7 +59,7 @@ final class BacktestRun implements BacktestListener {
                 .withWarnings(setup.market().warnings()));
     }
 
-    /** Lets the trader into a market. */
+    /** Connects the trader to a market. */
     void join(Broker ofMarket) throws IOException {
         broker = ofMarket;
         trader = traders.at(ofMarket);

@@ -118,7 +118,7 @@ abstract class FlowVenue implements BacktestMarket {
             long until = Math.min(Math.min(end, start), Math.min(trader.due(), signals.due()));
             boolean acted = broker.step(until);
             if (!acted || trader.hasEvents() || observer.hasBooks() || signals.hasTrades()) {
-                // A moment is heard as a whole, such as all levels of one update of a book.
+                // All events of one moment are delivered together, such as all levels of one update of a book.
                 broker.runUntil(broker.now());
                 signals.pass(broker.now());
                 observer.passBooks();

@@ -99,7 +99,7 @@ final class KnownSymbols {
         return Map.copyOf(values);
     }
 
-    /** Whether a symbol has the form of a future's, whatever its root. */
+    /** Whether a symbol looks like that of a future, with any root. */
     static boolean looksLikeFuture(String symbol) {
         return symbol.matches("[A-Z]\\w{1,3}[FGHJKMNQUVXZ](\\d|1[1-9]|[23]\\d|20\\d\\d)|\\w{1,4}(=F|\\d!)");
     }

@@ -88,7 +88,7 @@ record PythonBacktest(BacktestReport report, AnalysisOptions analysis, List<Stri
                 link, request, broker, report.setup().terms().calendar(), seed);
     }
 
-    /** Without named engines, a strategy hears those that a running Bourse has by default. */
+    /** If no engines are named, a strategy gets the signals of the default engines of a running Bourse. */
     private NamedEngines engines(StrategyRequest request) {
         if (request.wants("signal")) {
             // Loading tells the options which columns the engines need.

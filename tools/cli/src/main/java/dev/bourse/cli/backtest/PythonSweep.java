@@ -34,7 +34,7 @@ final class PythonSweep {
     private final Map<Integer, List<String>> warnings = new ConcurrentSkipListMap<>();
     private final ConcurrentSkipListMap<Integer, Throwable> failures = new ConcurrentSkipListMap<>();
 
-    /** What one run has of its own. */
+    /** The values that differ between the runs of a sweep. */
     record Case(Map<String, String> parameters, long seed) {
         /** Such as {@code window=20 fall=0.01}. */
         String text() {

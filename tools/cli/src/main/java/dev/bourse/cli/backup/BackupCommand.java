@@ -109,7 +109,7 @@ public final class BackupCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Returns the time that names the backup, and makes room by deleting what has failed before. */
+    /** Returns the time that names the backup, and frees space by deleting earlier failed backups. */
     private Instant beginning() throws IOException {
         for (Path entry : Backup.entries(folder)) {
             if (Backup.isIncomplete(entry)) {

@@ -261,7 +261,8 @@ final class BackupWriter {
                     .orElse(null);
             boolean linked = before != null && Files.isSameFile(old.get(), file);
             Backup.Digest digest = before != null && linked ? before : Backup.Digest.of(file);
-            // Small files stay apart, so that one bad block cannot take the secrets of all backups.
+            // Small files are not shared between backups, so that one bad block cannot destroy the secrets of all of
+            // them.
             linked |= !linked && name.endsWith(".gz") && digest.equals(before) && PrivateCopy.link(old.get(), file);
             if (!linked) {
                 AtomicFiles.force(file);

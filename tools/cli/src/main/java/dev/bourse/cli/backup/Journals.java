@@ -28,7 +28,9 @@ final class Journals {
 
     private Journals() {}
 
-    /** Returns the newest history that some journals have together. Of files that several have, it takes the first. */
+    /**
+     * Returns the newest history that these journals contain together. If several have a file, the first one's is used.
+     */
     static ArchiveContents merged(List<ArchiveContents> journals) throws IOException {
         List<ArchiveContents> sorted = journals.stream()
                 .sorted(Comparator.comparingInt(journal -> journal.head().timeline()))
@@ -52,7 +54,7 @@ final class Journals {
             return journal.with(
                     journal.head().at(end.timelines(), journal.head().end(), end.time()));
         } catch (IOException damaged) {
-            // Whoever uses the files checks them, and names the damage.
+            // The code that uses the files checks them, and reports any damage.
             return journal;
         }
     }

@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds what a restore loses. The journal knows all that lies between the fork and its own end. Reports that have
- * survived know orders, executions and transfers beyond that. Of anything later, no store knows. Methods block.
+ * Finds what a restore loses. The journal covers everything from the fork to its own end. Surviving reports cover
+ * orders, executions and transfers beyond that. Later changes are in no store. Methods block.
  */
 final class Losses {
     private static final int FETCHED_ROWS = 10_000;

@@ -35,7 +35,7 @@ final class PrivateCopy {
         void copy(Path from, Path to) throws IOException;
     }
 
-    /** What shows that a file has changed. */
+    /** The attributes by which a change of a file is detected. */
     private record Stamp(long size, FileTime changed) {}
 
     /**

@@ -33,7 +33,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
  * interrupted leaves no exchange that could trade. Not thread-safe. Methods block.
  */
 final class Restore {
-    /** A file beside the backups says that a restore has taken a number, in case that site is lost, too. */
+    /** A file beside the backups records that a restore has used a number, in case that site is lost too. */
     private static final String TAKEN = "timeline-";
 
     private static final int PATIENCE_SECONDS = 3_600;
@@ -87,7 +87,7 @@ final class Restore {
         return faults;
     }
 
-    /** Says so if the market had an archive, or is given one, and the restore goes without it. */
+    /** Warns if the restore does not use an archive although the market had one or is given one. */
     void warnOfMissingArchive() {
         if (site.archive().filter(ArchiveContents::exists).isEmpty()) {
             site.archive()
@@ -179,7 +179,7 @@ final class Restore {
         }
     }
 
-    /** Writes and prints what the fork leaves out, as far as any store knows it. */
+    /** Writes and prints the changes that the fork loses, as far as any store has them. */
     void listLosses(Fork fork, Optional<Path> folder) throws IOException, SQLException {
         out.println("The " + fork.point().timelines().describe() + " continues from "
                 + fork.point().describe() + " on timeline " + fork.timeline() + ".");

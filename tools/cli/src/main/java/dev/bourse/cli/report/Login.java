@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Who gets a report.
+ * The credentials with which a report is requested.
  *
  * @param user name of the user
  * @param environment may have an access token, a password or a code

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of a command that say which crowd trades, and when. A wrong one is an IllegalArgumentException. */
+/** The options of a command that select the crowd and its time. An invalid one throws an IllegalArgumentException. */
 public final class CrowdOptions {
     /** A fixed date, so that a seed gives the same market on every day. */
     private static final String USUAL_START = "2025-01-06";

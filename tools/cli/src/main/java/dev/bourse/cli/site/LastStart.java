@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * The settings that say where the stores are, as the last start in this folder had them. So {@code ./bourse backup}
- * needs no option. Of a server's address it notes only that one was given, because it has a password. Methods block.
+ * Records where the stores were at the last start in this folder, so that {@code ./bourse backup} needs no options. A
+ * server's address contains a password, so only the fact that one was given is recorded. Methods block.
  */
 public record LastStart(SiteLayout layout, Map<String, String> values, Set<String> secrets) {
     private static final Path FILE = Path.of("data", "last-start");
@@ -50,8 +50,8 @@ public record LastStart(SiteLayout layout, Map<String, String> values, Set<Strin
     }
 
     /**
-     * Returns the stores that the arguments name. The last start gives what they leave open, unless they name another
-     * market, by its settings file, its nodes or its layout.
+     * Returns the stores that the arguments name. Missing values come from the last start, unless the arguments select
+     * another market by its settings file, its nodes or its layout.
      */
     public static Site site(Optional<SiteLayout> chosen, List<String> arguments, Map<String, String> environment)
             throws IOException {

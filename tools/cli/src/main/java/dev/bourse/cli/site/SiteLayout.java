@@ -6,9 +6,12 @@ import java.util.TreeMap;
 
 /** The default folders of a way to start Bourse. */
 public enum SiteLayout {
-    /** Those of {@code ./bourse run}, and of groups that are started one by one. */
+    /** The folders of {@code ./bourse run}, and of groups that are started one by one. */
     PLAIN,
-    /** Those of {@code ./bourse start all --trading}. They are apart from the others, whose exchange has one node. */
+    /**
+     * The folders of {@code ./bourse start all --trading}. They are separate, because the other layout has an exchange
+     * with one node.
+     */
     TRADING;
 
     /** The folder with all data of {@link #TRADING}. */

@@ -46,7 +46,7 @@ public interface BacktestTrader extends BacktestListener {
     /** A position has changed without a fill, as by a split. */
     default void position(String symbol, BigDecimal position) {}
 
-    /** Whether the trader has something to hear in its next turn. */
+    /** Whether there are events for the trader's next turn. */
     default boolean hasEvents() {
         return false;
     }

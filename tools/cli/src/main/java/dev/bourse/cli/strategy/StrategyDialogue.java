@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a strategy in Python. In its turn, the strategy hears all events of a moment at once, and its answer goes
- * to the broker. Used by one thread.
+ * One run of a strategy in Python. In each turn, the strategy receives all events of one moment, and its reply goes to
+ * the broker. Used by one thread.
  */
 public final class StrategyDialogue implements BacktestTrader {
     /** A strategy that answers each rejection with a new order would otherwise stop the clock for ever. */
@@ -105,7 +105,7 @@ public final class StrategyDialogue implements BacktestTrader {
         return state == State.RUNNING;
     }
 
-    /** A timer and the end of a bar come before all else that happens at their time. */
+    /** Timers and the end of a bar come before all other events with the same time. */
     @Override
     public long due() {
         return Math.min(wake, bars.end()) - 1;
@@ -189,7 +189,7 @@ public final class StrategyDialogue implements BacktestTrader {
             bars.close(events);
         }
         now = time >= wake - 1 ? Math.max(now, wake) : now;
-        // An order that is wrong in itself is rejected at once, which gives a further turn.
+        // An invalid order is rejected at once, which gives the strategy another turn.
         while (isRunning() && (!events.isEmpty() || now >= wake)) {
             tell(now);
         }

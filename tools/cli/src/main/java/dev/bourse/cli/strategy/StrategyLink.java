@@ -40,7 +40,7 @@ public final class StrategyLink implements AutoCloseable {
         return new StrategyLink(SocketChannel.open(UnixDomainSocketAddress.of(address)));
     }
 
-    /** Sends a line without its end, after which it is the strategy's turn. */
+    /** Sends a line, given without its line break. It is then the strategy's turn. */
     public void write(String text) {
         turn.lazySet(turn.get() | 1);
         byte[] encoded = text.getBytes(StandardCharsets.UTF_8);

@@ -176,7 +176,7 @@ final class StrategyOrders {
         fill = traded;
     }
 
-    /** If the order has ended since, its own event has said so. */
+    /** If the order has ended in the meantime, that has been reported by a separate event. */
     private void refusedChange(OrderStatus status) {
         Own own = byNumber.get(status.number());
         if (own != null) {

@@ -27,7 +27,7 @@ public final class StrategyProcess {
     private final Duration limit;
     private final boolean quiet;
 
-    /** What is done with a strategy that has connected. */
+    /** The action to run with a strategy that has connected. */
     @FunctionalInterface
     public interface Work<T> {
         /** Talks to the strategy. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The first line of a run, with which a strategy says what it wants to hear.
+ * The first line of a run, in which a strategy subscribes to events.
  *
  * @param seed the market's seed, if the strategy chooses it
  * @param symbols the instruments to follow, or none for all
@@ -35,7 +35,7 @@ public record StrategyRequest(
         return array.stream().map(String::valueOf).toList();
     }
 
-    /** This request for other symbols, unless there is none. */
+    /** Returns this request with other symbols, or unchanged if there are none. */
     public StrategyRequest following(List<String> others) {
         return others.isEmpty() ? this : new StrategyRequest(seed, others, bars, depth, events);
     }

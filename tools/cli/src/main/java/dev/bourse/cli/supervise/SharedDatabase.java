@@ -21,7 +21,7 @@ record SharedDatabase(Map<String, String> logins, Path folder) {
         return new SharedDatabase(logins, settings.path("database.folder", SiteLayout.TRADING.postgres()));
     }
 
-    /** Settings that stand for those of {@link #start} while the server does not run. */
+    /** Placeholders for the settings of {@link #start} while the server is not running. */
     Map<String, String> planned() {
         return logins.isEmpty() ? Map.of("database.url", "postgresql://user:password@localhost/bourse") : logins;
     }

@@ -253,7 +253,10 @@ final class Supervisor {
         endAll();
     }
 
-    /** All end at once. Otherwise the last ones would take over partitions whose data has left with the first ones. */
+    /**
+     * All processes end at once. Otherwise the last ones would take over partitions whose data was lost with the first
+     * ones.
+     */
     private void endAll() {
         if (stopping) {
             return;

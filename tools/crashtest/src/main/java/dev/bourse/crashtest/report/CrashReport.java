@@ -58,7 +58,7 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
         return exitCode() == UNTESTED ? counts + " The program has not been tested." : counts;
     }
 
-    /** How often the program has met each kind of fault that was planned. */
+    /** How often each planned kind of fault has hit the program. */
     Map<FaultKind, Integer> coverage() {
         Map<FaultKind, Integer> met = new EnumMap<>(FaultKind.class);
         for (SeedResult seed : seeds) {
@@ -68,7 +68,7 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
         return met;
     }
 
-    /** Says which faults the verdict rests on, and about which it knows nothing. */
+    /** Lists the faults that were exercised, and those that were not. */
     public List<String> coverageLines() {
         List<String> met = new ArrayList<>();
         List<String> missed = new ArrayList<>();
@@ -111,7 +111,7 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
                         + ".");
     }
 
-    /** What there is to say about a failure after its sentence. */
+    /** The details that follow the summary of a failure. */
     static List<String> notes(ShrunkFailure failure) {
         List<String> notes =
                 new ArrayList<>(List.of("Expected: " + failure.finding().rule() + "."));
@@ -150,7 +150,9 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
         return CrashPage.of(this);
     }
 
-    /** A test case for each seed. If none has proved anything, they are errors, so that no CI shows them green. */
+    /**
+     * A test case for each seed. If none has tested anything, they are errors, so that CI does not show them as passed.
+     */
     public String junitXml() {
         boolean errors = exitCode() == UNTESTED;
         StringBuilder xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n")

@@ -31,7 +31,7 @@ final class RunTimeline {
     private static final Set<ClientProtocol> BINANCE =
             Set.of(ClientProtocol.BINANCE_REST, ClientProtocol.BINANCE_SOCKET);
 
-    /** What a row tells. */
+    /** The subject of a row. */
     enum Lane {
         SENT,
         HEARD,
@@ -161,7 +161,7 @@ final class RunTimeline {
                 "");
     }
 
-    /** Calls the orders by the ids that the program knows. */
+    /** Refers to orders by the ids that the program knows. */
     private static String events(Moment moment, boolean binance) {
         return moment.events().stream()
                 .map(event -> words(

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a program does when nothing goes wrong. It tells a program's habits from its mistakes.
+ * How a program behaves without faults, so that its normal behaviour is not reported as a mistake.
  *
  * @param lifetime empty while either is fine
  * @param steady whether it sends requests all the time, so that silence means a hang

@@ -8,7 +8,7 @@ package dev.bourse.crashtest.verdict;
  * @param phrase the end of a sentence to the program's author
  */
 public record CrashFinding(Kind kind, String rule, long micros, String phrase) {
-    /** The kinds, of which an earlier one is told first. */
+    /** The kinds, in the order in which they are reported. */
     public enum Kind {
         EXPECTATION("the expectations hold"),
         SENT_TWICE("no order is sent twice"),

@@ -20,7 +20,7 @@ public record Evidence(long micros, AccountHistory history, Transcript transcrip
         return !history.orders().isEmpty();
     }
 
-    /** The faults that the program has met, in their order. */
+    /** The faults that the program has encountered, in order. */
     public List<Fault> faultsMet() {
         return transcript.fired().stream().map(Fired::fault).toList();
     }

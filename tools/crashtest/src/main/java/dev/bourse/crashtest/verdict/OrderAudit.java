@@ -40,7 +40,7 @@ final class OrderAudit {
     /** The request that has created each order, oldest first. */
     private final Map<TrueOrder, RoundTrip> placements = new LinkedHashMap<>();
 
-    /** A request with all that the transcript says about it. */
+    /** A request and all entries of the transcript that belong to it. */
     private static final class RoundTrip {
         final long micros;
         final ClientRequest request;
@@ -234,7 +234,7 @@ final class OrderAudit {
                         && order.ids().contains(entry.report().orderId()));
     }
 
-    /** The faults as parts of a sentence. A failover does its harm either to its own request or to the next one. */
+    /** The faults as parts of a sentence. A failover affects either its own request or the next one. */
     List<String> causes() {
         List<String> causes = new ArrayList<>();
         for (Fired fired : evidence.transcript().fired()) {

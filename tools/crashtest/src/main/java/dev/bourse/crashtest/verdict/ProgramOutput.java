@@ -53,12 +53,12 @@ public final class ProgramOutput {
         return List.copyOf(lines);
     }
 
-    /** When the program has last told a belief, or 0. */
+    /** The time at which the program last printed a belief, or 0. */
     long beliefMicros() {
         return beliefMicros;
     }
 
-    /** The beliefs that have not been true since a time. One such as {@code NaN} never is. */
+    /** The beliefs that have been wrong ever since the given time. A value such as {@code NaN} is always wrong. */
     Stream<CrashFinding> wrongBeliefs(AccountHistory history, ToLongFunction<Belief> since) {
         return Stream.concat(
                 unreadable.stream()

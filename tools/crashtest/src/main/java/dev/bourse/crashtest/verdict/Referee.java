@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Follows one run, says when it is over, and gives the verdict. It never asks whether a program is right at a certain
- * time, but waits for it to become right. So a slow machine fails no correct program, unless it uses up the whole
- * grace.
+ * Follows one run, decides when it is over, and gives the verdict. It never checks whether a program is right at a
+ * certain time, but waits for it to become right. So a slow machine does not fail a correct program, unless it uses up
+ * the whole grace period.
  */
 public final class Referee {
     /** A run that has this much history is stopped as if its time were over. */
@@ -33,7 +33,7 @@ public final class Referee {
         /** The program has not connected yet. */
         STARTING,
         TRADING,
-        /** The time of an endless program is over, but it may still catch up with the truth. */
+        /** The time of an endless program is up, but it may still reconcile its state. */
         SETTLING,
         /** The program has been told to stop. */
         STOPPING,

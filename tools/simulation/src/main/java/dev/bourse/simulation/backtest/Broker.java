@@ -220,7 +220,7 @@ public final class Broker {
         cause = Optional.empty();
     }
 
-    /** Lets commands arrive now that would arrive before the time of their instrument. */
+    /** Delivers the commands that are due before the time of their instrument. */
     void arriveBefore(IntToLongFunction timeOfInstrument) {
         List<InFlight> early = new ArrayList<>();
         for (int left = inFlight.size(); left > 0; left--) {

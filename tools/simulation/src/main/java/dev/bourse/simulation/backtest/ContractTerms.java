@@ -14,7 +14,7 @@ public record ContractTerms(BigDecimal multiplier, BigDecimal leverage, Rate rat
     public static final ContractTerms SHARE =
             new ContractTerms(BigDecimal.ONE, BigDecimal.ONE, new FixedRate(BigDecimal.ONE));
 
-    /** The worth of one unit of a currency in that of the account. */
+    /** The value of one unit of a currency in the account's currency. */
     public sealed interface Rate {}
 
     /** A rate that never changes. */

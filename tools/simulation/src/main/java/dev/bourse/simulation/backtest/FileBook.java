@@ -85,8 +85,8 @@ final class FileBook {
     }
 
     /**
-     * Makes a price the last one, by a trade of the market with itself, so that stops trigger and trail. That is not
-     * possible at the limit of an own order, which would trade instead.
+     * Sets the last price by a trade of the market with itself, so that stops trigger and trail. That is not possible
+     * at the limit of one of the strategy's orders, which would trade instead.
      */
     void print(long ticks) {
         if (exchange.view().book(id).lastPrice() != inCore(ticks) && !restsAt(true, ticks) && !restsAt(false, ticks)) {

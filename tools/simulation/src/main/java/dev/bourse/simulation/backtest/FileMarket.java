@@ -49,7 +49,7 @@ public final class FileMarket {
         }
     }
 
-    /** The one account that makes the recorded offers. It acts when it is given a tick, and never by itself. */
+    /** The account that places the recorded offers. It acts only when it is given a tick. */
     private static final class RecordedOffers extends OrderFlow {
         private final List<FlowInstrument> instruments = new ArrayList<>();
 
@@ -155,7 +155,7 @@ public final class FileMarket {
     }
 
     /**
-     * Opens a bar. It takes effect with those of other instruments, when the next thing happens.
+     * Opens a bar. It takes effect at the next event, together with the bars of other instruments.
      *
      * @param end the first moment after the bar
      * @param volume that of the whole bar, or {@link #NO_VOLUME}

@@ -16,9 +16,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets own orders meet the recorded prices of one instrument in the core. A file has no orders, so the book has only
- * the own ones, and an offer of the market is there only while it is matched. Without own orders, the core hears
- * nothing.
+ * Matches the strategy's orders against the recorded prices of one instrument in the core. A file has no orders, so the
+ * book holds only the strategy's orders, and a market offer exists only while it is being matched. While the strategy
+ * has no orders, the core gets no commands.
  *
  * <p>An order that would take liquidity waits outside until the file shows some. What is left of it leaves the core
  * again, because it would otherwise rest at a limit at which nobody has traded. Prices are in the units of the file,
@@ -156,7 +156,7 @@ final class FileVenue implements OrderRoute {
         }
     }
 
-    /** Nobody can buy below the price at which they can sell, so one side of such a quote is wrong or out of date. */
+    /** A bid above the ask means that one side of the quote is wrong or out of date. */
     private boolean isCrossed() {
         return bid.exists() && ask.exists() && bid.price > ask.price;
     }
@@ -200,7 +200,7 @@ final class FileVenue implements OrderRoute {
         }
     }
 
-    /** Says that a bar is about to open, and that the commands for it follow. */
+    /** Announces that a bar is about to open, and that its commands follow. */
     void expectBar(long time, long end) {
         barLength = end - time;
         nextBarEnd = end;
@@ -426,7 +426,9 @@ final class FileVenue implements OrderRoute {
         return new Offer(price, size, size == 0 ? UNLIMITED : size / grid.lot());
     }
 
-    /** With bars, a command takes effect at the next open, because nobody knows which prices came after it. */
+    /**
+     * With bars, a command takes effect at the next open, because it is unknown which prices of the bar came after it.
+     */
     @Override
     public void execute(Runnable command) {
         if (barLength != 0) {

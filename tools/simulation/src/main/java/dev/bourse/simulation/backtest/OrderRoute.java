@@ -32,7 +32,7 @@ interface OrderRoute {
         return inCore;
     }
 
-    /** Whether an order that the core has cancelled goes on waiting outside. */
+    /** Whether an order that the core has cancelled keeps waiting outside the core. */
     default boolean keeps(OwnOrder order, CancelReason reason) {
         return false;
     }

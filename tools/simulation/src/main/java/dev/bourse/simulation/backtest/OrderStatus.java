@@ -26,7 +26,7 @@ public record OrderStatus(
         long remaining,
         Optional<Replace> refused) {
     /**
-     * What a replace asks for. A value of 0 stays as it is.
+     * The new terms of a replace. A value of 0 leaves that term unchanged.
      *
      * @param triggered whether the order's stop had triggered before
      */

@@ -90,7 +90,7 @@ final class OwnOrder {
         return !sleeps() && (isMarket() || (isBuy() ? terms.price() >= ticks : terms.price() <= ticks));
     }
 
-    /** Whether it meets the market once, and never rests. */
+    /** Whether the order gets one chance to trade, and never rests. */
     boolean isImmediate() {
         TimeInForce time = terms.timeInForce();
         return !sleeps() && time != TimeInForce.GTC && time != TimeInForce.DAY && time != TimeInForce.GTD;

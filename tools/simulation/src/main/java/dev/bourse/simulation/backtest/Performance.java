@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Follows the account and computes its measures. Amounts are exact. Only the statistics of returns use doubles. */
 final class Performance {
     private static final int RATIO_DECIMALS = 6;
-    /** Fewer days say nothing about a year. */
+    /** With fewer days, annual figures are meaningless. */
     private static final int MIN_DAYS = 5;
 
     private static final int TRADING_DAYS = 252;

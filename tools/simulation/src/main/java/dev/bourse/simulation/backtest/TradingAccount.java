@@ -115,7 +115,7 @@ public final class TradingAccount {
         return margin;
     }
 
-    /** Says that something happens at a time in milliseconds, and reports the interval and the day that have ended. */
+    /** Advances to a time in milliseconds, and reports the interval and the day that have ended. */
     void advance(long time) {
         if (time < terms.from()) {
             return;
@@ -134,7 +134,7 @@ public final class TradingAccount {
         now = time;
     }
 
-    /** Says that a bar opens. It belongs to the interval and the day of its last moment, which is when it is known. */
+    /** Announces that a bar opens. It belongs to the interval and the day of its last moment, when it becomes known. */
     void advanceToBar(long time, long last) {
         if (last >= terms.from()) {
             begin(time);

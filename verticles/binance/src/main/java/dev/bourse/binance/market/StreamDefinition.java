@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the name of a market stream stands for.
+ * A parsed name of a market stream.
  *
  * @param periodMillis the least time between two polls, on the wall clock
  */

@@ -33,7 +33,7 @@ final class SymbolMarket {
     private final Step lot;
     private final long firstTradeId;
 
-    /** How much a ticker says. */
+    /** The level of detail of a ticker. */
     enum TickerForm {
         MINI,
         WINDOW,

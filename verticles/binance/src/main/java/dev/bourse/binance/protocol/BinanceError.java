@@ -25,7 +25,7 @@ public final class BinanceError extends RuntimeException {
         return new BinanceError(400, 0, JsonObject.of("code", code, "msg", message));
     }
 
-    /** Translates any failure. A problem of the gateway keeps its own words as the detail. */
+    /** Translates any failure. The message of a problem of the gateway becomes the detail. */
     public static BinanceError from(Throwable failure) {
         if (failure instanceof BinanceError error) {
             return error;
@@ -87,7 +87,7 @@ public final class BinanceError extends RuntimeException {
         return retryAfterSeconds;
     }
 
-    /** Adds what the fixed message cannot say, in a field that Binance does not have. */
+    /** Adds a detail to the fixed message, in a field that Binance does not have. */
     public BinanceError because(String detail) {
         return with("detail", detail);
     }

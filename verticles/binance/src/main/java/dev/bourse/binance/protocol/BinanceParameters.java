@@ -146,7 +146,7 @@ public final class BinanceParameters {
         };
     }
 
-    /** One of some words, which is mandatory. */
+    /** Reads a mandatory parameter that must be one of the given words. */
     public String choice(String name, BinanceError otherwise, String... allowed) {
         String value = text(name);
         if (!List.of(allowed).contains(value)) {

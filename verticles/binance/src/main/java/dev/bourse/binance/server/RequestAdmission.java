@@ -101,7 +101,7 @@ public final class RequestAdmission {
                     .onComplete(result -> (result.succeeded() ? answered : refused).increment());
         }
 
-        /** Whose share the request uses: that of its user if it is signed, otherwise that of its address. */
+        /** The party that the request is charged to: its user if it is signed, otherwise its address. */
         Party party() {
             return rates.party(principal, address);
         }

@@ -137,7 +137,7 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
         }
     }
 
-    /** Begins all of these streams, or none if the party has no room for them. */
+    /** Subscribes to all of these streams, or to none if that would exceed the party's quota. */
     private boolean add(List<String> names) {
         List<String> added = names.stream()
                 .distinct()

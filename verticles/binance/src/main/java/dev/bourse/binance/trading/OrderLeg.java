@@ -55,7 +55,7 @@ record OrderLeg(Order order, Part part, String clientId, long quantity, long fil
         return part == Part.LIMIT ? 0 : order.stopPrice();
     }
 
-    /** Binance calls an order without a limit GTC, and has no other word for one that rests. */
+    /** Binance reports an order without a limit as GTC, and has no other value for a resting order. */
     String timeInForce() {
         return switch (price() == 0 ? TimeInForce.GTC : order.timeInForce()) {
             case IOC -> "IOC";
@@ -85,7 +85,7 @@ record OrderLeg(Order order, Part part, String clientId, long quantity, long fil
         };
     }
 
-    /** Whether the other leg has ended this one. */
+    /** Whether this leg ended because of the other one. */
     private boolean hasGivenWay() {
         return order.isTriggered() ? part == Part.LIMIT : part == Part.STOP && order.status() == Order.Status.FILLED;
     }

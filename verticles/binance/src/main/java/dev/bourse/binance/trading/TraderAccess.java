@@ -69,7 +69,7 @@ public final class TraderAccess {
         return Call.PLACE_ORDER.admits(caller) && accounts.mayTrade(caller, account.id());
     }
 
-    /** Answers once the model has all that the caller has been told. */
+    /** Answers once the model has caught up with all answers that the caller has received. */
     BinanceRequest.Action read(BinanceRequest request, Function<Account, Object> query) {
         return () -> exchange.caughtUp().map(caughtUp -> query.apply(readable(request)));
     }
@@ -121,8 +121,8 @@ public final class TraderAccess {
     }
 
     /**
-     * A client that hears "unknown" places its order again. So the exchange is asked first, since the order can be on
-     * its way or have come through another gateway.
+     * A client that gets "unknown" will place its order again. So the exchange is asked first, because the order may be
+     * in flight, or may have been sent through another gateway.
      */
     Future<Optional<OrderLeg>> find(Account account, OrderLookup lookup) {
         Supplier<Optional<OrderLeg>> search = () -> lookup.find(accounts.account(account.id()), legIdsOf(account));

@@ -24,14 +24,14 @@ public final class SignalStates {
     private long[] records = {};
     private BarValues[] bars = {};
 
-    /** The room for each record, which is that of the widest one so far. */
+    /** The space for each record, which is the size of the widest one so far. */
     private int width;
 
     private int size;
     private int next;
 
     /**
-     * All that an engine has seen for one signal.
+     * The inputs that an engine had for one signal.
      *
      * @param state a batch with the one state of the instrument
      * @param market the states of other instruments, by symbol

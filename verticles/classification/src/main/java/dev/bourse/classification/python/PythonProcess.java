@@ -38,7 +38,7 @@ final class PythonProcess implements AutoCloseable {
     private static final Pattern INHERITED =
             Pattern.compile("PATH|HOME|TMPDIR|LANG|LC_.*|LD_LIBRARY_PATH|VIRTUAL_ENV|CONDA_PREFIX|PYENV_.*|PYTHON.*");
 
-    /** The time that a process has to write its stack, and this one to read it. */
+    /** The time that a process gets to print its stack, and that this process gets to read it. */
     private static final Duration LAST_WORDS = Duration.ofSeconds(2);
 
     private static final int MAX_STACK_LINES = 200;
@@ -54,7 +54,7 @@ final class PythonProcess implements AutoCloseable {
         T run() throws IOException;
     }
 
-    /** The end of a process, with what it has said about the place. The text may be empty. */
+    /** The end of a process, with the location that it has reported. The text may be empty. */
     private static final class Ended extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -119,7 +119,10 @@ public final class EngineCommand implements Runnable {
         }
     }
 
-    /** The payload of a program includes its neighbours, so a change of one of them gives a new version. */
+    /**
+     * The payload of a program includes the modules that it imports from its folder, so changing one of them gives a
+     * new version.
+     */
     private void storeProgram(Connection connection, String id, Path file) throws IOException {
         if (EngineLoader.fromClassPath().knows(id)) {
             throw new IllegalArgumentException("the id '" + id + "' belongs to a Java engine, choose another one");

@@ -129,7 +129,7 @@ public final class PayloadFolder {
         return AtomicFiles.rename(part, file(version));
     }
 
-    /** Deletes the payloads of all other versions. A process that has one in memory can go on to use it. */
+    /** Deletes the payloads of all other versions. A process that has one in memory can keep using it. */
     public Future<Void> retain(Set<EngineVersion> versions) {
         Set<Path> files = Set.copyOf(versions.stream().map(this::file).toList());
         return vertx.executeBlocking(

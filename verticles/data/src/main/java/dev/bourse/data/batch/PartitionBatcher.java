@@ -100,7 +100,7 @@ public final class PartitionBatcher {
     }
 
     /**
-     * Other feeds send the ticks from now on. The watermark stays until all of them have passed it.
+     * Sets the feeds that send the ticks from now on. The watermark stays until all of them have passed it.
      *
      * @param earlier the earlier number of each feed, negative for a new one
      */

@@ -36,7 +36,7 @@ public final class ExchangeFeed implements Feed {
     /** Hazelcast maps of the assets and instruments that the exchange has listed. */
     static final List<String> LISTING = List.of("bourse.exchange.assets", "bourse.exchange.instruments");
 
-    /** Time to wait for further partitions, so that reading goes back once for all of them. */
+    /** Time to wait for further partitions, so that the reader rewinds only once for all of them. */
     private static final long GATHER_MILLIS = 100;
 
     private static final int MAX_GATHERINGS = 10;
@@ -45,7 +45,7 @@ public final class ExchangeFeed implements Feed {
 
     private final Function<Settings, FollowedOutputs.Source> sources;
     private final Map<Integer, Progress> partitions = new HashMap<>();
-    /** Partitions that wait until reading goes back to their position. */
+    /** Partitions that wait for the reader to rewind to their position. */
     private final Map<Integer, Progress> joining = new HashMap<>();
 
     private FollowedOutputs.Source source = from -> {
@@ -223,7 +223,7 @@ public final class ExchangeFeed implements Feed {
         });
     }
 
-    /** Starts the waiting partitions. Goes back if reading is beyond one of their positions. */
+    /** Starts the waiting partitions. Rewinds if the reader is already past one of their positions. */
     private void join() {
         ExchangeOutputReader reader = reading;
         if (reader == null || joining.isEmpty()) {
@@ -270,7 +270,7 @@ public final class ExchangeFeed implements Feed {
             seek(reader, lowest(partitions));
         } else {
             number = new ExchangePosition(number, timelines).on(exchange).output();
-            // A reader that has gone back may know less.
+            // A reader that has rewound may know fewer timelines.
             timelines = exchange.locate(timelines, number) instanceof Timelines.Later ? timelines : exchange;
         }
     }

@@ -129,7 +129,7 @@ public final class TcpFeed extends LiveFeed {
     private void connected(NetSocket socket) {
         VendorRecordHandler handler = records;
         if (connections.size() >= maxConnections) {
-            // Strangers must not keep vendors out.
+            // Unauthenticated clients must not keep vendors out.
             connections.stream()
                     .filter(open -> !byVendor.containsValue(open))
                     .findFirst()

@@ -281,7 +281,7 @@ final class VenueSession implements VenueConnection.Listener {
                             pause);
                 }
                 vertx.setTimer(pause, due -> finish());
-                // A gap may have been given up.
+                // A gap may have been skipped.
                 proceed();
             });
         }

@@ -84,7 +84,10 @@ public final class QuoteSequence {
         return waiting.isEmpty() ? null : waiting.element().quote();
     }
 
-    /** A new connection begins with a quote although nothing has changed, which the last owner need not have had. */
+    /**
+     * A new connection starts with a quote even if nothing has changed, and the previous owner may not have seen that
+     * quote.
+     */
     private boolean isNew(Place place) {
         return place.isAfter(last) && place.levels() != last.levels();
     }

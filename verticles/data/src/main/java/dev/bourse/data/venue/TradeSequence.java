@@ -15,13 +15,13 @@ public final class TradeSequence {
     /** A longer gap is given up, since current trades would wait for minutes. */
     static final int LONGEST_GAP = 100_000;
 
-    /** Requests without progress after which a gap is given up. */
+    /** The number of requests without progress after which a gap is skipped. */
     static final int ATTEMPTS = 8;
 
     /** Further trades are dropped, and requested from the history later. */
     static final int MAX_WAITING = 20_000;
 
-    /** A far lower id with a time that is so much newer means that the venue numbers its trades anew. */
+    /** A far lower id whose time is this much newer means that the venue has restarted its numbering. */
     private static final long RENUMBERED_MILLIS = 60_000;
 
     /** Older trades are requested from the history after a failover. */
@@ -38,7 +38,7 @@ public final class TradeSequence {
     /** Whether there may be trades from the time without a connection. */
     private boolean unsure;
 
-    /** Receives the gaps that are given up. */
+    /** Receives the gaps that are skipped. */
     @FunctionalInterface
     public interface GapListener {
         /** The trades with these ids are lost. Both are included. */
@@ -52,7 +52,7 @@ public final class TradeSequence {
         this.gaps = gaps;
     }
 
-    /** Keeps a trade while another process passes them on. */
+    /** Buffers a trade while another process publishes the trades. */
     void standBy(Trade trade) {
         if (recent.size() == MAX_RECENT) {
             recent.remove();

@@ -76,7 +76,7 @@ public final class VenueMarket {
         return Optional.empty();
     }
 
-    /** Keeps a trade while another process passes them on. */
+    /** Buffers a trade while another process publishes the trades. */
     public void standBy(Trade trade) {
         streamed = OptionalLong.of(trade.id());
         trades.standBy(trade);

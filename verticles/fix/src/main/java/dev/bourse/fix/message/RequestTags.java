@@ -53,7 +53,7 @@ public final class RequestTags {
     /** FIX's value for a Symbol that must be present and names nothing. */
     public static final String NO_SYMBOL = "[N/A]";
 
-    /** Fields that only describe a request. They ask for nothing. */
+    /** Informational fields, which request no behaviour. */
     private static final Set<Integer> HARMLESS = Set.of(
             TransactTime.FIELD,
             HandlInst.FIELD,
@@ -76,7 +76,7 @@ public final class RequestTags {
             PartySubID.FIELD,
             PartySubIDType.FIELD);
 
-    /** Fields with one value that asks for what Bourse does anyway. */
+    /** Fields that are accepted with one value, which matches what Bourse does anyway. */
     private static final Map<Integer, String> ONLY_VALUES =
             Map.of(SecurityType.FIELD, SecurityType.COMMON_STOCK, LocateReqd.FIELD, "N", SettlType.FIELD, "0");
 

@@ -65,7 +65,10 @@ record EchoedFields(String accountName, String parties) {
         return fields.isSetField(countTag) ? fields.getGroups(countTag) : List.of();
     }
 
-    /** QuickFIX/J takes Bourse's own tags for part of the last party if they follow it. This gives them back. */
+    /**
+     * QuickFIX/J treats Bourse's custom tags as part of the last party if they follow it. This moves them back to the
+     * message.
+     */
     static void endParties(FieldMap request) {
         for (int countTag : new int[] {NoPartyIDs.FIELD, NoPartySubIDs.FIELD}) {
             List<Group> entries = entries(request, countTag);

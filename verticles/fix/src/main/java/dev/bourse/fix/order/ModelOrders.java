@@ -141,7 +141,7 @@ record ModelOrders(OrderClient client, SessionOrders orders, OrderReports report
         }
     }
 
-    /** The account of a firm can be lost with its orders, and nobody has a right to it then. */
+    /** A restore can lose a firm's account together with its orders, and then nobody has rights to it. */
     private boolean mayKnow(OrderIdentity order) {
         return client.mayRead(order.account())
                 || client.model().account(order.account()).isEmpty();

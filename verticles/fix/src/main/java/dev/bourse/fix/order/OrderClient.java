@@ -18,7 +18,7 @@ public interface OrderClient {
     /** Whether the times of events have microseconds, and not milliseconds. */
     boolean usesMicros();
 
-    /** Says when an ExpireDate ends. */
+    /** Determines when an ExpireDate ends. */
     TradingCalendar calendar();
 
     /** Throws a {@code Problem} if the client may not make a call now. */

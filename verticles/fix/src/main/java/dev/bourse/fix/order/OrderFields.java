@@ -87,7 +87,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     private static final int SELF_MATCH_SCOPE = 8066;
     private static final int REDUCE_ONLY = 8067;
 
-    /** The fields of an order that the door obeys. */
+    /** The fields of an order that Bourse supports. */
     private static final Set<Integer> OBEYED = Stream.concat(
                     OrderField.OF_CLIENTS.stream().map(field -> tag(field).number()),
                     Stream.of(
@@ -243,7 +243,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
                 || (waits && (timeInForce() == TimeInForce.GTC || (mayBeOfDay && timeInForce() == TimeInForce.DAY)));
     }
 
-    /** Refuses the first field that the door would not obey in a type of message. */
+    /** Refuses the first field that Bourse does not support in this type of message. */
     void refuseOthers(String type) {
         RequestTags.refuseOthers(header, message, obeyedIn(type));
         if (has(SecurityIDSource.FIELD) ? !is(SecurityIDSource.FIELD, '8') : has(SecurityID.FIELD)) {
@@ -266,7 +266,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         }
     }
 
-    /** Lets a SecurityID stand for a Symbol that is missing. {@link #refuseOthers} checks its source. */
+    /** Uses the SecurityID if the Symbol is missing. {@link #refuseOthers} checks its source. */
     void completeSymbol() {
         if (has(SecurityID.FIELD) && (!has(Symbol.FIELD) || text(Symbol.FIELD).equals(RequestTags.NO_SYMBOL))) {
             message.setString(Symbol.FIELD, text(SecurityID.FIELD));
@@ -631,7 +631,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         return flag("DryRun", DRY_RUN);
     }
 
-    /** A client that asks for a dry run must never get the real thing. */
+    /** A request for a dry run must never place a real order. */
     void refuseDryRun() {
         if (isDryRun()) {
             throw invalid("DryRun", DRY_RUN, "N except for a single order, alone or in a list");

@@ -132,7 +132,7 @@ public final class OrderMessages {
         }
     }
 
-    /** Whatever is wrong with a new order, an earlier one with its ClOrdID keeps its status. */
+    /** If a new order is rejected for any reason, an earlier order with the same ClOrdID keeps its status. */
     private FixBody refusal(OrderFields fields, Problem problem) {
         String id = fields.text(ClOrdID.FIELD);
         SessionOrder existing = orders.findByAnyId(id);
@@ -151,7 +151,10 @@ public final class OrderMessages {
         return OrderReports.because(report.put(ExecID.FIELD, client.nextExecId()), problem);
     }
 
-    /** An order of another door, or one that the session has forgotten. The id of an ended one may be free again. */
+    /**
+     * An order from another API, or one that the session no longer remembers. The id of an ended order may be free
+     * again.
+     */
     private @Nullable SessionOrder storedOrder(OrderFields fields, Problem problem) {
         try {
             return reports.stored(client.tradingAccount(fields.account()), fields.text(ClOrdID.FIELD))
@@ -213,7 +216,7 @@ public final class OrderMessages {
         }
     }
 
-    /** If the two ids disagree, nobody knows which order the client means. */
+    /** If the two ids disagree, it is unclear which order the client means. */
     private void requireOneOrder(OrderFields fields) {
         if (!fields.has(OrderID.FIELD) || fields.text(OrderID.FIELD).equals(OrderReports.NONE)) {
             return;

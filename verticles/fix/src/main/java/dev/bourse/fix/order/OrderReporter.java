@@ -219,7 +219,7 @@ public final class OrderReporter {
         SessionOrder order = find(event.accountId(), event.orderId());
         if (order != null) {
             long filled = order.quantity - event.remaining();
-            // An order that comes from the model has this execution already.
+            // An order taken from the model already includes this execution.
             order.value += filled > order.filled ? event.value() : 0;
             order.filled = filled;
             order.status = OrdStatus.PARTIALLY_FILLED;
@@ -235,7 +235,7 @@ public final class OrderReporter {
     void amended(TradeAmendedDecoder event) {
         SessionOrder order = orders.find(event.orderId());
         boolean mayRead = client.mayRead(event.accountId());
-        // Rights decide on this report, and another process may find other ones.
+        // This report depends on rights, which may be different when another process checks them.
         client.holdReports();
         if (dropCopy ? mayRead : order != null || (mayRead && orders.mayHaveForgotten())) {
             report(reports.amended(order, event));

@@ -80,7 +80,7 @@ public final class OrderReports {
         return problem.code().word() + ": " + problem.detail();
     }
 
-    /** The answer to a message that has no other one for a problem. */
+    /** The reject for a type of message that has no specific way to report a problem. */
     public static FixBody businessReject(String type, int number, Problem problem) {
         return new FixBody(MsgType.BUSINESS_MESSAGE_REJECT)
                 .put(RefSeqNum.FIELD, number)
@@ -206,7 +206,8 @@ public final class OrderReports {
     }
 
     /**
-     * Rejects a new order with the state of the one that has its ClOrdID, so that the client does not write that off.
+     * Rejects a new order with the state of the existing order that has its ClOrdID, so that the client does not
+     * consider that order dead.
      */
     FixBody duplicate(SessionOrder existing, String clientId) {
         return state(existing, ExecType.REJECTED, clientId).put(LastQty.FIELD, 0);
@@ -355,7 +356,7 @@ public final class OrderReports {
     }
 
     private FixBody massCancelReport(String clientId, char scope, char response) {
-        // Another process would give the report another id, so it must not go ahead of its entry.
+        // Another process would give the report a different id, so it must not be sent before its entry is stored.
         client.holdReports();
         String id = client.nextExecId();
         return new FixBody(MsgType.ORDER_MASS_CANCEL_REPORT)

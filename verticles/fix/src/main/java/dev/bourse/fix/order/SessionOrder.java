@@ -43,14 +43,14 @@ final class SessionOrder {
 
     long quantity;
     long filled;
-    /** What the executions were worth, in quote units. */
+    /** The value of the executions, in quote units. */
     long value;
 
     /** The output that accepted it, or 0 if the session did not get that. */
     long accepted;
 
     boolean isBracket;
-    /** Whether it is an exit that has made room for another order. */
+    /** Whether this is an exit that is suspended in favour of another order. */
     boolean suspended;
     /** A bracket has traded, and the output that places or enlarges its exit order has not come yet. */
     boolean awaitsExit;
@@ -109,7 +109,7 @@ final class SessionOrder {
         return order;
     }
 
-    /** Stands in for an order that nobody remembers, with what is known of one of its trades. */
+    /** A placeholder for an order that is no longer known, built from one of its trades. */
     static SessionOrder of(TradeAmendedDecoder event, int tickDivisor) {
         OrderIdentity identity = new OrderIdentity(
                 event.accountId(), event.instrumentId(), event.side() == Side.BUY, "", /* sellsShort= */ false);

@@ -39,7 +39,7 @@ record StatusRequests(OrderClient client, SessionOrders orders, OrderReports rep
     /** Sends the state of an order if a request with the same ClOrdID came before. */
     boolean answerIfKnown(OrderFields fields) {
         client.admit(Call.PLACE_ORDER);
-        // Only new orders give their ClOrdID to the exchange.
+        // Only new orders pass their ClOrdID to the exchange.
         if (fields.has(OrigClOrdID.FIELD) && !orders.requests.hasUsed(fields.clientId())) {
             return false;
         }

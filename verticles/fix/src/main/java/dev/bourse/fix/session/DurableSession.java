@@ -78,7 +78,7 @@ public final class DurableSession implements SessionClaim.Member {
         /** Whether the client keeps up with its messages. */
         boolean isWritable();
 
-        /** Ends the connection in good order. */
+        /** Ends the connection with an orderly logout. */
         void logOut(String why);
 
         /** Ends the connection at once. */
@@ -154,7 +154,7 @@ public final class DurableSession implements SessionClaim.Member {
         checkpoint();
     }
 
-    /** Gives the claim up without storing anything more. */
+    /** Releases the claim without storing anything more. */
     public void release() {
         stage = Stage.ENDED;
         host.outputs().remove(this);
@@ -258,7 +258,7 @@ public final class DurableSession implements SessionClaim.Member {
         store();
     }
 
-    /** Stores the reports that have gone ahead, and sends commands again that may be lost. */
+    /** Stores the reports that were sent before their entry, and resends commands that may have been lost. */
     public void passTime() {
         if (journal.unstoredBytes() > 0) {
             store();
@@ -267,7 +267,7 @@ public final class DurableSession implements SessionClaim.Member {
     }
 
     private void sendRequests() {
-        // On another timeline its logon has failed, so nobody would learn what its requests have done.
+        // On another timeline the logon has failed, so the results of its requests could not be reported.
         if (!orders.isOfOtherTimeline()) {
             requests()
                     .send(

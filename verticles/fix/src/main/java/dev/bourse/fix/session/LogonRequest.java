@@ -42,7 +42,7 @@ record LogonRequest(SessionID id, Message message, boolean dropCopy) {
 
     /** The extension pack that has added LastUpdateTime to snapshots of market data, as a required field. */
     private static final int PACK_WITH_UPDATE_TIME = 190;
-    /** Those from NoMsgTypes on only say what the client can do. */
+    /** The fields from NoMsgTypes on only describe the client's capabilities. */
     private static final Set<Integer> OBEYED = Set.of(
             EncryptMethod.FIELD,
             HeartBtInt.FIELD,
@@ -123,7 +123,7 @@ record LogonRequest(SessionID id, Message message, boolean dropCopy) {
         }
     }
 
-    /** Tells the session from the others of its user. */
+    /** Distinguishes the session from the other sessions of its user. */
     String name(Principal principal) {
         return String.join(" ", id.getBeginString(), id.getTargetCompID(), id.getSenderCompID())
                 + (copiedAccount() == 0 ? "" : " " + copiedAccount())

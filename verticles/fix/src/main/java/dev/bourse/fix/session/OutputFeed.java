@@ -197,7 +197,7 @@ public final class OutputFeed {
             }
         }
 
-        /** Its sessions get a later replay, in which they hold up nobody else. */
+        /** The user's sessions move to a later replay, where they delay no other user. */
         private void leaveSlowUserBehind() {
             String slow = sessions.stream()
                     .filter(session -> !session.isWritable())

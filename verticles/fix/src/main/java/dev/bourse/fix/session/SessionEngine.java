@@ -68,7 +68,7 @@ public final class SessionEngine {
     private int highestEarly;
     private boolean fillsGap;
 
-    /** Receives what the session level does not do itself. */
+    /** Receives the events that the session layer does not handle itself. */
     public interface Listener {
         /** Handles the next application message. Returns false if its type is not supported. */
         boolean onApplication(String type, Message message) throws FieldNotFound, IncorrectTagValue;

@@ -43,7 +43,7 @@ public final class SessionJournal implements MessageStore {
         lastKept = nextSent - 1;
     }
 
-    /** An id that only the next message has, among all sessions and timelines. */
+    /** An id for the next message, unique across all sessions and timelines. */
     String nextId(int stream) {
         return stream + "-" + last.entry() + "-" + nextSent;
     }
@@ -75,7 +75,7 @@ public final class SessionJournal implements MessageStore {
         return messages.length();
     }
 
-    /** Spares a checkpoint if it would equal the last one. Returns false if it would not. */
+    /** Skips a checkpoint if it would equal the last one. Returns false if it would differ. */
     boolean extendCheckpoint(OrderReporter orders) {
         boolean quiet = !keptSinceCheckpoint && orders.equalsCheckpoint();
         quietOutput = quiet ? orders.applied() : quietOutput;

@@ -90,7 +90,7 @@ final class SessionOutbox {
         onStored(Long.MAX_VALUE);
     }
 
-    /** The reports of one order take one write. */
+    /** Defers the write, so that the reports of one order are written together. */
     private void drainSoon() {
         if (!drainDue && isReady()) {
             drainDue = true;

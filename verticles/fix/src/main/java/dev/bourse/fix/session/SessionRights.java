@@ -17,7 +17,7 @@ import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the gateway what the client of a session may do, for each message anew. Runs on the gateway's context. */
+/** Checks with the gateway, for each message, what the client of a session may do. Runs on the gateway's context. */
 final class SessionRights implements OrderClient {
     /** Status reports are stored. They have a limit of their own, so that cancels never wait for it. */
     private static final int STATUS_REPORTS_A_SECOND = 1_000;
@@ -96,7 +96,7 @@ final class SessionRights implements OrderClient {
 
     @Override
     public void admit(Call call, int commands) {
-        // The message itself has counted for the first command.
+        // The message itself was already counted as the first command.
         for (int counted = 1; counted < commands && limit == null; counted++) {
             count();
         }

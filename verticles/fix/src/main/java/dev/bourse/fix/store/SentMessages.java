@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Knows where the messages are that a session has sent since its last reset. It has the latest ones, and marks from
- * which a reader finds the others in the outputs. Not thread-safe.
+ * Locates the messages that a session has sent since its last reset. It holds the latest ones, and marks from which a
+ * reader finds the others in the outputs. Not thread-safe.
  */
 final class SentMessages {
     private static final int RECENT_BYTES = 1 << 18;

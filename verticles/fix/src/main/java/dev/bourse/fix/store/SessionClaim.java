@@ -25,7 +25,7 @@ public interface SessionClaim {
         void onLost(String why);
     }
 
-    /** Where the session stood when it was taken. */
+    /** The position of the session when it was claimed. */
     SessionPosition position();
 
     /** The last checkpoint of its orders then, and the requests after it. Empty for a new session. */

@@ -77,7 +77,7 @@ public final class SessionClaims {
         return exchange.model().version() >= 3;
     }
 
-    /** Takes a session, and creates it if it is new. No other process can add to its journal afterwards. */
+    /** Claims a session, and creates it if it is new. No other process can add to its journal afterwards. */
     public Future<SessionClaim> claim(String user, String name, int maxOfUser) {
         if (isInLog()) {
             return log.claim(user, name, maxOfUser)

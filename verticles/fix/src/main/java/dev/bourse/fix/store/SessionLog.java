@@ -83,7 +83,7 @@ public final class SessionLog {
                 () -> List.copyOf(writers.values()).forEach(claim -> claim.lose("the gateway has missed outputs")));
     }
 
-    /** Takes a session, and creates it if it is new. No other process can add to its journal afterwards. */
+    /** Claims a session, and creates it if it is new. No other process can add to its journal afterwards. */
     public Future<SessionClaim> claim(String user, String name, int maxOfUser) {
         return claim(user, name, 0, maxOfUser).map(claim -> claim);
     }
@@ -181,7 +181,7 @@ public final class SessionLog {
         due.remove(claim);
     }
 
-    /** Lets a claim write after the present event, so that one entry has all that the event has changed. */
+    /** Schedules a claim's write for after the current event, so that one entry contains all changes of that event. */
     void flushSoon(LogClaim claim) {
         due.add(claim);
         if (!scheduled) {

@@ -1,7 +1,7 @@
 package dev.bourse.fix.store;
 
 /**
- * Where a session stands after an entry of its journal.
+ * The position of a session after an entry of its journal.
  *
  * @param entry number of the entry
  * @param nextSent MsgSeqNum of the next message to the client

@@ -148,7 +148,7 @@ public final class SessionTables implements CheckedStore {
                                 .toList()));
     }
 
-    /** Takes a session, and creates it if it is new. No other process can add to its journal afterwards. */
+    /** Claims a session, and creates it if it is new. No other process can add to its journal afterwards. */
     public Future<SessionPosition> claim(String user, String name, int maxOfUser) {
         return execute(CREATE, Tuple.of(user, name, maxOfUser))
                 .compose(rows -> rows.size() == 0

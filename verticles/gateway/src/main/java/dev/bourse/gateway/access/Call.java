@@ -244,7 +244,10 @@ public enum Call {
         };
     }
 
-    /** Returns true for cancels and for calls that lock a thief out. They pass a rate that the thief has used up. */
+    /**
+     * Returns true for cancels and for calls that lock an attacker out. They pass even if the attacker has used up the
+     * rate limit.
+     */
     public boolean isProtective() {
         return switch (this) {
             case LOG_OUT, CHANGE_PASSWORD, REVOKE_KEY, CANCEL_TRANSFER, END_SESSIONS, REVOKE_USER_KEY, CHANGE_USER ->

@@ -16,7 +16,7 @@ public record AuditLink(AuditEntry entry, long resultOf, String hash) {
     public static final String START = "";
 
     /**
-     * The link that follows another one.
+     * Returns the next link in the chain.
      *
      * @param secret the key of the hashes
      * @param previous hash of the previous link

@@ -160,8 +160,8 @@ public final class AccountAccess {
     }
 
     /**
-     * Whether an account belongs to somebody who has merely registered. Anybody can, so such an account must cause no
-     * command: the journal keeps the rejected ones too.
+     * Whether an account belongs to a user who has only registered. Anybody can register, so such an account must not
+     * cause commands, because the journal also stores rejected ones.
      */
     public boolean isOfApplicant(int account) {
         return users.ofAccount(account).filter(User::registered).isPresent()

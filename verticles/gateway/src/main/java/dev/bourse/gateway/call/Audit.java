@@ -45,7 +45,7 @@ public final class Audit {
     /** Public calls with these statuses are not recorded, because nothing was executed. Rate limits count them. */
     private static final Set<Integer> NOT_EXECUTED = Set.of(400, 413, 429, 503);
 
-    /** Nothing limits how often a stranger gets these answers. */
+    /** Nothing limits how often an anonymous caller gets these answers. */
     private static final Set<String> CLOSED = Set.of(
             ErrorCode.REGISTRATION_CLOSED.word(), ErrorCode.DEMO_CLOSED.word(), ErrorCode.NOT_AUTHENTICATED.word());
 
@@ -105,7 +105,7 @@ public final class Audit {
 
     private final TokenBuckets<String> ofUnverified = new TokenBuckets<>(0.01, 100, MAX_REMEMBERED);
 
-    /** For each session, so that the thief of another one cannot keep the owner from locking him out. */
+    /** One for each session, so that an attacker with a stolen session cannot stop the owner from locking them out. */
     private final TokenBuckets<String> reserves = new TokenBuckets<>(0.01, 25, MAX_REMEMBERED);
 
     public Audit(AuditLog log, Users users, ExchangeService exchange, Clock clock) {

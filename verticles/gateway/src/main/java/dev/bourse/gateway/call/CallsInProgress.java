@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * gateway's context.
  */
 public final class CallsInProgress {
-    /** Parties that it takes to fill a pool. */
+    /** The number of parties that it takes to fill a pool. */
     private static final int PARTS = 8;
 
     private static final int MAX_OF_DATABASE = 512;
@@ -59,7 +59,7 @@ public final class CallsInProgress {
         cancels = new FairPool("cancels", shares);
     }
 
-    /** Executes a call if its party has room for it. Each command of a batch takes a place. */
+    /** Executes a call if its party is within its quota. Each command of a batch counts separately. */
     Future<Reply> execute(Call call, Request request, Supplier<Future<Reply>> answer) {
         if (call.limitsItself()) {
             return answer.get();

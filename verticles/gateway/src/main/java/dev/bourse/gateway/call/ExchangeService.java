@@ -235,7 +235,7 @@ public final class ExchangeService implements Outputs.Owner {
             return Future.failedFuture(behind());
         }
         int count = group.size();
-        // Cancels have as many places again, which no other command can take.
+        // Cancels have a reserve of the same size, which no other command can use.
         if (inFlight >= limits.maxInFlight()
                 && (inFlight >= 2 * limits.maxInFlight() || !group.stream().allMatch(Commands::cancels))) {
             overloaded.increment();

@@ -7,7 +7,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 
 /**
- * What every {@link Feature} works with. All of it belongs to one context of Vert.x, so that it needs no locks.
+ * The services that every {@link Feature} uses. All of them belong to one context of Vert.x, so they need no locks.
  *
  * @param exchange sends commands, and has the read model
  * @param accounts decides which accounts a caller may use

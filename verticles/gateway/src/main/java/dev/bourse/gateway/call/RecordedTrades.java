@@ -60,7 +60,7 @@ public final class RecordedTrades {
         return Optional.ofNullable(byExecution.get(execution));
     }
 
-    /** Each read has a connection of its own, so there is one at a time. */
+    /** Each read opens a connection, so only one runs at a time. */
     private Future<ExchangeTrade> enqueue(long execution) {
         Timelines timelines = exchange.model().timelines();
         long applied = exchange.model().applied();

@@ -60,7 +60,7 @@ public final class Password {
      * name of its user, or a simple variation of these (NIST SP 800-63B, 5.1.1.2). It must not run on an event loop.
      */
     public static void checkUncommon(String field, String password, String user) {
-        // zxcvbn tries all combinations of signs that stand for the same letter, which can take seconds.
+        // zxcvbn tries all combinations of symbols that can replace the same letter, which can take seconds.
         String estimated = password.substring(0, Math.min(password.length(), ESTIMATED_LENGTH))
                 .replaceAll("[{\\[<]", "(")
                 .replace('|', '!');

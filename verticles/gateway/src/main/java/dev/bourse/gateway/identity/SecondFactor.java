@@ -89,7 +89,7 @@ public record SecondFactor(
         return new SecondFactor(secret, recoveryCodes, spent, lastStep, Map.of(), repeatable);
     }
 
-    /** Each entry has cost a code, which bounds the number of those that have not expired. */
+    /** Each entry needed a code, which bounds the number of unexpired entries. */
     SecondFactor withRepeatable(String hash, long untilMillis, long nowMillis) {
         Map<String, Long> current = new HashMap<>(repeatable);
         current.values().removeIf(until -> until <= nowMillis);

@@ -65,7 +65,7 @@ public final class SecondFactorCodes {
     public record Attempt(String code, String source, String request) {}
 
     /**
-     * The result of an attempt. It must be stored before anybody learns it, or parallel guesses would not be counted.
+     * The result of an attempt. It must be stored before it is returned, or parallel guesses would not be counted.
      *
      * @param next the factor after the attempt
      */

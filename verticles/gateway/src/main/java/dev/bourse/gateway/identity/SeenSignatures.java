@@ -5,7 +5,7 @@ package dev.bourse.gateway.identity;
  * replayed elsewhere. Two numbers of each signature are enough, because nobody can choose a signature.
  */
 public interface SeenSignatures {
-    /** For a gateway that has no other one beside it. */
+    /** For a single gateway. */
     SeenSignatures NONE = new SeenSignatures() {
         @Override
         public boolean contains(long high, long low) {

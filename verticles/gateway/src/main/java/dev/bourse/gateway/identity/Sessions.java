@@ -178,8 +178,8 @@ public final class Sessions {
     public Tokens tokens(SessionState session, long nowMillis) {
         long now = nowMillis / 1_000;
         User user = users.user(session.user()).orElseThrow();
-        // Other groups believe the token. Staff without a second factor gets from them what anybody gets by
-        // registering.
+        // Other groups trust the token, so staff without a second factor gets only the rights of a newly registered
+        // user there.
         boolean mustEnrol = users.mustEnrol(user);
         AccessToken token = new AccessToken(
                 session.user(),

@@ -28,7 +28,7 @@ public record User(
     /** Maximum number of keys of a user. */
     public static final int MAX_KEYS = 20;
 
-    /** Begins the names of demo users. */
+    /** The prefix of the names of demo users. */
     public static final String DEMO_PREFIX = "demo-";
 
     /** A new user. */
@@ -38,7 +38,7 @@ public record User(
         return new User(name, role, 1, createdMillis, true, registered, credentials, Optional.empty());
     }
 
-    /** A trader who has registered from an address, as limits count it. */
+    /** A trader who has registered from an address, in the form that limits use. */
     public static User registered(String name, long createdMillis, String passwordHash, String address) {
         User user = created(name, Role.TRADER, createdMillis, passwordHash, true);
         return new User(
@@ -57,7 +57,7 @@ public record User(
         return isUnnamedDemo() || credentials.signInName().isPresent();
     }
 
-    /** Whether this is a demo user without a password, who has nothing but its session. */
+    /** Whether this is a demo user without a password, whose only credential is its session. */
     public boolean isUnnamedDemo() {
         return name.startsWith(DEMO_PREFIX) && Password.isUnmatchable(credentials.passwordHash());
     }
@@ -91,7 +91,10 @@ public record User(
         return with(credentials.withSecondFactor(Optional.empty()));
     }
 
-    /** Leaves nothing but a password: no second factor, no session and no key, since a thief may have any of them. */
+    /**
+     * Resets the user to just a password: no second factor, no session and no key, since an attacker may have any of
+     * them.
+     */
     public User recovered(String passwordHash) {
         return with(credentials.withPassword(passwordHash, false).withSecondFactor(Optional.empty()));
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** All users in memory. Names, keys and accounts are unique. Not thread-safe. */
 public final class Users {
-    /** Begins the names of programs that run in the gateway's process. Nobody can register such a name. */
+    /** The prefix of the names of programs that run in the gateway's process. Nobody can register such a name. */
     public static final String INTERNAL_PREFIX = "~";
 
     private final Map<String, User> users = new LinkedHashMap<>();
@@ -117,7 +117,7 @@ public final class Users {
         return Optional.ofNullable(users.get(name));
     }
 
-    /** The user who signs in with a name, which is its own or the one that it has chosen as a demo user. */
+    /** Finds the user with this login, which is its name or the name that it chose as a demo user. */
     public Optional<User> named(String name) {
         return user(name).or(() -> Optional.ofNullable(bySignInName.get(name)));
     }
@@ -153,7 +153,7 @@ public final class Users {
         return isVerified(name) || name.startsWith("~") ? Party.of(name) : Party.of(from);
     }
 
-    /** The same for a caller, who can also be a service. That has no user, but a share of its own. */
+    /** The party of a caller, which can also be a service. A service has no user, but has its own quota. */
     public Party party(Principal caller, Address from) {
         return caller.role().isService() ? Party.of(caller.user()) : party(caller.user(), from);
     }

@@ -44,7 +44,7 @@ public final class OutputStore implements AutoCloseable {
     private long announced;
     private boolean closed;
 
-    /** How far somebody has applied the outputs. */
+    /** The position up to which a reader has applied the outputs. */
     private static final class Progress {
         long applied;
         boolean stalled;
@@ -195,7 +195,7 @@ public final class OutputStore implements AutoCloseable {
 
         @Override
         public int poll(NumberedOutputConsumer consumer) {
-            // Only a reader that comes back has finished its work on the outputs before.
+            // A reader has finished the earlier outputs only when it polls again.
             reach(progress, next - 1);
             List<byte[]> found = copy(next, MAX_IN_POLL);
             hasAll = next + found.size() > last() || found.size() < MAX_IN_POLL;

@@ -13,7 +13,7 @@ import java.util.Objects;
 public final class EventDocuments {
     private EventDocuments() {}
 
-    /** What one output has done to an account. */
+    /** The effect of one output on an account. */
     public static JsonObject of(EventCursor.Entry entry) {
         AccountEvent ofOrder = entry.ofOrder();
         BalanceEvent ofBalances = entry.ofBalances();

@@ -243,7 +243,7 @@ public final class OrderDocuments {
         return replaced.automatic() ? json.put("automatic", true) : json;
     }
 
-    /** It is a replace for clients that know no corporate actions, so that they follow the order all the same. */
+    /** It is reported as a replace, so that clients that do not know corporate actions still track the order. */
     private static JsonObject adjusted(JsonObject json, AccountEvent.Adjusted adjusted) {
         NewOrder terms = adjusted.order().inOwnTicks(adjusted.terms(), adjusted.sequence());
         Step lot = adjusted.order().instrument().lot();

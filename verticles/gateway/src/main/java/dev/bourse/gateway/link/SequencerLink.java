@@ -37,7 +37,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SequencerLink implements Exchange, Outputs {
     private static final int QUEUE_BYTES = 1 << 22;
-    /** Nothing counts offered commands, so they get only this part of the queue, and their cancels as much again. */
+    /**
+     * Offered commands are not otherwise limited, so they get only this part of the queue, and their cancels the same
+     * again.
+     */
     private static final int OFFERED_BYTES = QUEUE_BYTES / 8;
 
     private final FollowedOutputs.Source source;

@@ -16,7 +16,7 @@ public final class EventCursor {
     private int nextOrder;
     private int nextBalance;
 
-    /** What one output has done to an account. At least one of the two events is there. */
+    /** The effect of one output on an account. At least one of the two events is present. */
     public record Entry(
             long sequence,
             int account,

@@ -53,7 +53,7 @@ public final class FirmDirectory {
         return firm;
     }
 
-    /** The firm that has this number or an account with it, 0 if there is none. */
+    /** Returns the firm with this number, or the firm of the account with this number, or 0 if there is none. */
     public int firmOf(int number) {
         Account account = model.accounts.get(number);
         if (account == null) {

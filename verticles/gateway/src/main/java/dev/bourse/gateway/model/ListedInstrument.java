@@ -204,7 +204,7 @@ public final class ListedInstrument implements OrderSteps {
         }
     }
 
-    /** Lets a command that places or replaces an order say that it counts in the present ticks. */
+    /** Adds the current tick divisor to a command that places or replaces an order. */
     public byte[] withDivisor(byte[] command) {
         return TickDivisor.name(command, tickDivisor());
     }
@@ -306,7 +306,7 @@ public final class ListedInstrument implements OrderSteps {
         }
     }
 
-    /** What it takes to create an instrument. */
+    /** The data needed to create an instrument. */
     record Listing(int id, String symbol, Asset base, Asset quote, long lotBaseUnits, long tickQuoteUnits) {
         ListedInstrument instrument() {
             return new ListedInstrument(id, symbol, base, quote, lotBaseUnits, tickQuoteUnits);

@@ -123,7 +123,7 @@ public final class Order {
         return placed.timeInForce();
     }
 
-    /** The divisor of the ticks in which this order counts. An order that has ended keeps its ticks. */
+    /** The divisor of the ticks in which this order's prices are expressed. An order that has ended keeps its ticks. */
     public int tickDivisor() {
         return tickDivisor;
     }
@@ -165,7 +165,7 @@ public final class Order {
         return triggered;
     }
 
-    /** Returns true if this is an exit that has made room for another order. */
+    /** Returns true if this is an exit that is suspended in favour of another order. */
     public boolean isSuspended() {
         return suspended && status == Status.NEW;
     }
@@ -260,7 +260,7 @@ public final class Order {
         return placed.isBuy();
     }
 
-    /** What it takes to create an order. */
+    /** The data needed to create an order. */
     record Placement(long id, int account, ListedInstrument instrument, long createdMicros, NewOrder placed) {
         Order order() {
             return new Order(id, account, instrument, createdMicros, placed);

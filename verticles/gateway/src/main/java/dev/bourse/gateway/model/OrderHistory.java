@@ -164,7 +164,7 @@ final class OrderHistory {
         return rows;
     }
 
-    /** Makes one object after the other, so that they never live at the same time. */
+    /** Creates the objects lazily, so that they are never all in memory at once. */
     private static <T> Collection<T> view(IntArrayList rows, IntFunction<T> read) {
         return new AbstractCollection<>() {
             @Override

@@ -46,7 +46,7 @@ final class OrderRows {
         this.rows = rows;
     }
 
-    /** Returns the row of an order, and keeps it until each such call has had its {@link #release}. */
+    /** Returns the row of an order, and retains it until {@link #release} has been called once for each such call. */
     int retain(Order order) {
         order.row = (int) byId.get(order.id());
         if (order.row != NONE) {

@@ -223,7 +223,7 @@ final class OutputApplier
                 new ExchangeTrade.Terms(event.oldPrice(), event.oldQuantity(), event.oldValue(), event.oldFee())));
     }
 
-    /** Stands in for an order that has left the history with all its events. */
+    /** A placeholder for an order that has been evicted from the history with all its events. */
     private Order forgottenOrder(TradeAmendedDecoder event) {
         NewOrder terms = NewOrder.of(event.instrumentId())
                 .side(event.side())

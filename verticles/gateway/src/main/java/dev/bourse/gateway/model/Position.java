@@ -33,7 +33,7 @@ public final class Position {
     private @Nullable CostBasis average;
     /** The {@link MarkPrices#day} of the last change, so that the end of a day need not visit all accounts. */
     private long day = UNPRICED;
-    /** The money that this day has brought, minus the value with which it began. */
+    /** The day's cash flow, minus the value at the start of the day. */
     private BigInteger dayFlow = BigInteger.ZERO;
 
     /**
@@ -42,7 +42,7 @@ public final class Position {
      * @param price the value of a lot then, times the tick divisor of that time
      */
     record Origin(FifoLots.Transfer transfer, long day, long price, int tickDivisor) {
-        /** Of money, and of a transfer that the model knows only by its result. */
+        /** Used for money, and for a transfer of which the model knows only the result. */
         static final Origin NONE = new Origin(new FifoLots.Transfer(0, 0, 0), UNPRICED, 0, 1);
     }
 
@@ -121,7 +121,7 @@ public final class Position {
     }
 
     /**
-     * Gives a trade other terms, as if it had always had them.
+     * Amends a trade, as if it had always had these terms.
      *
      * @param today whether the trade is of the present trading day
      */
@@ -230,7 +230,7 @@ public final class Position {
         fees = fees.add(BigInteger.valueOf(sign * fill.fee));
     }
 
-    /** What lots are worth at one of the {@link MarkPrices}, rounded towards zero. */
+    /** The value of lots at one of the {@link MarkPrices}, rounded towards zero. */
     private BigInteger worth(long lots, long price) {
         BigInteger exact = BigInteger.valueOf(lots).multiply(BigInteger.valueOf(price));
         return instrument.tickDivisor() == 1 ? exact : exact.divide(BigInteger.valueOf(instrument.tickDivisor()));

@@ -223,7 +223,7 @@ public final class ReadModel implements ExchangeModel {
         return breaker;
     }
 
-    /** The fee schedule that an account or a firm has itself. */
+    /** The fee schedule that is set directly on an account or a firm. */
     public Optional<FeeSchedule> feeSchedule(int account) {
         return Optional.ofNullable(feeSchedules.get(account));
     }
@@ -243,7 +243,7 @@ public final class ReadModel implements ExchangeModel {
         return Collections.unmodifiableCollection(assets.values());
     }
 
-    /** The asset that has or had the given symbol. */
+    /** Finds an asset by its current or a former symbol. */
     public Optional<Asset> asset(String symbol) {
         return assets.values().stream()
                 .filter(asset -> asset.symbol().equals(symbol))
@@ -271,7 +271,7 @@ public final class ReadModel implements ExchangeModel {
         return Collections.unmodifiableCollection(bySymbol.values());
     }
 
-    /** The instrument that has or had the given symbol. */
+    /** Finds an instrument by its current or a former symbol. */
     public Optional<ListedInstrument> instrument(String symbol) {
         return Optional.ofNullable(bySymbol.get(symbol)).or(() -> actions.formerInstrument(symbol));
     }

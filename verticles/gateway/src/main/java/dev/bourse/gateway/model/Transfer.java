@@ -72,7 +72,7 @@ public final class Transfer {
         return terms;
     }
 
-    /** What deposited shares have cost, as a decimal number. Empty if the sender has not said it. */
+    /** The cost of deposited shares as a decimal number. Empty if the sender did not give one. */
     public Optional<String> cost() {
         return Optional.ofNullable(costAsset).map(money -> money.text(terms.cost));
     }

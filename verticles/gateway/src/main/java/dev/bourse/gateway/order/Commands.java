@@ -188,7 +188,7 @@ public final class Commands {
         return copy(writer.declareMarket(++correlationId, simulated));
     }
 
-    /** Says which store belongs to the exchange and how far it has got, or replaces the known one. */
+    /** Declares a store of the exchange and its progress, or replaces the known store. */
     public byte[] declareStore(Store kind, long id, long progress, long settled, boolean replace) {
         return copy(writer.declareStore(++correlationId, kind, id, progress, settled, replace));
     }

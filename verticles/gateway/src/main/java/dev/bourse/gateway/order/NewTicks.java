@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The tick table that an operator asks for, in the largest ticks that can count both it and all earlier prices.
+ * The tick table that an operator requests, in the largest unit that can express both the table and all earlier prices.
  *
  * @param divisor the tick divisor after the change
  * @param table in the ticks of that divisor

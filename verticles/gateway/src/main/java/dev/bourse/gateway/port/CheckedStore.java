@@ -10,7 +10,7 @@ import io.vertx.core.Future;
  */
 public interface CheckedStore {
     /**
-     * What a store says about itself.
+     * The identity and progress that a store reports.
      *
      * @param id random, and given when the store was created. 0 if it does not exist yet
      * @param progress grows with its content
@@ -22,16 +22,16 @@ public interface CheckedStore {
         public static final State ABSENT = new State(0, 0, Timelines.NONE, 0);
     }
 
-    /** Under which the journal remembers it. */
+    /** The kind under which the journal records this store. */
     Store kind();
 
     /** For messages, such as "the database 127.0.0.1:5432/bourse". */
     String name();
 
-    /** What its progress counts, for messages, such as "audit entry". */
+    /** The unit of its progress for messages, such as "audit entry". */
     String unit();
 
-    /** Reads what it says about itself now. */
+    /** Reads the current state of the store. */
     Future<State> read();
 
     /** Stores the position of the exchange, unless another process has stored other timelines since it was read. */

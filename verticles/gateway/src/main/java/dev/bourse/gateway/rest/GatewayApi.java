@@ -104,7 +104,7 @@ public final class GatewayApi {
     /** Before authentication, the only unexpected failure is a body that violates HTTP. */
     private void fail(RoutingContext context) {
         try {
-            // A request that has become no call counts, too.
+            // A request that did not result in a call is counted too.
             if (context.get(COUNTED) == null) {
                 admit(context, Objects.requireNonNullElse(context.get(PRINCIPAL), Principal.PUBLIC), false);
             }
@@ -201,7 +201,7 @@ public final class GatewayApi {
         return reply.onComplete(result -> count(answered, call), fault -> count(refused, call));
     }
 
-    /** A batch with an invalid body gets its error after it has counted. */
+    /** A batch with an invalid body is counted first, and gets its error afterwards. */
     private static boolean isProtective(Call call, Principal principal, RoutingContext context) {
         try {
             return (call == Call.ORDER_BATCH && call.admits(principal))

@@ -58,7 +58,7 @@ public record Mismatch(String finding, String cure, String code) {
         };
     }
 
-    /** It has no code, because the old journal would give the ids of its lost end again. */
+    /** There is no code to accept this, because the old journal would issue the ids of its lost part again. */
     private static Mismatch ofOldJournal(CheckedStore store, State found, Timelines journal, long output) {
         int timeline = found.timelines().current().number();
         return new Mismatch(

@@ -37,7 +37,7 @@ public final class StoreChecks {
             new Retry(Duration.ofMillis(100), Duration.ofSeconds(2), Integer.MAX_VALUE);
     private static final long ROUND_MILLIS = 1_000;
     /**
-     * The journal learns of progress this many rounds late, so that a replica may take over without the last moment.
+     * Progress is reported to the journal this many rounds late, so that a replica that lags slightly can take over.
      */
     private static final int SETTLING_ROUNDS = 5;
 

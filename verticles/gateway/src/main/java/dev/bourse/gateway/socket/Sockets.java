@@ -66,7 +66,7 @@ public final class Sockets implements SocketServer.Service<Client> {
         client.received(clock.monotonicMillis());
         Object type = message.get("type");
         if ("login".equals(type)) {
-            // It counts when it is known whose it is.
+            // It is counted once its user is known.
             return;
         }
         Optional<Call> call = "call".equals(type) && message.get("call") instanceof String operation

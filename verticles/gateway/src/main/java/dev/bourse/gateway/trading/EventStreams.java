@@ -35,7 +35,7 @@ public final class EventStreams {
         /** Whether the connection is open and can take another event now. */
         boolean hasRoom();
 
-        /** Sends what one output has done to the account. */
+        /** Sends the effect of one output on the account. */
         void send(EventCursor.Entry entry);
 
         /** Ends the connection, because the gateway no longer has the events after a sequence. */
@@ -101,7 +101,10 @@ public final class EventStreams {
         return (int) fields.whole("timeline", 1, Timeline.MAX_NUMBER, 0);
     }
 
-    /** A restore gives the lost sequences to other events, so a client that has one of them must read all anew. */
+    /**
+     * After a restore, the lost sequences are reused for other events, so a client that has seen one of them must
+     * reload everything.
+     */
     void requireOnHistory(long after, int timeline) {
         Timelines timelines = exchange.model().timelines();
         if (timeline != 0 && !timelines.includes(timeline, after)) {

@@ -255,7 +255,7 @@ final class OrderCalls {
         if (commands.stream().anyMatch(command -> command.all().size() != 1)) {
             throw request.body().invalid("commands", "a list with one of place, replace or cancel in each entry");
         }
-        // The call itself has counted for the first command.
+        // The call itself was already counted as the first command.
         boolean cancels = Call.ORDER_BATCH.cancels(request.body().all());
         commands.stream().skip(1).forEach(command -> rateLimiter.admit(request.principal(), cancels));
         boolean needsModel = commands.stream().anyMatch(command -> command.has("replace"));

@@ -21,8 +21,8 @@ public final class Confinement {
     private Confinement() {}
 
     /**
-     * Confines all threads for good, as far as the system can. It does not rely on what the system says: a thread that
-     * is older than the confinement then tries to break it.
+     * Confines all threads permanently, as far as the system can. It does not trust the result of the system calls: a
+     * thread that was started before the confinement then tries to break out.
      *
      * @param writable the folder in which the program could write until now
      * @param hidden a folder of this user that is not among the readable ones

@@ -48,7 +48,7 @@ final class Landlock {
                 AT_FDCWD, arena.allocateFrom(path.toString()).address(), O_PATH);
         SystemCall.LANDLOCK_ADD_RULE.call(
                 rules, PATH_BENEATH, arena.allocateFrom(JAVA_LONG, rights, file).address());
-        // Linux forgets a folder of /proc that nobody has open, and the rule with it.
+        // Linux drops a folder of /proc that is not open anywhere, and the rule along with it.
         if (!path.startsWith("/proc")) {
             SystemCall.CLOSE.call(file);
         }

@@ -223,7 +223,7 @@ public final class QueryProcess implements AutoCloseable {
         }
     }
 
-    /** A process and what it has printed. Its output is not trusted, so all that is kept of it has a bound. */
+    /** A process and its output. The output is not trusted, so only a bounded amount is kept. */
     private static final class Child {
         private final Process process;
         private final BlockingQueue<String> answers = new ArrayBlockingQueue<>(1);

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /**
- * What the history has of one partition's log.
+ * The position of the history in one partition's log.
  *
  * @param sequence the last batch
  * @param repeats whether the log may have rows that came from an earlier log. Feeds may send ticks again after the

@@ -13,7 +13,7 @@ public final class ImportSql {
     private static final String OF_BARS =
             "day, time, symbol, open, high, low, close, volume, trades, buy_volume," + " sell_volume, turnover";
 
-    /** Trades, quotes and splits often come in files of their own, so each replaces only its like. */
+    /** Trades, quotes and splits often come in separate files, so each kind replaces only rows of the same kind. */
     private static final String FAMILY =
             "CASE WHEN kind IS NULL OR kind = 'cancel' THEN 'trade' WHEN kind = 'ask' THEN 'bid' ELSE kind END";
 
@@ -51,7 +51,9 @@ public final class ImportSql {
         return " FROM read_parquet(" + HistorySql.list(files) + ", hive_partitioning=false)";
     }
 
-    /** Gives the ticks of one day their {@code family}, and the first and the last time of that for their symbol. */
+    /**
+     * Adds to the ticks of one day their {@code family}, and the first and last time of that family for their symbol.
+     */
     public static String withSpans(String ticks) {
         return """
             SELECT * FROM (SELECT *, %2$s AS family FROM %1$s) JOIN (
@@ -61,8 +63,8 @@ public final class ImportSql {
     }
 
     /**
-     * The ticks of earlier imports that stay beside new ones: those outside their span. If one import ends at the very
-     * time at which the other begins, they are parts of one recording, and both stay. Both arguments have spans.
+     * The ticks of earlier imports that are kept: those outside the span of the new ones. If one import ends exactly
+     * when the other begins, they are parts of one recording, and both are kept. Both arguments have spans.
      */
     public static String ticksBeside(String earlier, String newer) {
         return """

@@ -87,7 +87,7 @@ public final class InstrumentMarket {
         return definition;
     }
 
-    /** All symbols that the instrument has had, oldest first. The last one is the present one. */
+    /** All current and former symbols of the instrument, oldest first. */
     public List<String> symbols() {
         return symbols;
     }

@@ -63,7 +63,7 @@ public interface MarketListener {
     /** A split or a dividend takes effect. The orders that it changes are deleted and added again next. */
     default void adjusted(long number, long time, int instrumentId, Adjustment adjustment) {}
 
-    /** An instrument has another symbol, and maybe its base asset too. */
+    /** An instrument was renamed, and possibly its base asset too. */
     default void renamed(long number, long time, InstrumentDefinition definition) {}
 
     /** The trading day ended, and its statistics were reset. */

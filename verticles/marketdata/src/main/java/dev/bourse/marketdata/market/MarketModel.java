@@ -146,7 +146,7 @@ public final class MarketModel
         return Collections.unmodifiableList(all);
     }
 
-    /** The instrument that has or had a symbol, if there is one. */
+    /** Finds an instrument by its current or a former symbol. */
     public Optional<InstrumentMarket> instrument(String symbol) {
         return Optional.ofNullable(bySymbol.get(symbol));
     }

@@ -47,7 +47,7 @@ public final class TradeRing {
         }
     }
 
-    /** Gives a trade other terms, or marks it as cancelled. Returns whether it is in the ring. */
+    /** Amends a trade, or marks it as cancelled. Returns whether it is in the ring. */
     public boolean amend(AmendedTrade amendment) {
         amended++;
         amendments.add(amendment);

@@ -84,7 +84,7 @@ final class ReplicaInstrument {
         }
     }
 
-    /** What it takes to create an instrument. */
+    /** The data needed to create an instrument. */
     record Listing(
             int id, String symbol, ReplicaAsset base, ReplicaAsset quote, long lotBaseUnits, long tickQuoteUnits) {
         ReplicaInstrument instrument() {

@@ -375,7 +375,7 @@ public final class ReportingModel
         } else if (action.isApplied(ActionKind.SPLIT)) {
             Adjustment split =
                     new Adjustment(action.terms().newShares(), action.terms().oldShares(), 0);
-            // What an order has filled will count in new shares, so the quote at its arrival must too.
+            // An order's filled quantity will be in new shares, so the quote at its arrival must be converted too.
             for (ReportedOrder order : orders.values()) {
                 if (instrument(order.instrument).base() == action.asset()) {
                     order.bid = split.pastPrice(order.bid);

@@ -7,9 +7,9 @@ import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 
 /**
- * Takes the reports back to a state of the exchange, because a restore has abandoned their last outputs. An order's row
- * has only its latest values, so the earlier ones must come from a snapshot. That lies at the fork or before it, and
- * the outputs between the two are read again.
+ * Rolls the reports back to a state of the exchange, because a restore has abandoned their last outputs. An order's row
+ * has only its latest values, so the earlier ones must come from a snapshot. That snapshot is at or before the fork,
+ * and the outputs between the two are read again.
  *
  * @param stored what the database has
  * @param fork the last output that the restore has kept. Later rows are set aside

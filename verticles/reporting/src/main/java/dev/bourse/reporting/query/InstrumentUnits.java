@@ -14,7 +14,7 @@ import java.util.Map;
  * @param quote the smallest unit of its quote asset
  */
 record InstrumentUnits(String symbol, String asset, BigDecimal base, BigDecimal quote) {
-    /** Those of all instruments, by their numbers. */
+    /** The units of all instruments, by their numbers. */
     static Future<Map<Integer, InstrumentUnits>> read(SqlConnection connection) {
         return connection.query(Queries.UNITS).execute().map(rows -> {
             Map<Integer, InstrumentUnits> units = new HashMap<>();

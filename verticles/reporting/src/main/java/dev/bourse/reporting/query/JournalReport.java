@@ -57,7 +57,7 @@ public final class JournalReport {
     }
 
     /**
-     * What the report has.
+     * The content of the report.
      *
      * @param roundTrips the open ones and then those that ended in the period, newest first
      * @param results for each currency, the figures of the period and its curve

@@ -294,7 +294,7 @@ final class Queries {
         ORDER BY wanted.place\
         """;
 
-    /** The instrument that has a symbol, or else the one that had it. */
+    /** Finds an instrument by its current symbol, or else by a former one. */
     static final String INSTRUMENT = """
         SELECT id FROM reporting.instruments
         WHERE symbol = $1 OR id = (SELECT instrument FROM reporting.former_symbols WHERE symbol = $1)

@@ -60,7 +60,7 @@ public final class StoredReports {
                 .put("reconciliationReport", forStaff(api, this::reconcile));
     }
 
-    /** Only a problem is an answer. All other failures come from the database. */
+    /** A problem is passed on as the answer. All other failures come from the database. */
     private static Future<Reply> unavailable(Throwable failure) {
         return Future.failedFuture(
                 failure instanceof Problem

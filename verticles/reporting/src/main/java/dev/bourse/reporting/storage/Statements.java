@@ -152,7 +152,10 @@ final class Statements {
     /** Takes the output to go back to, the fork, the time of that output and the abandoned timeline. */
     static final String REWIND = "SELECT reporting.rewind(?, ?, ?, ?)";
 
-    /** Gives the orders that a rewind has opened their earlier values. Takes these, and the output. */
+    /**
+     * Restores the earlier values of the orders that a rewind has reopened. The parameters are these values and the
+     * output.
+     */
     static final String RESTATE_ORDERS = """
         UPDATE reporting.orders o SET price = s.price, quantity = s.quantity, filled = s.filled, resting = s.resting,
           stop_price = CASE s.stop WHEN 0 THEN o.stop_price ELSE s.stop END
@@ -161,7 +164,10 @@ final class Statements {
         WHERE o.ended = 0 AND o.id = s.id AND o.changed = ?\
         """;
 
-    /** After a rewind into thinned days, their rows cannot tell the balances. Takes those of the exchange. */
+    /**
+     * After a rewind into days that retention has thinned out, their rows cannot give the balances, so those of the
+     * exchange are used.
+     */
     static final String REFILL_BALANCES = """
         WITH lacking AS (
           SELECT account, asset, coalesce(s.amount, 0) - coalesce(b.amount, 0) AS amount
@@ -195,7 +201,7 @@ final class Statements {
         DELETE FROM reporting.adjusted_instruments WHERE output > ?\
         """;
 
-    /** A split goes with the trades before it, because the balance that they leave is in new shares already. */
+    /** A split is deleted with the trades before it, because the balance that they leave is already in new shares. */
     static final String DROP_TAX_LOTS = """
         WITH costs AS (DELETE FROM reporting.deposit_costs WHERE time < $1::bigint * 86400000000),
           trades AS (DELETE FROM reporting.amended_trades WHERE time < $1::bigint * 86400000000)

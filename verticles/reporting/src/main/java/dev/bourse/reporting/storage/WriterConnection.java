@@ -118,7 +118,7 @@ final class WriterConnection implements ReportDatabase.Connection {
         return written.timeout(WRITE_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** It has no limit of time, because it reads all orders that are retained. */
+    /** There is no timeout, because it reads all retained orders. */
     @Override
     public Future<Void> rewind(Rewind rewind) {
         Future<Void> done =

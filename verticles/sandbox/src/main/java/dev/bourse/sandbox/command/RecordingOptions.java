@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of a command that say which recording trades. A wrong one is an IllegalArgumentException. */
+/** The options of a command that select a recording. An invalid one throws an IllegalArgumentException. */
 public final class RecordingOptions {
     @Option(
             names = "--replay",

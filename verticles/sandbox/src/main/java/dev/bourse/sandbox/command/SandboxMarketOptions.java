@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of a command that say which market a sandbox has. A wrong one is an IllegalArgumentException. */
+/** The options of a command that select the market of a sandbox. An invalid one throws an IllegalArgumentException. */
 public final class SandboxMarketOptions implements AutoCloseable {
 
     @Option(

@@ -57,7 +57,7 @@ public record Fault(
                 : item.whole("percent", 1, 100);
     }
 
-    /** The item of a script that gives this fault again. */
+    /** The item of a script that reproduces this fault. */
     public Map<String, Object> write() {
         Map<String, Object> item = new LinkedHashMap<>();
         item.put("fault", kind.word());

@@ -39,7 +39,7 @@ public enum FaultKind {
     STREAM_SILENCE,
     /** A connection breaks in place of a message. */
     STREAM_CLOSE,
-    /** A query gets its previous answer again, although the truth has changed. */
+    /** A query gets its previous answer again, although the state has changed. */
     STALE_ANSWER,
     RATE_LIMIT,
     /** The venue's clock falls behind the client's. */

@@ -16,7 +16,7 @@ public final class FaultSchedule {
         waiting = new ArrayList<>(script.faults());
     }
 
-    /** The faults that one event may fire. Those that it leaves are due again at the next one. */
+    /** The faults that one event may fire. Those that it does not fire are due again at the next event. */
     public final class Due {
         private final List<Fault> faults;
 

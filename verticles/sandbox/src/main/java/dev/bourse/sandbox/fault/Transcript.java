@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Both sides of what one client and the venue have told each other, without credentials and market streams.
+ * The messages between one client and the venue in both directions, without credentials and market streams.
  *
  * @param entries the newest entries, in the order of their times
  * @param dropped the number of older ones
@@ -40,7 +40,7 @@ public record Transcript(List<TranscriptEntry> entries, long dropped, List<Trans
             }
         }
 
-        /** Begins the list of fired faults anew. */
+        /** Clears the list of fired faults. */
         public void beginScript() {
             fired.clear();
         }

@@ -4,10 +4,13 @@ import io.vertx.core.Future;
 
 /** One generation of the groups behind the front. Its futures may complete on any thread. */
 public interface Backends {
-    /** The address on which all doors listen. */
+    /** The address on which all APIs listen. */
     String HOST = "127.0.0.1";
 
-    /** The port of a door, which may start only now. Asked for each request. Fails with a problem if there is none. */
+    /**
+     * The port of an API, which may be started by this call. Called for each request. Fails with a problem if there is
+     * none.
+     */
     Future<Integer> port(Door door);
 
     /** Where the faults happen that need a trade or a halt. */

@@ -51,7 +51,7 @@ final class BinanceFaultDialect implements JsonDialect {
     /** A timestamp can have milliseconds or microseconds. */
     private static final long MIN_MICROS = 100_000_000_000_000L;
 
-    /** The client order id that the door shows for an order without one. */
+    /** The client order id that the API shows for an order without one. */
     private static final Pattern GENERATED_ID = Pattern.compile("bourse-(\\d+)");
 
     private final Clock clock;

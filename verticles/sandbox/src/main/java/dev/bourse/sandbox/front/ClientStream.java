@@ -23,15 +23,15 @@ abstract class ClientStream {
         this.owner = owner;
     }
 
-    /** Gives a message to the client, if it is still there. */
+    /** Sends a message to the client, if it is still connected. */
     abstract void send(String text);
 
-    /** Gives it a message for the second time. */
+    /** Sends a message a second time. */
     void sendAgain(String text) {
         send(text);
     }
 
-    /** Lets a message get lost on the way. */
+    /** Drops a message, as if it were lost in transit. */
     void lose(String text) {}
 
     /** Announces the end as the protocol does, and closes. */

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public enum Door {
     BINANCE("/api", "/sapi", "/fapi", "/dapi", "/ws", "/stream", "/ws-api"),
     MARKETDATA("/v1/marketdata"),
-    /** The group {@code web}, which also gets every path that no other door has. */
+    /** The group {@code web}, which also gets every path that no other API serves. */
     PAGE("/v1/analysis", "/v1/chat", "/v1/history", "/v1/reports"),
     GATEWAY("/v1", "/openapi.json"),
     FIX,

@@ -41,7 +41,7 @@ import org.slf4j.event.Level;
 final class FaultInjector {
     private static final Logger LOG = LoggerFactory.getLogger(FaultInjector.class);
 
-    /** Little enough that the doors, whose clock is right, accept a client that has adjusted to the wrong one. */
+    /** Small enough that the APIs, whose clock is correct, accept a client that has adjusted to the wrong clock. */
     private static final Duration CLOCK_LAG = Duration.ofSeconds(2);
 
     private static final long TOLERATED_AHEAD_MILLIS = 1_000;
@@ -128,7 +128,7 @@ final class FaultInjector {
         return new CallInFlight(calls, parsed, call, schedule.count(request.triggers())).start();
     }
 
-    /** Takes a message that the venue has sent by itself. */
+    /** Handles an unsolicited message from the venue. */
     void push(ClientStream stream, StreamMessage message) {
         message.report().ifPresent(report -> learn(report.clientOrderId(), report.orderId()));
         FaultSchedule.Due due = schedule.count(message.triggers());
@@ -198,7 +198,7 @@ final class FaultInjector {
         return taken;
     }
 
-    /** The market knows orders only by their own ids. */
+    /** The market identifies orders only by the exchange's ids. */
     private void learn(String clientOrderId, String orderId) {
         if (!clientOrderId.isEmpty() && !orderId.isEmpty()) {
             orderIds.putLast(clientOrderId, orderId);
@@ -231,7 +231,7 @@ final class FaultInjector {
         return Future.fromCompletionStage(action.apply(backends.market()).toCompletionStage(), context);
     }
 
-    /** One request on its way to the venue and back, with the faults that it has made due. */
+    /** One request on its way to the venue and back, with the faults that are due for it. */
     private final class CallInFlight {
         private final long number;
         private final ParsedRequest parsed;
@@ -410,7 +410,7 @@ final class FaultInjector {
                                     micros, number, Outcome.UNKNOWN, "the connection had ended"));
         }
 
-        /** The market may answer when the script is gone, and nothing of that may last. */
+        /** The market may answer after the script has been removed, and no effect may remain then. */
         private Future<Void> lasting(Fault fault) {
             return script.equals(schedule) ? after(fault.duration()) : Future.succeededFuture();
         }
@@ -444,7 +444,7 @@ final class FaultInjector {
             return attempt.andThen(over -> attempts.remove(attempt));
         }
 
-        /** A cancel that names no order is one of all orders. */
+        /** A cancel that names no order applies to all orders. */
         private Future<Boolean> cross(Fault fault) {
             if (!request.orderId().isEmpty()) {
                 return fill(request.orderId(), fault);
@@ -456,8 +456,8 @@ final class FaultInjector {
         }
 
         /**
-         * An order that takes must find the pieces in the book, and one that rests gets them after its answer.
-         * Completes when the order may go on.
+         * A taker must find the pieces in the book, while a resting order gets them after its answer. Completes when
+         * the order may proceed.
          */
         private Future<Void> arrangePieces() {
             Promise<Void> ready = Promise.promise();
@@ -481,7 +481,7 @@ final class FaultInjector {
             return inMarket(market -> market.fill(order, fault.percent(), Math.max(1, fault.pieces())));
         }
 
-        /** An order that has traded by itself needs no help, but only an answer that waits for its report. */
+        /** An order that has already traded needs no fill. Its answer only has to wait for its report. */
         private Future<Boolean> fillAndWait(String order, Fault fault, Future<Void> reported) {
             return fill(order, fault).compose(traded -> {
                 boolean listens =

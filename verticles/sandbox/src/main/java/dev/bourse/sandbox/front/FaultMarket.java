@@ -5,7 +5,7 @@ import dev.bourse.sandbox.fault.ClientRequest;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** The market's side of faults. Each future completes once the doors show the effect. */
+/** The market's side of faults. Each future completes once the APIs show the effect. */
 public interface FaultMarket {
     /** An open order. Without an id, it is the account's first in the symbol, or in any symbol if that is empty too. */
     record Target(long account, String symbol, String orderId) {

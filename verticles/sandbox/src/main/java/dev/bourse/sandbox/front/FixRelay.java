@@ -26,8 +26,9 @@ import quickfix.field.Text;
 import quickfix.field.Username;
 
 /**
- * One FIX connection, joined message by message to one of the door. The session layer stays the door's: a withheld
- * request reaches it as a Heartbeat with the same number, and a lost report comes back by the client's ResendRequest.
+ * Relays one FIX connection, message by message, to a connection of the FIX group, which still handles the session
+ * layer. A withheld request reaches it as a Heartbeat with the same number, and a lost report is recovered by the
+ * client's ResendRequest.
  */
 final class FixRelay extends ClientStream {
     private static final int MAX_VENUE_BODY = 16 << 20;
@@ -48,7 +49,7 @@ final class FixRelay extends ClientStream {
     private @Nullable Headers headers;
     private int connection;
 
-    /** How messages that the front writes begin, once the door has accepted the Logon. */
+    /** The header of the messages that the front writes, once the FIX group has accepted the Logon. */
     private record Headers(FixFrames toClient, FixFrames toDoor) {
         static Headers of(RelayedFixMessage logonOfDoor) {
             return new Headers(

@@ -67,7 +67,8 @@ final class FlowControl {
     }
 
     /**
-     * Follows each write. A client that does not read is not heard either, because the front also answers by itself.
+     * Called after each write. If a client does not read, its input is paused too, because the front also sends answers
+     * itself.
      */
     void adjust() {
         if (open.getAsBoolean()) {

@@ -54,7 +54,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Listens on the addresses of a sandbox, and passes what arrives to the doors of the present generation. A request
+ * Listens on the addresses of a sandbox, and passes what arrives to the APIs of the present generation. A request
  * belongs to the trader whose key it has. Market data needs no key, so each trader also has a port of its own. Once the
  * front is deployed, any thread may call it.
  */
@@ -63,7 +63,7 @@ public final class Front extends VerticleBase {
     private static final int HANDSHAKE_SECONDS = 1;
     private static final int MAX_DOOR_MESSAGE_BYTES = 16 << 20;
 
-    /** Shorter than the time after which any door closes an idle connection. */
+    /** Shorter than the time after which any API closes an idle connection. */
     private static final int KEEP_ALIVE_SECONDS = 5;
 
     private final Options options;
@@ -87,10 +87,10 @@ public final class Front extends VerticleBase {
      */
     public record Options(String host, int port, int fixPort, int binaryPort, HttpOptions http, List<Client> clients) {}
 
-    /** The ways to the doors. */
+    /** The clients that connect to the APIs. */
     private record Connectors(ApiProxy proxy, HttpClient calls, WebSocketClient sockets, NetClient tcp) {}
 
-    /** All that ends with a generation. */
+    /** The resources that end with a generation. */
     private final class Attachment {
         final Backends backends;
         final FaultInjector nobody;
@@ -193,7 +193,9 @@ public final class Front extends VerticleBase {
         return onContext(this::release);
     }
 
-    /** Gives a trader a new script, whose counts begin now. What still lasts of the former one ends. */
+    /**
+     * Gives a trader a new script, which starts counting now. Faults of the previous script that are still active end.
+     */
     public Future<Void> inject(String trader, FaultScript script) {
         return onContext(() -> attached.future().compose(present -> {
             present.trader(trader).inject(script);
@@ -260,7 +262,7 @@ public final class Front extends VerticleBase {
                 .errorHandler(400, request -> Responses.fail(request, Problem.of(ErrorCode.MALFORMED_REQUEST)));
         control.accept(router);
         router.route().handler(request -> route(request, trader, connectors));
-        // The doors have lower limits, and refuse in their own words.
+        // The APIs have lower limits, and reject with their own errors.
         HttpServerOptions server = HttpListener.bounded(new HostPort(options.host(), port))
                 // A long step is answered after minutes. The guard bounds the number of connections.
                 .setIdleTimeout(0)
@@ -287,7 +289,7 @@ public final class Front extends VerticleBase {
                     FaultInjector trader =
                             present.byKey.getOrDefault(dialect.key(request.headers()), present.trader(traderOfPort));
                     if (!present.equals(attached.future().result())) {
-                        // A reset has come while the door started.
+                        // The sandbox was reset while the API was starting.
                         route(routing, traderOfPort, connectors);
                     } else if (passesUntouched(request, door)) {
                         connectors
@@ -332,7 +334,7 @@ public final class Front extends VerticleBase {
                 || JsonDialect.number(request.getHeader(HttpHeaders.CONTENT_LENGTH)) > RestRelay.MAX_BODY_BYTES;
     }
 
-    /** Asks the door first, so that its refusal reaches the client. */
+    /** Connects to the API first, so that a refusal reaches the client. */
     private static Future<Void> upgrade(
             RoutingContext routing, WebSocketClient sockets, int port, BiConsumer<ServerWebSocket, WebSocket> relay) {
         Requests.checkHandshake(routing.request());

@@ -49,7 +49,7 @@ interface JsonDialect {
 
     JsonObject socketError(@Nullable Object id, VenueError error, Duration retryAfter);
 
-    /** What a WebSocket at a path says before the venue closes it. */
+    /** The message that a WebSocket at this path sends before the venue closes it. */
     Optional<JsonObject> shutdownNotice(String path);
 
     /** See {@link ClientCall#content}. */
@@ -64,7 +64,7 @@ interface JsonDialect {
         return new VenueAnswer(outcome, orderId(parse(text)), text);
     }
 
-    /** An empty object for all that is none, because to refuse it is the door's business. */
+    /** Returns an empty object for anything that is not an object, because rejecting it is the API's job. */
     static JsonObject parse(String text) {
         try {
             return text.stripLeading().startsWith("{") ? new JsonObject(text) : new JsonObject();
@@ -81,7 +81,7 @@ interface JsonDialect {
                     .parameters()
                     .forEach((name, values) -> fields.put(name, values.getFirst()));
         } catch (IllegalArgumentException ignored) {
-            // The door refuses it.
+            // The API refuses it.
         }
         return fields;
     }

@@ -51,7 +51,10 @@ final class RelayedFixSession {
     /** An order as its last report had it. */
     record KnownOrder(String id, String status) {}
 
-    /** Begins a connection, and returns its number. What the former one has not sent is left to a resend. */
+    /**
+     * Starts a connection, and returns its number. Messages that the previous connection has not sent are left to a
+     * resend.
+     */
     int logOn(boolean resetsNumbers) {
         free.clear();
         if (resetsNumbers) {

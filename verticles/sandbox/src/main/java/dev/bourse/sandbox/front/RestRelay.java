@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 
 /** One REST call of a trader. Request and answer are held whole, because a fault may replace either. */
 final class RestRelay implements ClientCall {
-    /** Far above what any door accepts for an order. */
+    /** Far above what any API accepts for an order. */
     static final int MAX_BODY_BYTES = 64 * 1024;
 
     /** Headers that belong to one connection, or that the front has dealt with. */
@@ -43,13 +43,13 @@ final class RestRelay implements ClientCall {
         this.port = port;
     }
 
-    /** The headers of a request as a door gets them. */
+    /** The headers of a request as they are forwarded to the API. */
     static MultiMap forwardedHeaders(RoutingContext context) {
         return endToEnd(context.request().headers())
                 .set("X-Forwarded-For", ConnectionGuard.of(context).client().toString());
     }
 
-    /** Passes a door's answer on. */
+    /** Forwards an API's answer. */
     static void respond(HttpServerResponse response, int status, MultiMap headers, String body) {
         if (!response.closed()) {
             MultiMap passed = endToEnd(headers);

@@ -18,9 +18,9 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One WebSocket of a trader, joined message by message to one of a door. */
+/** Relays one WebSocket of a trader, message by message, to a WebSocket of an API. */
 final class SocketRelay extends ClientStream {
-    /** Far more than a door lets wait. Beyond it are requests that it could not answer by their id. */
+    /** Far more than an API lets wait. Any requests beyond this are ones that it could not answer by their id. */
     private static final int MAX_UNANSWERED = 1_000;
 
     private static final short GOING_AWAY = 1001;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A message that the venue sends by itself.
+ * An unsolicited message from the venue.
  *
  * @param triggers what it counts as, which is nothing for a heartbeat or a balance
  */

@@ -11,7 +11,7 @@ enum VenueError {
     TIMESTAMP_AHEAD,
     UNAVAILABLE;
 
-    /** The error as Bourse's own APIs have it. */
+    /** The error in the form of Bourse's own APIs. */
     Problem problem() {
         return switch (this) {
             case TIMEOUT -> Problem.of(ErrorCode.UNKNOWN_OUTCOME);

@@ -35,9 +35,8 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A simulated exchange that remembers what is done to it, so that it can be played again. Between two calls, all that
- * is due at the present time has happened. So it makes no difference in which steps time has passed. Used by the
- * market's thread.
+ * A simulated exchange that records its inputs, so that it can be replayed. Between two calls, everything that is due
+ * at the current time has happened, so the size of the time steps makes no difference. Used by the market's thread.
  */
 public final class DrivenMarket {
 
@@ -220,7 +219,7 @@ public final class DrivenMarket {
         endHalts();
     }
 
-    /** Marks a halt as that of a fault, until somebody else says when it ends. */
+    /** Marks a halt as caused by a fault, until another call changes its end. */
     void markFaultHalt(String symbol) {
         remember(market -> market.markFaultHalt(symbol));
         faultHalts.add(symbol);
@@ -263,7 +262,7 @@ public final class DrivenMarket {
         return exchange.now();
     }
 
-    /** An account of nobody, which pays no fees and has more of each asset than it can spend. */
+    /** An account without an owner, which pays no fees and has more of each asset than it can spend. */
     public int house() {
         return exchange.ownAccount();
     }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * The faults that happen in the market. The house account makes them with ordinary orders, so priority holds: to reach
- * an order deep in the book, it first trades with all that stands before it.
+ * an order deep in the book, it first trades with all orders ahead of it.
  */
 public final class HouseFaults implements FaultMarket {
     /** Icebergs and triggered stops can get in the way again. */
@@ -167,8 +167,8 @@ public final class HouseFaults implements FaultMarket {
             if (!hasRoom) {
                 place(other.opposite(), best, book().bestQuantity(other), TimeInForce.IOC);
             }
-            // The last offer stands in for the level that is gone, so that the order trades no less than without the
-            // fault.
+            // The last offer replaces the level that has gone, so that the order trades no less than it would without
+            // the fault.
             return LongStream.concat(split(lots, percent, pieces), hasRoom ? LongStream.empty() : LongStream.of(lots))
                     .mapToObj(piece -> place(other, hasRoom ? inside : best, piece, TimeInForce.GTC))
                     .filter(outcome -> outcome.rejection().isEmpty())

@@ -92,7 +92,7 @@ final class Interventions {
         }
     }
 
-    /** Shares have cost the present price, so that they bring no profit. */
+    /** Shares are booked at the current price, so that they show no profit. */
     private long cost(Asset asset, long units) {
         return market.blueprint()
                 .instrumentOf(asset.symbol())

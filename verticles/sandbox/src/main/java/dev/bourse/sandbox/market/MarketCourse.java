@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * All that decides a market. The core and the flow are deterministic, so playing it again gives the same market, with
+ * Everything that determines a market. The core and the flow are deterministic, so a replay gives the same market, with
  * the same past in every model and the same future.
  *
  * @param start the market's first time. All times are microseconds since 1970

@@ -108,7 +108,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     }
 
     /**
-     * Plays the market's course, once the doors follow the outputs.
+     * Plays the market's course, once the APIs follow the outputs.
      *
      * @param published completes when the doors answer from models that have an output
      */

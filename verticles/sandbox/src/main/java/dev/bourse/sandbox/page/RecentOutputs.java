@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The outputs for an analysis that starts late. A reader whose first outputs are gone usually continues at the present,
- * which would leave the page of a paused market without prices. This one goes on with most of those that are stored.
+ * which would leave the page of a paused market without prices. This one continues with most of the stored outputs
+ * instead.
  */
 final class RecentOutputs implements FollowedOutputs.Source {
     /** The rest is for a market that moves on while the reader subscribes. */

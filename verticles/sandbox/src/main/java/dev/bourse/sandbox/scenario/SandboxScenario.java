@@ -37,7 +37,7 @@ public record SandboxScenario(
     /** What the exchange knows of an instrument, and the crowd does not: the traded asset and the fees. */
     public record Terms(String base, BigDecimal makerFeeBps, BigDecimal takerFeeBps) {
 
-        /** The terms of an instrument about which the scenario says nothing. */
+        /** The default terms of an instrument that the scenario does not configure. */
         public static Terms usual(FlowInstrument instrument) {
             return new Terms(FlowListing.base(instrument), BigDecimal.TEN, BigDecimal.TEN);
         }

@@ -241,7 +241,7 @@ public final class Crowd extends OrderFlow {
     public void onOrderReplaced(OrderReplacedDecoder event) {
         StockCrowd crowd = find(event.instrumentId());
         if (crowd != null && crowd.venue.role(event.accountId()) == CrowdVenue.OUTSIDER) {
-            // An order that has lost its place rests anew.
+            // An order that has lost its priority is queued again.
             crowd.venue.outside.reduce(event.orderId(), 0, event.keptPriority() == Flag.YES ? event.remaining() : 0);
         }
     }
@@ -293,7 +293,7 @@ public final class Crowd extends OrderFlow {
         }
     }
 
-    /** After a rejected change, the order is not where its maker believes. So it is cancelled and placed anew. */
+    /** After a rejected change, the maker's view of the order is wrong, so the order is cancelled and placed again. */
     @Override
     public void onRejected(RejectedDecoder event) {
         QuoteSlot slot = quotes.get(event.orderId());

@@ -30,8 +30,8 @@ final class MarketImpact {
     }
 
     /**
-     * Outsiders have bought so many lots from other traders, who came to their orders. That can only undo a footprint:
-     * otherwise a waiting order would move the price in its own favour by being filled.
+     * Records that outsiders have bought this many lots from other traders who hit their resting orders. This can only
+     * reduce the impact, or a resting order would move the price in its own favour by being filled.
      */
     void undo(long lots) {
         position = towardsZero(position, lots);

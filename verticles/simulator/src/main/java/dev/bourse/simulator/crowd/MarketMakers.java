@@ -38,7 +38,7 @@ final class MarketMakers {
     private final Ladders bids;
     private final Ladders asks;
     private final QuoteSlot[] all;
-    /** Accounts and ids of orders that no slot stands for. */
+    /** The accounts and ids of orders that belong to no slot. */
     private final LongArrayList strays = new LongArrayList();
 
     private @Nullable QuoteSlot latest;
@@ -85,7 +85,7 @@ final class MarketMakers {
         return (side > 0 ? bids : asks).first * spacing;
     }
 
-    /** What they hold together, from -1 for their limit of a short position to 1 for that of a long one. */
+    /** Their combined inventory, from -1 at their limit for a short position to 1 at their limit for a long one. */
     double load() {
         long sum = 0;
         for (long inventory : inventories) {
@@ -94,7 +94,7 @@ final class MarketMakers {
         return Math.clamp(sum / inventoryLimit, -1, 1);
     }
 
-    /** Whether the collar has kept them from their prices, so that they need another step. */
+    /** Whether the collar has kept the quotes from their target prices, so that another step is needed. */
     boolean isHeldByCollar() {
         return heldByCollar;
     }
@@ -147,7 +147,7 @@ final class MarketMakers {
         asks.deep = true;
     }
 
-    /** Chooses the levels anew, and tries at once what was rejected. */
+    /** Chooses the levels again, and immediately retries rejected orders. */
     void restart() {
         spacedAt = 0;
         for (QuoteSlot slot : all) {
@@ -170,7 +170,7 @@ final class MarketMakers {
         return true;
     }
 
-    /** Has an order cancelled that no slot stands for. */
+    /** Cancels an order that belongs to no slot. */
     void cancelUnknown(int account, long orderId) {
         strays.addLong(account);
         strays.addLong(orderId);
@@ -288,7 +288,7 @@ final class MarketMakers {
             return courage * Math.clamp(1 - side * inventories[maker] / inventoryLimit, 0.25, 1);
         }
 
-        /** After a jump, the collar lets quotes come only step by step. Each own quote widens it. */
+        /** After a jump, the collar lets the quotes move only in steps. Each new quote widens it. */
         private long firstLevel() {
             long wanted = level(centre * (1 - side * halfSpread));
             if (side * (wanted * spacing - venue.collar(side, venue.lastPrice)) <= 0) {

@@ -71,7 +71,7 @@ final class Takers {
         return stock.volatility() * 1e-4 * Math.sqrt(VARIANCE_SHARE / (60 * stock.activity()));
     }
 
-    /** Makes more orders come soon. */
+    /** Raises the rate of orders for a short time. */
     void excite(int orders) {
         provoked = Math.min(provoked + orders, MAX_PROVOKED);
     }
@@ -99,7 +99,7 @@ final class Takers {
             provoked--;
         }
         excite(random.uniform() < PROVOKED / PROVOKED_AT_ONCE ? PROVOKED_AT_ONCE : 0);
-        // The makers get rid of their inventory through those who have no opinion.
+        // The makers unload their inventory on uninformed traders.
         double ofLarge = forced != 0 ? forced : partsLeft > 0 ? largeSide : 0.8 * makers.load();
         double ofNoise = Math.clamp(HERDING * lastSide + 0.4 * makers.load() + 0.5 * imbalance(), -1, 1);
         double ofTrend = Math.signum(venue.lastPrice - average);

@@ -24,7 +24,7 @@ final class OwnQueues {
         return joins;
     }
 
-    /** Whether an own order may stand behind this one. */
+    /** Whether one of the user's orders may be queued behind this one. */
     boolean isBehind(PlayedOrder.Part part) {
         PlayedOrder order = part.order;
         return joins > part.joinsBefore

@@ -16,7 +16,7 @@ final class PlayedOrder {
     /** The size in the recording. */
     long size;
 
-    /** How much of that size has gone to own orders, or to takers that own orders have displaced. */
+    /** The part of that size that went to the user's orders, or to takers that the user's orders have displaced. */
     long taken;
 
     /** Whether it waits outside the book. */

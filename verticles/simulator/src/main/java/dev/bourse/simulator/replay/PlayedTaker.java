@@ -10,7 +10,7 @@ import java.util.Set;
 final class PlayedTaker {
     final long clientId;
 
-    /** When the flow goes on although the outputs have not come. */
+    /** The time at which the flow continues even if the outputs have not arrived. */
     final long deadline;
 
     /** Its number in the exchange, 0 until it is accepted. */
@@ -42,8 +42,8 @@ final class PlayedTaker {
     }
 
     /**
-     * Where the taker has missed what own orders had taken, and has traded with others in its place, the loss passes to
-     * those. Returns all resting orders that it has met in the recording or in the exchange.
+     * If the taker missed size that the user's orders had taken, and traded with other orders instead, the shortfall
+     * moves to those orders. Returns all resting orders that it traded with in the recording or in the exchange.
      */
     Set<PlayedOrder> settle() {
         long displaced = 0;

@@ -127,7 +127,10 @@ public final class ReplayFlow extends OrderFlow {
         return instruments;
     }
 
-    /** One account takes. The resting orders are spread over the others, since an account may have only so many. */
+    /**
+     * One account sends all takers. The resting orders are spread over the others, because each account has a limit of
+     * open orders.
+     */
     @Override
     public int accounts() {
         return 2 + recording.peakOrders() / ORDERS_PER_ACCOUNT;
@@ -213,7 +216,7 @@ public final class ReplayFlow extends OrderFlow {
         commands.send(CommandWriter.PLACE);
     }
 
-    /** What is too much goes from the end of the queue, and what is missing joins it there. */
+    /** Excess size is removed from the end of the queue, and missing size is added there. */
     private void correct(PlayedOrder order, FlowCommands commands) {
         long shortage = order.shortage();
         while (shortage < 0) {
@@ -227,7 +230,8 @@ public final class ReplayFlow extends OrderFlow {
             }
         }
         if (shortage > 0 && !order.parts.isEmpty()) {
-            // Only an own order can tell an older part from a newer one. Without one, they trade as a whole.
+            // The parts need to be kept apart only if one of the user's orders is between them. Otherwise they trade as
+            // a whole.
             Part newest = order.parts.getLast();
             if (newest.open() + shortage <= MAX_QUANTITY
                     && (!ownQueues.isBehind(newest) || order.parts.size() == MAX_PARTS)) {

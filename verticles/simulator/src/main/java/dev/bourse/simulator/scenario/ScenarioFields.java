@@ -62,7 +62,7 @@ public final class ScenarioFields {
         }
     }
 
-    /** Refuses the fields that nobody has asked for. */
+    /** Refuses the fields that have not been read. */
     public void refuseOthers() {
         fields.keySet().stream()
                 .filter(name -> !asked.contains(name))

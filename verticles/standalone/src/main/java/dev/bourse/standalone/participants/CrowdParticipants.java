@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The crowd, with its companies and its invented past. It lives by the machine's time, so that it keeps the hours of
- * the calendar. Without a given seed, each crowd draws a secret one that is stored nowhere.
+ * The crowd, with its companies and its invented past. It runs on the wall clock, so that it keeps the hours of the
+ * calendar. Without a given seed, each crowd draws a secret one that is stored nowhere.
  */
 final class CrowdParticipants implements Participants {
     private final CrowdScenario scenario;
@@ -31,7 +31,7 @@ final class CrowdParticipants implements Participants {
         this.scenario = scenario;
         this.seed = seed;
         origin = ChronoUnit.MICROS.between(Instant.EPOCH, firstStart);
-        // Everybody can read the past, so it must tell nothing about the secret seed.
+        // The past is public, so it must not reveal anything about the secret seed.
         simulation = InventedCompanies.ofCrowd(scenario, seed.orElse(origin), calendar, firstStart);
         crowd = newCrowd();
         instruments = crowd.instruments();

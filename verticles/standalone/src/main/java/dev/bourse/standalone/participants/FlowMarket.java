@@ -43,6 +43,6 @@ interface FlowMarket {
     /** Fills the accounts that have run low. */
     void refill();
 
-    /** Tells everybody a piece of news. */
+    /** Publishes a news item. */
     void publish(Headline headline);
 }

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The exchange by way of the gateway in this process. The flow shares the gateway's connection and its reader of the
- * outputs, so it follows a failover with them. Its commands pass no door, and so no rate limit.
+ * outputs, so it follows a failover with them. Its commands bypass the APIs and their rate limits.
  */
 final class GatewayMarket implements FlowMarket {
     /** The most open orders of an account. A recording may have as many in all. */
@@ -84,7 +84,7 @@ final class GatewayMarket implements FlowMarket {
     /** Lists the instruments that are missing. */
     void list() {
         if (!listed) {
-            // It repeats its calls itself, and thousands of instruments take minutes.
+            // It retries its calls itself, and thousands of instruments take minutes.
             await(gateway.apply(MarketSetup.definition(participants.instruments())), Long.MAX_VALUE);
             listed = true;
         }

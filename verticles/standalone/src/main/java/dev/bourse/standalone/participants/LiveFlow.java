@@ -229,7 +229,7 @@ final class LiveFlow {
             beginAfter(entry.output());
         }
 
-        /** A flow learns the books from outputs, so the orders from before its entry rest once more for it. */
+        /** A flow builds its books from outputs, so the orders from before it joined are announced to it again. */
         private void showBooks() {
             UnsafeBuffer buffer = new UnsafeBuffer(new byte[Messages.HEADER + OrderRestedEncoder.BLOCK_LENGTH]);
             OrderRestedEncoder rested =
@@ -290,7 +290,10 @@ final class LiveFlow {
             return count;
         }
 
-        /** Passes on the outputs that have come, in the flow's own time. Waits a while for those of its commands. */
+        /**
+         * Passes on the outputs that have arrived, in the flow's time. Waits briefly for the outputs of its own
+         * commands.
+         */
         private void read() throws InterruptedException {
             if (inbox.closed) {
                 throw new IllegalStateException("more than " + MAX_OUTPUTS + " outputs have waited for them");

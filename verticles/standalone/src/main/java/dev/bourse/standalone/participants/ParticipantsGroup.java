@@ -38,7 +38,7 @@ public final class ParticipantsGroup implements Group {
     /** The steps of the start that follow the deployment: the listing, the accounts and the first trade. */
     public static final int STEPS = 3;
 
-    /** Begins the line that says why the participants do not trade. */
+    /** The prefix of the line that says why the participants do not trade. */
     public static final String TROUBLE = "The simulated traders cannot trade: ";
 
     private static final Logger LOG = LoggerFactory.getLogger(ParticipantsGroup.class);
@@ -135,7 +135,7 @@ public final class ParticipantsGroup implements Group {
         return new SimulationFolder(ExchangeGroup.folder(settings));
     }
 
-    /** Tells one recording from another, for people and for the folder. */
+    /** Identifies a recording, for users and for the folder. */
     private Optional<String> title() {
         return Optional.ofNullable(recording).map(read -> {
             List<FlowInstrument> all = new ReplayFlow(read).instruments();
@@ -221,7 +221,9 @@ public final class ParticipantsGroup implements Group {
         return thread == null ? Future.succeededFuture() : entered.future();
     }
 
-    /** What the participants do until they have {@link #entered}, after some steps of others. */
+    /**
+     * The step that the participants are at until they have {@link #entered}, numbered after the steps of other groups.
+     */
     public StartStep step(int before) {
         int number = step;
         String text = switch (number) {

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A recording, which each flow plays from its beginning. Its time waits whenever the exchange or the machine does, so
- * that no event is skipped and none comes in a rush. It has no invented past.
+ * A recording, which each flow plays from its beginning. Its clock stops whenever the exchange or the machine stalls,
+ * so that events are neither skipped nor sent in a burst. It has no invented past.
  */
 final class RecordedParticipants implements Participants {
     private static final Logger LOG = LoggerFactory.getLogger(RecordedParticipants.class);

@@ -13,7 +13,7 @@ import java.util.Optional;
  * and trades stay for good, so a folder serves either the crowd or one recording. Methods block.
  */
 record SimulationFolder(Path folder) {
-    /** Says why this folder cannot serve a recording, or the crowd if there is none. */
+    /** Explains why this folder cannot be used for a recording, or for the crowd if there is no recording. */
     Optional<String> refusal(Optional<String> recording) {
         Optional<String> earlier = read("simulation-recording");
         if (earlier.equals(recording) || (earlier.isEmpty() && isNew())) {
@@ -27,7 +27,7 @@ record SimulationFolder(Path folder) {
         return read("simulation-start").isEmpty();
     }
 
-    /** Says that the folder belongs to a recording, or to the crowd if there is none. */
+    /** The message that the folder belongs to a recording, or to the crowd if there is no recording. */
     String taken(Optional<String> earlier) {
         return "the market in " + folder + " belongs to "
                 + earlier.map(text -> "the recording of " + text + ". Give that one with --replay, or start")

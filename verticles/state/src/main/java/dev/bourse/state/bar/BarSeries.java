@@ -26,7 +26,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
     private ClosedBars closed = new ClosedBars();
     private Scale scale;
     private @Nullable Consumer<Bar> evictions;
-    /** The bar that closed last. The next one uses its memory. */
+    /** The bar that closed last. The next bar reuses its memory. */
     private @Nullable MutableBar spare;
     /** The microsecond after the start of the last evicted bar. */
     private long keptFrom = Long.MIN_VALUE;

@@ -179,13 +179,13 @@ public final class InstrumentBars {
         pending.reset(0, 0);
     }
 
-    /** All series, with all trades in them. */
+    /** All series, brought up to date with all trades. */
     private BarSeries[] all() {
         flush();
         return all;
     }
 
-    /** The series that others can see, with all trades in them. */
+    /** The publicly visible series, brought up to date with all trades. */
     private List<BarSeries> ofRules() {
         flush();
         return ofRules;

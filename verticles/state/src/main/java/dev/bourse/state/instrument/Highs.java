@@ -5,8 +5,8 @@ import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 
 /**
- * Tells for how long no price was as high as a new one. It keeps only the highs of those minutes that no later price
- * has passed, so they fall from the oldest to the newest. Negated prices give the lows. Used by one thread.
+ * Computes how long ago a price was last as high as a new one. It keeps only the highs of minutes that no later price
+ * has exceeded, so they decrease from the oldest to the newest. Negated prices give the lows. Used by one thread.
  */
 final class Highs {
     private static final int MAX_MINUTES = 64;

@@ -74,7 +74,10 @@ public final class InstrumentState {
         this.units = new Units(instrument, this::adjust);
     }
 
-    /** The id of the instrument. A tick needs nothing else of it, and so does not have to load it from memory. */
+    /**
+     * The id of the instrument. A tick needs nothing else from the instrument, and so does not have to load it from
+     * memory.
+     */
     public int id() {
         return id;
     }
@@ -376,7 +379,7 @@ public final class InstrumentState {
         }
     }
 
-    /** A formula may begin anew with each session, so the close of a topic means nothing. The index begins at 1000. */
+    /** A formula may restart with each session, so the close of a topic is meaningless. The index starts at 1000. */
     private long baseOfTopic() {
         return instrument.symbol().equals(Instrument.INDEX) && DataVersion.ofCluster() >= 3
                 ? INDEX_BASE * Decimals.power(scale().price())

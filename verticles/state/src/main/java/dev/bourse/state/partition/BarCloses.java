@@ -10,11 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The records with which the bars of instruments have closed. Another partition can then see an instrument as it was at
- * a close, although this one has gone on. They are in no checkpoint. Used by one thread.
+ * The records at the close of each instrument's bars. With them, another partition can see an instrument as it was at a
+ * close, although this partition has moved on. They are not in checkpoints. Used by one thread.
  */
 final class BarCloses {
-    /** The records of an instrument that was asked for. Any other has only its newest one. */
+    /**
+     * The number of records kept for an instrument that has been queried. Other instruments keep only their newest
+     * record.
+     */
     private static final int KEPT = 256;
 
     private final Map<Integer, Deque<long[]>> records = new HashMap<>();

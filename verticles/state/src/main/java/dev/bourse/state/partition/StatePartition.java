@@ -143,7 +143,7 @@ public final class StatePartition {
         }
     }
 
-    /** The number of instruments that were removed or renamed, so that a symbol has gone. */
+    /** The number of instruments that were removed or renamed, and so gave up a symbol. */
     public long removals() {
         return removals;
     }

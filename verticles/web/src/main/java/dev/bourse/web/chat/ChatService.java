@@ -229,7 +229,7 @@ public final class ChatService {
                 .retryAfter(1);
     }
 
-    /** The cache stores UTF-8, in which half a surrogate pair would come back as another text. */
+    /** The cache stores UTF-8, so an unpaired surrogate would be read back as a different text. */
     private static String field(ApiRequest request, String name) {
         String text = String.valueOf(Objects.requireNonNull(request.body()).get(name));
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);

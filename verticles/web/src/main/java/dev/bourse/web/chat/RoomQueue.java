@@ -58,7 +58,7 @@ final class RoomQueue {
                 .orElseGet(() -> id.equals(Room.FLOOR.id()) ? Room.FLOOR : new Room(id, "", List.of()));
     }
 
-    /** The room for one of its members. Others cannot tell it from a room that does not exist. */
+    /** Returns the room to one of its members. To others it looks like a room that does not exist. */
     Room roomFor(String user) {
         Room room = room();
         if (!room.admits(user)) {

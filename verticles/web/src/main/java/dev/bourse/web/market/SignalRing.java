@@ -36,7 +36,7 @@ public sealed class SignalRing permits SignalLog {
         return ring[(int) (number % CAPACITY)];
     }
 
-    /** The first signal of an instrument from one number to before another one, which is returned if there is none. */
+    /** Finds the first signal of an instrument in a range of numbers. Returns the end of the range if there is none. */
     public long find(int instrument, long from, long to) {
         long number = from;
         while (number < to && instrumentIds[(int) number & (CAPACITY - 1)] != instrument) {

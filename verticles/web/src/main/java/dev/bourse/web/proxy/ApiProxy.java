@@ -157,8 +157,8 @@ public final class ApiProxy {
         }
 
         /**
-         * Waits for the whole body, so that a client who never finishes it takes nothing of the group, and so that a
-         * safe request can be repeated.
+         * Waits for the whole body, so that a client that never finishes it uses no resources of the group, and so that
+         * a safe request can be repeated.
          */
         private Future<ProxyResponse> sendWhole(ProxyContext context) {
             ProxyRequest request = context.request();
@@ -237,7 +237,7 @@ public final class ApiProxy {
             return context.isWebSocket() && response.getStatusCode() == 101 ? join(context) : response.send();
         }
 
-        /** Status 503 tells a client that nothing was done, so it would place an order that has arrived again. */
+        /** Status 503 means that nothing was done, so the client would send an order again that may have arrived. */
         private Problem unanswered(ProxyContext context) {
             return isSafe(context) || context.get(SENT, Boolean.class) == null
                     ? Problem.of(ErrorCode.UNAVAILABLE, "The group " + group + " does not answer")

@@ -55,7 +55,7 @@ final class MapWriteBehind {
         return changed.size();
     }
 
-    /** Gives the map each stored text whose key it lacks. Where both have one, that of the map is newer. */
+    /** Adds to the map each stored text whose key it lacks. If both have a key, the map's text is newer. */
     Future<Void> load() {
         return loadAfter(Buffer.buffer());
     }

@@ -32,7 +32,7 @@ final class Subscriber {
     private final MarketView market;
     private final SignalLog signals;
     private final Map<Channel, PatternSet> patterns = new EnumMap<>(Channel.class);
-    /** The instruments whose states it wants. The first one has waited longest for its turn. */
+    /** The instruments whose states it subscribes to. The first one has waited longest for its turn. */
     private final Deque<Followed> followed = new ArrayDeque<>();
 
     private long selectedVersion = -1;
@@ -128,7 +128,7 @@ final class Subscriber {
         }
     }
 
-    /** Reports the news that found no room, and returns their number. */
+    /** Reports the news items that did not fit, and returns their number. */
     long sendMissedNews() {
         long missed = connection.isFull() ? 0 : missedNews;
         sendMissed(Channel.NEWS, missed);

@@ -48,7 +48,7 @@ public final class BrowserClients {
     private static final int MAX_SORTS = 2_000;
     /** Addresses that it takes to use up the sorted lists. */
     private static final int PARTS_OF_SORTS = 10;
-    /** Addresses that it takes to use up the charts. */
+    /** The number of addresses that it takes to use up the charts. */
     private static final int PARTS_OF_CHARTS = 4;
 
     private final MarketView market;
@@ -148,7 +148,7 @@ public final class BrowserClients {
         client.instrumentsVersion = market.instrumentsVersion();
     }
 
-    /** Takes a place for each sorted list that is new. If one is refused, it takes none. */
+    /** Reserves capacity for each new sorted list. If one is refused, nothing is reserved. */
     private boolean reserveSorts(BrowserClient client, PageView view) {
         Map<RowQuery, FairPool.Place> taken = new HashMap<>();
         try {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class QuorumCheck {
     /**
      * Time after which a changed number of members or a new oldest member counts as permanent. In a network partition,
-     * members disappear one by one within one to two seconds. The oldest member during that time is not the one that
-     * the other half knows.
+     * members disappear one by one within one to two seconds. The oldest member during that time can differ from the
+     * one that the other half sees.
      */
     static final long SETTLED_MILLIS = 15_000;
 

@@ -180,7 +180,7 @@ public final class GroupOwnership {
         }
     }
 
-    /** Stops all partitions without returning their leases, because other processes own them or will soon do so. */
+    /** Stops all partitions without releasing their leases, because other processes own them or soon will. */
     private void suspend() {
         planned = 0;
         held.keySet().stream().filter(partition -> !busy.contains(partition)).forEach(partition -> {

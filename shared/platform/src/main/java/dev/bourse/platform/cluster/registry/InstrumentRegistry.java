@@ -46,7 +46,7 @@ public interface InstrumentRegistry {
     }
 
     /**
-     * Gives the instrument that has or had a symbol another one. Does nothing if there is none, or if another
+     * Renames the instrument with this current or former symbol. Does nothing if there is none, or if another
      * instrument has the new symbol. The future fails if the registry is fixed.
      */
     default Future<Void> rename(String from, String to) {

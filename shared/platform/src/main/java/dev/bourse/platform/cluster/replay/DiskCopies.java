@@ -51,7 +51,7 @@ public record DiskCopies(Path folder) {
         }
     }
 
-    /** The files of a folder, without those that a process had only begun when it died. */
+    /** The files of a folder, except those that a process left incomplete when it died. */
     public static List<Path> files(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(PrivateFiles.folder(folder))) {
             return files.filter(file -> !file.toString().endsWith(RecordFile.PART) && hasContent(file))

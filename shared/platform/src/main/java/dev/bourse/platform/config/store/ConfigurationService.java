@@ -150,7 +150,7 @@ public final class ConfigurationService {
         });
     }
 
-    /** What all processes say, see {@link Refused} and {@link Changed}. */
+    /** The combined result of all processes, see {@link Refused} and {@link Changed}. */
     private record Reviewed(List<String> faults, List<String> notes) {}
 
     private Future<Reviewed> review(Configuration current, Map<String, String> after) {
@@ -188,7 +188,7 @@ public final class ConfigurationService {
 
     private static Optional<String> fault(String key, Optional<String> value) {
         if (!Setting.keys().contains(key)) {
-            // Other releases may have left it, so it can be removed.
+            // An unknown key may be left over from another release, so removing it is allowed.
             return value.map(given -> key + " is not known"
                     + Spelling.nearest(key, Setting.keys())
                             .map(nearest -> ", did you mean " + nearest + "?")

@@ -72,8 +72,8 @@ final class ConfigurationStore {
     }
 
     /**
-     * Reads with a connection that is not in use yet. It needs no script, since a user who may run one can make Redis
-     * stand still. If the version is the same before and after, the values belong to it.
+     * Reads with a connection that is not in use yet. It needs no script, since a user who may run scripts can block
+     * Redis. If the version is the same before and after, the values belong to it.
      */
     static Future<Configuration> read(Function<Request, Future<@Nullable Response>> sender) {
         Future<Long> before = version(sender);

@@ -49,7 +49,7 @@ public final class Address {
         }
     }
 
-    /** What limits count: an IPv4 address itself, and the network of an IPv6 address. */
+    /** The key for rate limits: the address itself for IPv4, and its network for IPv6. */
     public Address counted() {
         return bytes.length == V4_BYTES ? this : new Address(Arrays.copyOf(bytes, NETWORK_BYTES));
     }

@@ -147,7 +147,7 @@ public final class FairPool {
         }
     }
 
-    /** What an address or a user has. It is forgotten with its last place, which bounds the tables. */
+    /** The permits of an address or a user. The entry is removed with its last permit, which bounds the tables. */
     private static final class Holder {
         private final @Nullable Object key;
         private int admitted;

@@ -1,9 +1,9 @@
 package dev.bourse.platform.http.limit;
 
 /**
- * The one whose share a connection or a call uses. A verified user has a share of its own, wherever it calls from, so
- * that nobody behind the same NAT or proxy can take it. Anybody can register any number of users, so all other callers
- * use the share of their address.
+ * The owner of the quota that a connection or a call is charged to. A verified user has its own quota, wherever it
+ * calls from, so that nobody behind the same NAT or proxy can use it up. Anybody can register any number of users, so
+ * all other callers share the quota of their address.
  */
 public sealed interface Party {
     /** The callers at an address that are not known to be verified users. */

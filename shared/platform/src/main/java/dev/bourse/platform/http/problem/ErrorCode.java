@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /**
  * The error codes of all APIs, REST and WebSocket, with HTTP status and meaning. The table in
- * {@code docs/reference/protocol/errors.md} is generated from them. A meaning is also the text of a refusal that brings
- * none of its own, so it must not list rules: who refuses knows which one was broken, and names it.
+ * {@code docs/reference/protocol/errors.md} is generated from them. The meaning is also the default text of an error,
+ * so it must not list rules. The code that rejects a request knows which rule was broken, and names it.
  */
 public enum ErrorCode {
     // The request does not match the contract.

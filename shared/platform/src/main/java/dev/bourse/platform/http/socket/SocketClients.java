@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The WebSockets of an API, whatever its messages are. It limits their number, and what a client may leave unread. For
- * one event loop.
+ * The WebSockets of an API, independent of its messages. Limits their number, and the amount of unread data for each
+ * client. For one event loop.
  *
  * @param <C> what the service stores of a client
  */

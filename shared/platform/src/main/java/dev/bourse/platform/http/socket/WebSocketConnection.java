@@ -42,7 +42,7 @@ public final class WebSocketConnection implements ClientConnection {
         onRead = action;
     }
 
-    /** Counts the connection for the party that has logged in on it. */
+    /** Attributes the connection to the party that has logged in on it. */
     public void usedBy(Party party) {
         onUse.accept(party);
     }

@@ -59,7 +59,9 @@ public record ClientOptions(
                         .toList();
     }
 
-    /** Returns the way of a session to the leader. The only node of an exchange has nobody to relay for it. */
+    /**
+     * Returns the transport from a session to the leader. With a single node, there is no other node to relay through.
+     */
     SequencerTransport transport(Aeron aeron) {
         SequencerTransport direct = new AeronTransport(aeron, this);
         List<SequencerTransport> relays = nodes().stream()

@@ -39,7 +39,7 @@ final class CommandWindow {
     private final long[] starts;
 
     private final int[] lengths;
-    /** Room that a command needs in a batch. The first command of a group claims all of it, and the others none. */
+    /** The space that a command reserves in a batch. The first command of a group reserves it for the whole group. */
     private final int[] claims;
     /**
      * Kept apart from the commands' bytes. An answer then does not read these bytes, which have left the cache by that

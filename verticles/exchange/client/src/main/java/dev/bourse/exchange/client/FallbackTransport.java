@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reaches the leader directly if that works, and else through another node. A leader that the other nodes can hear is
- * not replaced, so a client that cannot hear it would otherwise wait for as long as the fault lasts.
+ * Connects to the leader directly if possible, and otherwise through another node. The cluster keeps a leader that the
+ * other nodes can reach, so a client that cannot reach it would otherwise wait until the fault is fixed.
  *
  * <p>After any failure both ways are tried at once. While a relay is used, the direct way is tried in the background.
  */

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands between the leader and a client that cannot reach it, or cannot hear it. For each such client it opens a
- * session of its own, and passes batches and answers on unchanged. It stores nothing: after any fault it closes the
+ * Forwards traffic between the leader and a client that has no working connection to it. It opens a separate session
+ * for each such client, and passes batches and answers on unchanged. It stores nothing: after any fault it closes the
  * stream, and the client sends again.
  *
  * <p>It listens on the node's port for commands, which only admits the secret of a gateway. It idles by itself, because

@@ -75,7 +75,7 @@ final class RelayedTransport implements SequencerTransport {
         return Objects.requireNonNull(streams, "no session is open");
     }
 
-    /** Each attempt has a new port, so that nothing of the last one arrives. */
+    /** Each attempt uses a new port, so that no packets of the previous attempt arrive. */
     private final class Streams {
         final Listener listener;
         final RelayMessage message = new RelayMessage();

@@ -29,7 +29,7 @@ public final class RunningTime implements NanoClock, EpochClock {
         seenNanos = clock.monotonicNanos();
     }
 
-    /** A thread reads the time, because a while in which nobody asks for it would look like a pause. */
+    /** A thread reads the time regularly, because a period without any read would look like a pause. */
     private static RunningTime start() {
         RunningTime time = new RunningTime(Clock.SYSTEM);
         Executors.newSingleThreadScheduledExecutor(

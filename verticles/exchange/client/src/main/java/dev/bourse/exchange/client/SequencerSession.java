@@ -190,7 +190,7 @@ public final class SequencerSession implements AutoCloseable {
         }
     }
 
-    /** A restore may have taken back commands of this client, so it goes on as a new one. */
+    /** A restore may have discarded commands of this client, so it continues as a new client. */
     private void followTimeline() {
         long timeline = listener.timeline();
         if (timeline != window.timeline() && window.timeline() != 0) {

@@ -287,7 +287,9 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     protected void end() {}
 
     private final class Work implements SleepingAgent {
-        /** Whether the last round has asked for outputs. If not, the model waits for something that wakes nobody. */
+        /**
+         * Whether the last round polled for outputs. If not, the model is waiting for something that sends no wake-up.
+         */
         private boolean followed;
 
         private long reported;
@@ -371,7 +373,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
             readAt = read > 0 ? now : readAt;
             report(subscription.awaited());
             if (!subscription.hasBegun()) {
-                // The model is empty, or it has outputs that no longer count.
+                // The model is empty, or it has outputs that are no longer valid.
                 number = 0;
                 caughtUp = false;
                 return read;

@@ -329,7 +329,7 @@ public final class ModelSubscription implements AutoCloseable {
         }
     }
 
-    /** Closes the connection, and reads on only after the exchange has told its timelines. */
+    /** Closes the connection, and resumes reading only after the exchange has reported its timelines. */
     private void doubt() {
         doubted = !furthestTimelines().all().isEmpty();
         close();
@@ -368,7 +368,7 @@ public final class ModelSubscription implements AutoCloseable {
         return true;
     }
 
-    /** Lets the model continue behind outputs that are not available. Returns false if it must wait for them. */
+    /** Lets the model skip outputs that are not available. Returns false if it must wait for them. */
     private boolean bridge(String why) {
         if (!follower.keepsRecords()) {
             ExchangeState newest = source.exchangeState();
@@ -575,7 +575,7 @@ public final class ModelSubscription implements AutoCloseable {
             known = snapshot.head().number();
             snapshotToVerify = null;
         }
-        // The output that is missing may be the last one, which was only wanted for a comparison.
+        // The missing output may be the last one read, which was only requested for a comparison.
         purged = follower.keepsRecords() && next > openedAt ? null : why;
         doubt();
     }

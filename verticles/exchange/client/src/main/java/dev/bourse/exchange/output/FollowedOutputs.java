@@ -48,8 +48,8 @@ public interface FollowedOutputs extends AutoCloseable {
     }
 
     /**
-     * Returns whether the reader has gone on at a node that lacked the last output, and so may be on another timeline.
-     * It is true once, from before the first output of that node is passed.
+     * Returns whether the reader has switched to a node that lacked the last output, and so may be on another timeline.
+     * Returns true only once, starting before the first output of that node is delivered.
      */
     default boolean takeMissedComparison() {
         return false;
@@ -60,7 +60,7 @@ public interface FollowedOutputs extends AutoCloseable {
         return false;
     }
 
-    /** Returns whether no further output comes, so that the next one needs another subscription. */
+    /** Returns whether this subscription has ended, so that the next output needs a new one. */
     default boolean hasEnded() {
         return false;
     }

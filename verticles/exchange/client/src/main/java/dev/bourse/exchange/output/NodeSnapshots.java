@@ -96,7 +96,7 @@ public final class NodeSnapshots {
         throw new IllegalStateException("no node has a readable snapshot of the exchange: " + failures);
     }
 
-    /** Empty if the node has purged the snapshot or refused to complete it. Its other ones are still of use then. */
+    /** Empty if the node has purged the snapshot or refused to complete it. Its other snapshots can still be used. */
     private Optional<Found> find(AeronArchive archive, OutputSource source, ArchiveRecording recording) {
         try {
             long number = SnapshotReplay.read(archive, source, recording, NodeSnapshots::numberOf);

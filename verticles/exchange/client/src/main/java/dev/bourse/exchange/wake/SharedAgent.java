@@ -5,8 +5,8 @@ import org.agrona.concurrent.Agent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent with a thread of its own, whose rounds other threads may also run, one at a time. That saves the time that
- * its thread would need to wake up. No thread waits for another one's round. Thread-safe.
+ * An agent with its own thread, whose duty cycle other threads may also run, one at a time. That saves the time that
+ * its thread would need to wake up. No thread waits for another one's cycle. Thread-safe.
  */
 public abstract class SharedAgent implements Agent {
 
@@ -66,7 +66,7 @@ public abstract class SharedAgent implements Agent {
         } finally {
             turn.unlock();
             if (wanted) {
-                // This round may have been past the work that another thread came for.
+                // This round may already have passed the work for which another thread has signalled.
                 wake();
             }
         }

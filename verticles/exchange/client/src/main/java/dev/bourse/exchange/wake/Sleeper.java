@@ -7,8 +7,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pauses of one thread. It sleeps while it can count on being woken, and polls otherwise. Each sleep has an end, so
- * work that nobody announces is late, but never lost.
+ * The idle strategy of one thread. It sleeps while it can rely on being woken, and polls otherwise. Each sleep has a
+ * timeout, so work without a wake-up is delayed but never lost.
  */
 public final class Sleeper implements IdleStrategy {
 

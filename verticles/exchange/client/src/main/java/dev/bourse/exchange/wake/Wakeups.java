@@ -45,7 +45,7 @@ public final class Wakeups implements AutoCloseable {
         this.runsClients = runsClients;
     }
 
-    /** Returns those of the driver in a directory. If nobody in this process has opened any, all threads poll. */
+    /** Returns the wake-ups of the driver in a directory. If none were opened in this process, all threads poll. */
     public static Wakeups of(String directory) {
         Wakeups known = BY_DIRECTORY.get(directory);
         return known == null ? none() : known;
@@ -56,7 +56,7 @@ public final class Wakeups implements AutoCloseable {
         return of(aeron.context().aeronDirectoryName());
     }
 
-    /** Returns some that wake nobody, so that all threads poll. */
+    /** Returns an instance that wakes no thread, so that all threads poll. */
     public static Wakeups none() {
         return new Wakeups(() -> {}, false);
     }
@@ -107,7 +107,7 @@ public final class Wakeups implements AutoCloseable {
         return sleeper(new SleepingIdleStrategy(BACKGROUND_PAUSE_NANOS), () -> BACKGROUND_SLEEP_NANOS);
     }
 
-    /** Announces work whose steps wake nobody. */
+    /** Announces work whose steps send no wake-ups. */
     public void pollForAWhile() {
         boolean slept = !isPolling();
         pollUntil = System.nanoTime() + POLL_NANOS;

@@ -36,7 +36,7 @@ public final class Accounts {
     // These two are above the number of the account.
     private static final long REDUCE_ONLY = 1L << 61;
     private static final long WATCHED = 1L << 62;
-    // The word of the transfers has the open deposits, the open withdrawals, the pending give-ups and the freeze.
+    // The word of the transfers packs the open deposits, the open withdrawals, the pending give-ups and the freeze.
     private static final int WITHDRAWALS_SHIFT = 16;
     private static final long OPEN_TRANSFERS_MASK = 0xFFFF;
     private static final long FROZEN = 1L << 48;
@@ -196,7 +196,7 @@ public final class Accounts {
 
     /**
      * Closes an account. One that never had a balance is <em>abandoned</em> and no longer counts for the capacity, so
-     * that registrations which come to nothing cannot fill the exchange.
+     * that unused registrations cannot fill the exchange.
      */
     public void close(int account) {
         if (!hadBalance(account)

@@ -65,7 +65,7 @@ public final class Assets {
         records.set(record, SYMBOL + 1, symbolLast);
     }
 
-    /** Gives an asset another symbol. */
+    /** Renames an asset. */
     public void setSymbol(int assetId, long symbolFirst, long symbolLast) {
         records.set(records.find(assetId), SYMBOL, symbolFirst);
         records.set(records.find(assetId), SYMBOL + 1, symbolLast);

@@ -23,8 +23,8 @@ public final class DaySums {
     }
 
     /**
-     * Adds an amount to the day that contains the time, or takes it back with a negative one. A past day is left alone,
-     * so that a transfer of yesterday that is cancelled makes no room today.
+     * Adds an amount to the day that contains the time, or subtracts it if it is negative. Past days are not changed,
+     * so that cancelling yesterday's transfer does not raise today's allowance.
      */
     public void add(int ownerId, int assetId, TransferType type, long time, long amount) {
         int record = records.findOrAdd(key(ownerId, assetId));

@@ -27,7 +27,7 @@ public final class Ledger {
     /** Means that there is no record. All words at this address are 0. */
     public static final int NONE = 0;
 
-    // Words of an account. The first cache line has everything that a cancellation needs.
+    // The fields of an account, one word each. The first cache line has everything that a cancellation needs.
     static final int STATUS = 0;
     static final int ORDERS = 1;
     /** The address of the account's firm, or {@link #NONE}. */
@@ -64,7 +64,7 @@ public final class Ledger {
     /** The number of pending allocations. */
     public static final int ALLOCATIONS = 30;
 
-    // Words of a holding. The first one is the key.
+    // The fields of a holding, one word each. The first one is the key.
     static final int BALANCE = 1;
     /** Five words of the risk rules. */
     public static final int EXPOSURE = 3;
@@ -130,7 +130,7 @@ public final class Ledger {
         return accountId >= 0 && accountId < accountEnd ? accounts[accountId] : NONE;
     }
 
-    /** Returns the record that counts an account's share of the tables: that of its firm, or its own. */
+    /** Returns the record in which an account's use of the tables is counted: that of its firm, or else its own. */
     public int holder(int account) {
         int firm = (int) words[account + FIRM];
         return firm == NONE ? account : firm;
@@ -163,7 +163,10 @@ public final class Ledger {
         return holdings;
     }
 
-    /** Creates an account and returns its address. If there are that many records, it takes an abandoned one. */
+    /**
+     * Creates an account and returns its address. If the number of records has reached the limit, it reuses an
+     * abandoned one.
+     */
     int addAccount(int accountId, int maxRecords) {
         int at = abandoned;
         if (accountCount < maxRecords || at == NONE) {

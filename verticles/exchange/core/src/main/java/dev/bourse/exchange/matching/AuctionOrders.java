@@ -20,7 +20,7 @@ final class AuctionOrders {
     private final OrderStore store;
     private final OrderEntry entry;
 
-    /** The orders of the present step, which may move them while it goes through them. */
+    /** The orders selected for the current step, which may move them while iterating. */
     private final IntArrayList selected;
 
     AuctionOrders(BookState state, OrderEntry entry) {
@@ -30,7 +30,7 @@ final class AuctionOrders {
         selected = store.selected;
     }
 
-    /** Lets an order that is in no queue join the running auction if it may, and parks it otherwise. */
+    /** Adds an order that is in no queue to the running auction if it is eligible, and parks it otherwise. */
     void enter(int order, int flags, long quantity) {
         int side = flags & SIDE;
         int entered = joins(OrderFlags.timeInForce(flags)) ? flags & ~PARKED : flags | PARKED;
@@ -66,7 +66,7 @@ final class AuctionOrders {
         int side = flags & SIDE;
         long edge = BookState.key(side, side == Side.BUY.code() ? state.guard.high : state.guard.low);
         edge = Math.max(edge, BookState.limit(collar));
-        // The order that it has met may also be beyond the other edge.
+        // The order that it would trade with may also be beyond the other edge.
         long met = BookState.limit(state.sides[side ^ SIDE].bestKey());
         long price = state.guard.inside(Side.of(side), BookState.key(side, Math.max(edge, met + 1)));
         if (price == OrderBook.NO_PRICE) {
@@ -116,7 +116,8 @@ final class AuctionOrders {
     }
 
     /**
-     * Gives each market buy that cannot pay a price the highest limit that it can pay. Returns whether there is one.
+     * Gives each market buy that cannot afford a price the highest limit that it can afford. Returns whether there was
+     * such an order.
      */
     boolean limitToFunds(long price) {
         boolean changed = false;
@@ -195,7 +196,7 @@ final class AuctionOrders {
         return cancelled;
     }
 
-    /** Gives an order that is in no queue a limit that its owner has not chosen, and lets it rest. */
+    /** Sets a limit chosen by the exchange on an order that is in no queue, and lets it rest. */
     private void limit(int order, int flags, long quantity, long price) {
         store.setUserAndFlags(order, store.user(order), flags & ~NO_LIMIT);
         store.records[order + PRICE] = price;

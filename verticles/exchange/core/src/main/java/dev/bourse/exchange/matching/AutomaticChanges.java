@@ -35,7 +35,7 @@ public final class AutomaticChanges {
         enter(order, flags, quantity);
     }
 
-    /** Takes from the open quantity of an order, which keeps its place, its stop price and at least one lot. */
+    /** Reduces the open quantity of an order, which keeps its priority, its stop price and at least one lot. */
     public void reduce(long orderId, long by, long stopPrice) {
         int order = store.find(orderId);
         long[] records = store.records;
@@ -71,7 +71,7 @@ public final class AutomaticChanges {
         enter(order, flags, quantity);
     }
 
-    /** Gives a budget to changes that no other call of the book has caused. */
+    /** Provides a budget for changes that are not part of another call of the book. */
     public void renewBudget() {
         state.budget.renew();
     }

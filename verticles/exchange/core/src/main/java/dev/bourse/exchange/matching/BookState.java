@@ -2,7 +2,7 @@ package dev.bourse.exchange.matching;
 
 /** The state that the parts of one book share: price levels, waiting stop orders, phase and prices. */
 final class BookState {
-    /** The key of paused orders among the waiting ones. Every trade reaches it, so they come first. */
+    /** The key of paused orders in the queue of waiting orders. Every trade price reaches it, so they come first. */
     static final long PAUSED_KEY = Long.MIN_VALUE;
 
     /** The key of the only level of a queue that has no prices. */

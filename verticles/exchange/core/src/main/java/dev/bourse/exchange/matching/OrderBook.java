@@ -119,7 +119,7 @@ public final class OrderBook {
     }
 
     /**
-     * Gives an iceberg order another peak, with which it loses its place. Otherwise this is {@link #replace}.
+     * Changes the peak of an iceberg order, which loses its priority. Otherwise the same as {@link #replace}.
      *
      * @param after the limit, the stop price, the open quantity and the peak of 1 or more
      */

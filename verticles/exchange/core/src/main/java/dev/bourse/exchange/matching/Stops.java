@@ -79,7 +79,7 @@ final class Stops {
             state.budget.spend(1);
             entry.enterTriggered(order, flags, quantity);
         } else {
-            // It pays afterwards, so that the smallest budget lets it trade.
+            // The budget is charged afterwards, so that the order can trade even with the smallest budget.
             entry.resume(order, flags, quantity);
             state.budget.spend(1);
         }

@@ -1,6 +1,6 @@
 package dev.bourse.exchange.matching;
 
-/** An order of a store, read field by field when a listener asks. So fields that nobody reads cost nothing. */
+/** A view of an order in a store. Fields are read on demand, so unused fields cost nothing. */
 final class StoredOrder implements OrderView {
     private final OrderStore store;
     private int order;

@@ -112,8 +112,8 @@ final class Sweep {
     }
 
     /**
-     * Applies self-trade prevention to the orders of a round, since it meets all of them at once. Returns how many
-     * belong to other accounts.
+     * Applies self-trade prevention to all orders of a round, because the incoming order trades with all of them at
+     * once. Returns how many belong to other accounts.
      */
     private int clearOwnOrders(PriceLevels other, int met, int taker, int flags) {
         int level = other.best();

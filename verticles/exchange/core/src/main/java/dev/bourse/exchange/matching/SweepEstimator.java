@@ -15,7 +15,10 @@ final class SweepEstimator {
     /** Value of the last estimate. It is wide, so that budgets are exact at any price. */
     private final WideSum value = new WideSum();
 
-    /** The orders that the last estimate has met. The sweep pays at least this, and so cannot get further. */
+    /**
+     * The number of orders that the last estimate visited. The sweep costs at least this much, and so cannot get
+     * further.
+     */
     private long met;
 
     /** The hidden parts that the last estimate may need. The sweep pays at most this more. */

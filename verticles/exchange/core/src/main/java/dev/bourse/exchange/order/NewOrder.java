@@ -18,8 +18,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order as it is placed: its instrument, its client order id, and a value for each {@link OrderField}. Every door
- * fills one, only it writes the command, and the readers of the outputs get it back. Immutable.
+ * An order as it is placed: its instrument, its client order id, and a value for each {@link OrderField}. Every API
+ * fills one, it alone writes the command, and the readers of the outputs get it back. Immutable.
  *
  * <pre>
  * NewOrder.of(instrumentId).side(Side.SELL).price(ticks).quantity(lots).set(OrderField.MINIMUM_QUANTITY, 5).build()
@@ -113,7 +113,7 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
         return order.build();
     }
 
-    /** Returns this order with the terms that a corporate action has given it. A stop that was reached stays. */
+    /** Returns this order with its terms after a corporate action. A stop that has been reached stays unchanged. */
     public NewOrder with(OrderAdjustedDecoder event) {
         Builder order = of(instrumentId).clientOrderId(clientOrderId);
         System.arraycopy(values, 0, order.values, 0, values.length);

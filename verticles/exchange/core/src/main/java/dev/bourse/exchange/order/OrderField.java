@@ -225,7 +225,7 @@ public enum OrderField {
         FLAG,
         /** The {@link #code} of a constant. One byte on the wire. */
         CHOICE,
-        /** A door or the core derives the value, and no client names it. */
+        /** An API or the core derives the value, and clients cannot set it. */
         INTERNAL
     }
 

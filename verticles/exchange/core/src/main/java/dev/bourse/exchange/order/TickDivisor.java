@@ -9,15 +9,15 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Lets a command say in which ticks it counts. The core rejects it if the ticks of the instrument have become finer in
- * the meantime.
+ * States the ticks in which a command's prices are expressed. The core rejects the command if the instrument's ticks
+ * have become finer in the meantime.
  */
 public final class TickDivisor {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
 
     private TickDivisor() {}
 
-    /** Returns a command that places, previews or replaces an order, with the divisor that its sender knows. */
+    /** Adds the sender's tick divisor to a command that places, previews or replaces an order. */
     public static byte[] name(byte[] command, int divisor) {
         if (divisor == 1) {
             return command;

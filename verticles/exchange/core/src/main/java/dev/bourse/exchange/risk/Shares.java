@@ -5,8 +5,8 @@ import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.protocol.RejectReason;
 
 /**
- * Divides a table among those who fill it, so that none of them can take the room of the others. A <em>holder</em> is a
- * firm with all its accounts, or an account without a firm.
+ * Divides a table among its users, so that none of them can crowd out the others. A <em>holder</em> is a firm with all
+ * its accounts, or an account without a firm.
  *
  * <p>Fixed shares would be tiny, because most accounts use nothing. So a holder may have a fraction of what is still
  * free, as the ports of a network switch do with its buffer. The fuller the table, the smaller the share. The last

@@ -1,8 +1,8 @@
 package dev.bourse.exchange.session;
 
 /**
- * Thrown if a journal gives another output than when it was written. The journal is not damaged: the code that applies
- * it has changed. The exchange is then unusable.
+ * Thrown if replaying a journal gives a different output than when it was written. The journal is not damaged: the code
+ * that applies it has changed. The exchange is then unusable.
  */
 public final class DivergenceException extends RuntimeException {
     private static final long serialVersionUID = 1L;

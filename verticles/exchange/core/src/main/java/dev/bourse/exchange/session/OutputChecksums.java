@@ -12,8 +12,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Lets a journal prove its own outputs. Every replica proposes a checksum of each output, and those of the leader enter
- * the journal. Whoever applies the journal, now or in ten years, compares them with its own.
+ * Makes a journal's outputs verifiable. Every replica proposes a checksum of each output, and the leader's checksums
+ * are written to the journal. Any later replay compares them with its own.
  *
  * <p>The cluster matches proposals by their count, so all builds must propose at the same points of a journal. Not
  * thread-safe.

@@ -16,7 +16,7 @@ import dev.bourse.exchange.protocol.Flag;
 public record ExchangeCollateral(
         long limit, long shortValue, long orderValue, long required, long collateral, boolean uncovered) {
 
-    /** That of an account that may not sell short and owes nothing. */
+    /** The collateral of an account that may not sell short and owes nothing. */
     public static final ExchangeCollateral NONE = new ExchangeCollateral(0, 0, 0, 0, 0, false);
 
     /** Returns the collateral below which an account may only reduce. It may lack a fifth of the short value. */

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * When the ticks of an instrument became finer. With it, a reader knows in which ticks any output counts its prices, so
- * it need not convert what is past. A divisor at least doubles, so there are at most 30 changes.
+ * Records when the ticks of an instrument became finer. A reader can then tell the ticks of any output's prices, and
+ * need not convert old data. Each change at least doubles the divisor, so there are at most 30 changes.
  *
  * @param listed the tick divisor of the listing. 0 becomes 1
  * @param changes oldest first

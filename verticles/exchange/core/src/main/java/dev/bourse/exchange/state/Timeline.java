@@ -3,7 +3,7 @@ package dev.bourse.exchange.state;
 import dev.bourse.exchange.protocol.TimelineBeganDecoder;
 
 /**
- * A stretch of the exchange's history that no restore has interrupted. A journal begins with timeline 1. A restore goes
+ * A period of the exchange's history that no restore has interrupted. A journal begins with timeline 1. A restore goes
  * back to an earlier output and continues differently from there, so it begins a timeline with a higher number.
  *
  * @param number 1 to {@link #MAX_NUMBER}
@@ -14,7 +14,7 @@ public record Timeline(int number, long id, long fork) {
     /** The highest number. It leaves half of all order ids to the orders themselves. */
     public static final int MAX_NUMBER = 500;
 
-    /** Stands for the timeline of a core that has not begun one. */
+    /** The timeline of a core that has not started one yet. */
     public static final Timeline NONE = new Timeline(0, 0, 0);
 
     private static final long ID_STEP = 1_000_000_000_000L;

@@ -82,7 +82,7 @@ public record Timelines(List<Timeline> all) {
     }
 
     /**
-     * Returns where a position lies. One that has no timeline yet lies on every history.
+     * Locates a position. A position without a timeline is part of every history.
      *
      * @param stored the history that was stored with the position
      * @param output the last output that the store has

@@ -172,8 +172,8 @@ public record ArchiveContents(
     }
 
     /**
-     * Returns this journal, continued by a newer one. If a restore lies between them, the result leaves out the branch
-     * that it has abandoned. Of what both have, it takes these files.
+     * Returns this journal, continued by a newer one. If there was a restore in between, the result omits the abandoned
+     * branch. Where both overlap, this journal's files are used.
      *
      * @throws IOException if the other one belongs to another exchange, or to a timeline that does not follow this one
      */

@@ -71,7 +71,9 @@ public record JournalHead(Timelines timelines, List<Fork> forks, long end, long 
         new Destination.Folder(directory).store(RESTORED, content());
     }
 
-    /** Lets what {@link #storeOrigin} has left in one directory, if anything, replace the head of another one. */
+    /**
+     * Replaces the head of one directory by the one that {@link #storeOrigin} has stored in another, if there is one.
+     */
     public static void moveOrigin(Path from, Path to) throws IOException {
         if (Files.exists(from.resolve(RESTORED))) {
             Files.deleteIfExists(to.resolve(FILE));

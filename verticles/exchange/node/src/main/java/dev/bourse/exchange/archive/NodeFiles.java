@@ -43,7 +43,7 @@ public final class NodeFiles {
      */
     public record Segment(
             Path file, long base, long first, long end, Optional<Checksum> checksum, Optional<StreamLayout> layout) {
-        /** The end of a part that goes as far as its file has data. */
+        /** The end position of a part that extends as far as its file has data. */
         static final long OPEN = Long.MAX_VALUE;
 
         /** A whole file of a node. */
@@ -51,7 +51,7 @@ public final class NodeFiles {
             this(file, base, base, OPEN, Optional.empty(), Optional.of(layout));
         }
 
-        /** Returns what this part has of a range. It has nothing if its end is not after its first position. */
+        /** Returns the overlap of this part with a range. It is empty if its end is not after its first position. */
         Segment between(long from, long to) {
             return new Segment(file, base, Math.max(first, from), Math.min(end, to), checksum, layout);
         }
@@ -79,8 +79,8 @@ public final class NodeFiles {
     }
 
     /**
-     * Returns the journal and the snapshots of a node. Of a running one, it has what is committed. Of a stopped one it
-     * has all that is recorded, since a node that was killed has answered commands after its last head.
+     * Returns the journal and the snapshots of a node. For a running node, this is what is committed. For a stopped
+     * node, it is everything recorded, because a killed node may have answered commands after it last stored its head.
      */
     static ArchiveContents contents(Path directory) throws IOException {
         if (FolderLock.isHeld(directory)) {
@@ -95,7 +95,7 @@ public final class NodeFiles {
             Segment part = journal.get(i);
             Segment open =
                     new Segment(part.file(), part.base(), part.first(), Segment.OPEN, Optional.empty(), part.layout());
-            // What lies before the head is committed, also if it has been damaged since.
+            // Everything before the head is committed, even if it has been damaged since.
             long from = head.end() > part.first() && head.end() <= part.end() ? head.end() : part.first();
             end = from > part.first() ? from : 0;
             try (RecordedMessages messages = new RecordedMessages(List.of(open), from)) {

@@ -28,7 +28,7 @@ public final class PastJournal implements AutoCloseable {
     private final String fetch;
     /** Receives the files of an archive that only a command can read. */
     private final Path fetched;
-    /** What went wrong on the way, for the answer that nothing was found. */
+    /** The errors that occurred during the search, which are reported if nothing is found. */
     private final List<String> notes = new ArrayList<>();
 
     /** Receives the parts of an answer. */
@@ -52,7 +52,7 @@ public final class PastJournal implements AutoCloseable {
     }
 
     /**
-     * Sends the snapshot that a question asks for, and the journal after it if that is wanted.
+     * Sends the snapshot that a query asks for, and the journal after it if that is requested.
      *
      * @throws IOException if there is no such snapshot, or a file is missing or damaged
      * @throws UncheckedIOException if the node's directory cannot be read now

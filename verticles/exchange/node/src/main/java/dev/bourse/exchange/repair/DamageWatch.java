@@ -51,7 +51,7 @@ final class DamageWatch {
         scrubber = new Scrubber(folder);
     }
 
-    /** Takes note of a position that somebody could not read. It is checked with the next tick. */
+    /** Records a position that a reader could not read. It is checked at the next tick. */
     void suspect(long recording, long position) {
         suspects.put(recording, position);
     }
@@ -174,7 +174,7 @@ final class DamageWatch {
         report(damage, "There is no good copy. After the next snapshot, a start does not need the file");
     }
 
-    /** The readers of a single node have no other one to turn to. */
+    /** With a single node, readers have no other node to fail over to. */
     private void endIfReadersAreStuck(Inventory inventory, Damage damage) throws IOException {
         if (self.members() == 1
                 && inventory.recording(damage.recording()).orElseThrow().isOutputs()) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a node has, according to its lists. It has a journal and at least one term.
+ * The contents of a node, according to its catalog and recording log. It includes a journal and at least one term.
  *
  * @param entries terms and snapshots
  * @param recordings all recordings with their present ends, in the order of their ids

@@ -79,7 +79,7 @@ record NodeFolder(Path path) {
         read(segment(recording, position), position - recording.segment(position), into, length);
     }
 
-    /** Reads a part of a file. What lies behind its end is zero. */
+    /** Reads a part of a file. Bytes beyond its end are zero. */
     static void read(Path file, long offset, byte[] into, int length) throws IOException {
         try (FileChannel channel = FileChannel.open(file, READ)) {
             ByteBuffer buffer = ByteBuffer.wrap(into, 0, length);

@@ -345,7 +345,7 @@ public final class NodeRepair implements AutoCloseable {
         running = new Running(new RunningFolder(folder, state.check().seal(), components));
     }
 
-    /** Stops to tell the others about files that are about to change. */
+    /** Stops advertising files that are about to change to the other nodes. */
     private void withdraw() {
         checked = null;
         PeerServer serving = server;
@@ -371,7 +371,10 @@ public final class NodeRepair implements AutoCloseable {
         return survey.ofSameOrigin(own);
     }
 
-    /** It ends once all nodes were compared, so that a stranger at their addresses cannot end a node later. */
+    /**
+     * The check ends once all nodes have been compared, so that an attacker at their addresses cannot shut a node down
+     * later.
+     */
     private void requireSameSecrets(PeerSurvey survey) {
         Optional<ProcessRole> wrong = survey.wrongSecret();
         if (wrong.isPresent() && !hasComparedSecrets) {

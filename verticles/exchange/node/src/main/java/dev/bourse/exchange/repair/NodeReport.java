@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node tells the others about itself.
+ * The status that a node reports to the others.
  *
  * @param inventory null if it is empty, or does not know any more how far its journal went
  * @param committed position up to which it has applied the journal, 0 if it does not run
@@ -52,7 +52,10 @@ record NodeReport(
                 : inventory.journal().stop() == 0;
     }
 
-    /** Returns whether it has a journal whose terms and positions mean something else than in that of a head. */
+    /**
+     * Returns whether the node's journal has a different origin than this head, so that terms and positions are not
+     * comparable.
+     */
     boolean isForeignTo(JournalHead other) {
         return inventory != null && !head.hasSameOrigin(other);
     }
@@ -61,7 +64,7 @@ record NodeReport(
         return inventory != null && condition != Condition.DAMAGED;
     }
 
-    /** Returns the end of the journal, which is before all others if there is none. */
+    /** Returns the end of the journal. Without a journal, the result sorts before all others. */
     Inventory.End end() {
         return inventory == null ? new Inventory.End(-1, 0) : inventory.end();
     }

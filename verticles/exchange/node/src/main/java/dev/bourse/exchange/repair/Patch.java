@@ -24,7 +24,7 @@ final class Patch {
 
     private Patch() {}
 
-    /** A part of another node's recording that equals the own one. */
+    /** A part of another node's recording that is identical to this node's. */
     private record Original(CatalogEntry recording, long from, long to) {}
 
     /** Repairs at least the first damaged frame, and returns a sentence that says so. */
@@ -67,7 +67,9 @@ final class Patch {
         return Optional.empty();
     }
 
-    /** The archive has committed messages only, so it has the original of all that the node has applied. */
+    /**
+     * The archive contains only committed messages, so it has a correct copy of everything that the node has applied.
+     */
     private static Optional<String> fromArchive(Member self, CatalogEntry recording, Damage damage) {
         if (!recording.isJournal() || self.archive().isEmpty() || JournalArchive.isCommand(self.archive())) {
             return Optional.empty();

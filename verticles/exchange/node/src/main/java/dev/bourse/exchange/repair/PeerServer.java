@@ -78,7 +78,7 @@ final class PeerServer implements AutoCloseable {
         return reader >= 0 && System.nanoTime() - readAt < HOLD_NANOS && readAt - readSince < MAX_HOLD_NANOS;
     }
 
-    /** Ends all connections, because what they were told about the files is about to become false. */
+    /** Closes all connections, because the information that they have about the files is about to become outdated. */
     void disconnect() {
         connections.forEach(CloseHelper::quietClose);
     }
@@ -148,7 +148,7 @@ final class PeerServer implements AutoCloseable {
         link.send(new byte[0]);
     }
 
-    /** A node that has copied asks for reports until it has caught up. */
+    /** A node that has fetched a copy keeps asking for reports until it has caught up. */
     private synchronized void hold(int node, boolean reads) {
         long now = System.nanoTime();
         boolean held = reader >= 0 && now - readAt < HOLD_NANOS;

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What the other nodes have answered, and what follows from it for this one. The rules keep Raft's promise that a
- * leader has all acknowledged commands, which rests on nodes that never forget.
+ * The answers of the other nodes, and the decision that follows for this node. The rules preserve Raft's guarantee that
+ * a leader has all acknowledged commands, which assumes that nodes never lose data.
  *
  * @param members number of all nodes
  * @param reports reports of those that answered
@@ -24,7 +24,7 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
     /** What a node that does not run must do. */
     sealed interface Plan {}
 
-    /** It may start with what it has. */
+    /** The node can start with its existing files. */
     record Start() implements Plan {}
 
     /**
@@ -79,7 +79,10 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
         return new PeerSurvey(members, same, otherSecrets);
     }
 
-    /** Returns a node of another exchange or restore, if there are so many that this one can never have a majority. */
+    /**
+     * Returns a node from another exchange or restore, if there are so many of them that this node can never get a
+     * majority.
+     */
     Optional<NodeReport> otherOrigin(NodeReport own) {
         List<NodeReport> others = new ArrayList<>(reports);
         others.removeAll(ofSameOrigin(own).reports());
@@ -116,7 +119,7 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
                                 && (report.condition() == NodeReport.Condition.SOUND || report.node() > node));
     }
 
-    /** Returns the nodes without known damage that have all that this node has. */
+    /** Returns the nodes without known damage that have at least this node's data. */
     Copy soundCopy(NodeReport own) {
         List<NodeReport> sound = reports.stream()
                 .filter(report -> report.condition() == NodeReport.Condition.SOUND)
@@ -131,7 +134,8 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
         if (own.canRun() && !hasLeftBehind(own)) {
             return new Start();
         }
-        // It knows how far its journal went, so any journal that goes as far has all that it has acknowledged.
+        // The node knows where its journal ended, so any journal that reaches this far contains everything that it has
+        // acknowledged.
         Copy copy = copy(reports, own.end(), own);
         return copy.sources().isEmpty()
                 ? new Wait("no other node that answers has all of its journal" + describe(), isStuck())
@@ -139,9 +143,9 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
     }
 
     /**
-     * A command that this node has acknowledged may be on a bare majority, of which it was one. So it must hear from
-     * enough nodes to meet another one of each such majority: with three nodes, from both others. An empty node cannot
-     * tell a new exchange from a lost disk, so a new exchange needs the word of all.
+     * A command that this node has acknowledged may be stored on a bare majority that included this node. So enough
+     * nodes must answer to include another member of every such majority: with three nodes, both others. An empty node
+     * cannot tell a new exchange from a lost disk, so a new exchange needs an answer from all nodes.
      */
     private Plan planWithoutMemory(NodeReport own) {
         if (own.hasNothing() && allAnswered() && reports.stream().allMatch(NodeReport::hasNothing)) {

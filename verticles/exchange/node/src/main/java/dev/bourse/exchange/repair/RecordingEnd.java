@@ -38,7 +38,7 @@ final class RecordingEnd {
      * @param committed a position up to which it is known to have been complete
      */
     static long find(NodeFolder folder, CatalogEntry recording, long lastSegment, long committed) throws IOException {
-        // A killed process leaves its last write in memory only, and the node will now say that it has it.
+        // After a kill, the last write may be only in the page cache, and the node is about to report it as stored.
         try (FileChannel file = FileChannel.open(folder.segment(recording, lastSegment), StandardOpenOption.READ)) {
             file.force(false);
         }

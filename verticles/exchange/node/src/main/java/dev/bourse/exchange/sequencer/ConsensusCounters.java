@@ -73,7 +73,7 @@ final class ConsensusCounters implements AutoCloseable {
         }
         NodeComponents.Progress progress = new NodeComponents.Progress(
                 ElectionState.get(election.get()), role.get() == Cluster.Role.LEADER.code(), committed.get());
-        // The counters of a module that has ended are given to others.
+        // The counters of a module that has ended are reused by others.
         return hasStarted() && all.getCounterTypeId(committed.id()) == AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID
                 ? progress
                 : NodeComponents.Progress.NONE;

@@ -23,7 +23,10 @@ final class HeldOutputs implements OutputSink {
         this.verified = Math.max(verified, sink.recordedBefore());
     }
 
-    /** Says up to which output the journal agrees, and whether later ones may pass before it does. */
+    /**
+     * Sets the last output that agrees with the journal, and whether later outputs may be released before they are
+     * verified.
+     */
     void verified(long number, boolean trustLater) {
         verified = Math.max(verified, number);
         trusted = trustLater;

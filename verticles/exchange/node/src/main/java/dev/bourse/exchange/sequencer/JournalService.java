@@ -47,7 +47,9 @@ final class JournalService implements AutoCloseable {
     private static final IdleStrategy WITHOUT_ROOM = new SleepingMillisIdleStrategy(1);
     private static final IdleStrategy AFTER_FAILURE = new SleepingMillisIdleStrategy(1_000);
     private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** A reader that takes nothing for this long has to ask again, so that it does not keep others waiting. */
+    /**
+     * A reader that consumes nothing for this long must send a new request, so that it does not keep others waiting.
+     */
     private static final long STALL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final NodeOptions options;

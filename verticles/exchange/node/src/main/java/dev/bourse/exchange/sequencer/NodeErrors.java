@@ -44,7 +44,7 @@ final class NodeErrors implements ErrorHandler {
         closing = now;
     }
 
-    /** Sets who gets the recording and the position at which the archive has met damage. */
+    /** Sets the listener that gets the recording and the position at which the archive has found damage. */
     void reportDamageTo(BiConsumer<Long, Long> repair) {
         damage = repair;
     }

@@ -61,7 +61,7 @@ final class NodeThreads implements AutoCloseable {
         }
     }
 
-    /** Returns pauses for a thread that nobody wakes. */
+    /** Returns the idle strategy for a thread that gets no wake-ups. */
     IdleStrategy polling() {
         return maxPauseNanos == 0 ? YieldingIdleStrategy.INSTANCE : Sleeper.backOff(maxPauseNanos);
     }

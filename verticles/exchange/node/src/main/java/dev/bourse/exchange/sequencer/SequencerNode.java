@@ -77,7 +77,7 @@ public final class SequencerNode implements AutoCloseable {
     private final CountDownLatch reported = new CountDownLatch(1);
     private volatile @Nullable ConsensusCounters counters;
     private final NodeRepair nodeRepair;
-    /** Tells the threads of one launch that they are meant to end. */
+    /** Signals to the threads of one launch that their end is intended. */
     private AtomicBoolean stopped = new AtomicBoolean();
 
     private volatile boolean closing;
@@ -156,7 +156,7 @@ public final class SequencerNode implements AutoCloseable {
             return node;
         } catch (RuntimeException failed) {
             if (failed instanceof RejectedExecutionException && node.ended() != null) {
-                // A part has failed so early that the node is closed already. The reason goes to onEnd.
+                // A component failed so early that the node is already closed. The reason is passed to onEnd.
                 return node;
             }
             node.close();
@@ -181,7 +181,7 @@ public final class SequencerNode implements AutoCloseable {
         return options;
     }
 
-    /** Returns why the node has ended by itself, or null if it has not. */
+    /** Returns why the node has stopped by itself, or null if it has not. */
     public @Nullable String ended() {
         return end.get();
     }
@@ -219,8 +219,8 @@ public final class SequencerNode implements AutoCloseable {
     }
 
     /**
-     * Blocks until the node has loaded its snapshot and takes part in elections, or is healing. Its parts do that on
-     * their own threads, and can still fail after {@code start} has returned.
+     * Blocks until the node has loaded its snapshot and takes part in elections, or is being repaired. Its components
+     * do that on their own threads, and can still fail after {@code start} has returned.
      *
      * @throws StartFailure if the node has ended instead, after {@code onEnd} has received the reason
      */
@@ -404,7 +404,7 @@ public final class SequencerNode implements AutoCloseable {
                 options.directory());
     }
 
-    /** Aeron writes the content of its files to the disk, but not all of their names. Nobody has voted yet. */
+    /** Aeron syncs the content of its files, but not all of their directory entries. No node has voted yet. */
     private void forceNames() {
         if (options.journal().syncLevel() > 0) {
             try {
@@ -493,7 +493,7 @@ public final class SequencerNode implements AutoCloseable {
         }
     }
 
-    /** Passes what the service learns to the exchange's clock. */
+    /** Passes the times that the service reads in the log to the exchange's clock. */
     private final class LoggedTimes implements SequencerService.LogTime {
         @Override
         public void onLogged(long micros, long term) {

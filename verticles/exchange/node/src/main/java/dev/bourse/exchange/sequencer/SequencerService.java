@@ -71,7 +71,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     private long planChanges = -1;
     private long term = -1;
 
-    /** Learns the times in the log, so that the node can go on from them as the leader. */
+    /** Receives the times in the log, so that the node can continue from them as the leader. */
     public interface LogTime {
         /** For a service whose times come from elsewhere. */
         LogTime IGNORED = new LogTime() {
@@ -341,8 +341,8 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     }
 
     /**
-     * A follower of another build than the leader's cannot know yet whether its state is right. It leaves the snapshot
-     * out, unless that has happened so often that its journal would fill the disk.
+     * A follower with a different build than the leader cannot know yet whether its state is correct. It skips the
+     * snapshot, unless it has skipped so many that its journal would fill the disk.
      */
     private void requireVerified() {
         if (Boolean.FALSE.equals(sameBuild) && outputs.isHolding() && postponedSnapshots++ < MAX_POSTPONED_SNAPSHOTS) {

@@ -18,7 +18,7 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.jspecify.annotations.Nullable;
 
-/** Runs media driver and archive in one round, and tells the other threads what has come for them. */
+/** Runs the media driver and the archive in one duty cycle, and wakes the other threads when there is work for them. */
 final class TransportAgent extends SharedAgent {
 
     private final @Nullable AgentInvoker driver;

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How long a machine has been running. Nobody can set this time, and it goes on while the machine sleeps and between
- * two processes. So it shows whether a jump of the clock is time that has passed.
+ * How long a machine has been running. This time cannot be set, and it keeps counting while the machine sleeps and
+ * across restarts of the process. So it shows whether a jump of the clock is real elapsed time.
  *
  * @param boot a text without spaces that changes with each start of the machine
  * @param nanos the time since that start

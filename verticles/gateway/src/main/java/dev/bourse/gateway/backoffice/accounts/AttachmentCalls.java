@@ -25,7 +25,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 
-/** Gives accounts back to their owners, after the database has lost who they are. */
+/** Reconnects accounts to their owners after the database has lost the users. */
 final class AttachmentCalls {
     private static final int MAX_USER_LENGTH = 64;
 
@@ -60,7 +60,7 @@ final class AttachmentCalls {
         return Reply.ok(Pages.byKey(JsonObject.of("accounts", new JsonArray(found)), "accounts", "account", limit));
     }
 
-    /** The database lets an account have one user, so of two calls at once the second one finds it taken. */
+    /** The database allows one user for each account, so the second of two concurrent calls fails. */
     private Future<Reply> attach(Request request) {
         Account account = gateway.accounts().account(AccountAccess.number(request.body(), "account"));
         String legalName = Payees.line(request.body(), "legalName", IdentityChecks.MAX_NAME_LENGTH);

@@ -25,7 +25,7 @@ final class DocumentCalls {
     private static final int MAX_ACCOUNT = (1 << 22) - 1;
     private static final int SHA256_LENGTH = 64;
 
-    /** Addresses that it takes to fill the room for the files of unverified users. */
+    /** The number of addresses that it takes to fill the storage for the files of unverified users. */
     private static final int PARTS = 100;
 
     private final Vertx vertx;
@@ -61,7 +61,7 @@ final class DocumentCalls {
                                 .put("sha256", sha256))));
     }
 
-    /** A full database would stop all withdrawals. Uploads that arrive together can exceed the room by their size. */
+    /** A full database would stop all withdrawals. Concurrent uploads can exceed the limit by their size. */
     private Future<?> requireRoom(User user, KycDocument document) {
         if (!user.registered()) {
             return Future.succeededFuture();

@@ -31,7 +31,10 @@ final class FreezeCalls {
                 .put(Call.FREEZE_MARKET_WITHDRAWALS, request -> freeze(OptionalInt.empty(), request));
     }
 
-    /** Whoever may withdraw from an account or supervises it can freeze it. A thief must not be able to release it. */
+    /**
+     * Anyone who may withdraw from an account or supervises it can freeze it. An attacker must not be able to release
+     * it.
+     */
     private int account(Request request) {
         Principal principal = request.principal();
         boolean supervises = principal.role() == Role.OPERATOR

@@ -55,7 +55,7 @@ final class Payees {
 
     /** The documents of transfers with names and destinations. Without the database, they lack the destinations. */
     Future<List<JsonObject>> describe(List<Transfer> transfers) {
-        // The states are read now, so that they are those that a filter has seen.
+        // The states are read now, so that they match those that a filter has seen.
         List<JsonObject> documents = transfers.stream()
                 .map(transfer -> named(Documents.transfer(transfer), transfer.account()))
                 .toList();

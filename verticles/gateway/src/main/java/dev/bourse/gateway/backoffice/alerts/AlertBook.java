@@ -30,7 +30,7 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
     /** The pause after each failed attempt but the last. */
     private static final List<Long> RETRY_MILLIS = List.of(5_000L, 30_000L, 120_000L, 600_000L, 3_600_000L);
 
-    /** What a user may have. */
+    /** The limits of a user. */
     record Limits(int alerts, int firings, int requestsPerMinute) {
         static final Limits VERIFIED = new Limits(100, 100, 30);
         /** Anybody can become such a user. */

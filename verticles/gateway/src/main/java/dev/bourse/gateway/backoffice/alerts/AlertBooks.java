@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The alerts of all users. The store has the truth, and each change is made there. The copy in memory only tells a
- * gateway what to look at. Runs on the gateway's context.
+ * The alerts of all users. The store is authoritative, and each change is made there. The copy in memory only tells a
+ * gateway what to check. Runs on the gateway's context.
  */
 final class AlertBooks {
     private static final Logger LOG = LoggerFactory.getLogger(AlertBooks.class);
@@ -37,7 +37,7 @@ final class AlertBooks {
     /** @param version 0 if the user has never had an alert */
     record Versioned(long version, AlertBook book) {}
 
-    /** A change that was stored, or that has changed nothing. */
+    /** A change that was stored, or that had no effect. */
     record Change(AlertBook before, AlertBook after) {}
 
     AlertBooks(AlertStore store, AlertJson json, Users users) {
@@ -50,7 +50,7 @@ final class AlertBooks {
         return users.isVerified(user) ? AlertBook.Limits.VERIFIED : AlertBook.Limits.UNVERIFIED;
     }
 
-    /** The newest version that this gateway has heard of. */
+    /** The newest version that this gateway knows of. */
     long version(String user) {
         return versions.getOrDefault(user, 0L);
     }

@@ -53,7 +53,7 @@ final class AlertJson {
         };
     }
 
-    /** As its webhook has it. */
+    /** The alert as it appears in a webhook. */
     static JsonObject document(Firing firing) {
         Firing.Cause cause = firing.cause();
         JsonObject json = new JsonObject()

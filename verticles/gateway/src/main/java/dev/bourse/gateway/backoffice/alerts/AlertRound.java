@@ -64,7 +64,7 @@ final class AlertRound {
         return !ahead.isEmpty();
     }
 
-    /** Notes for the next round that nothing has met an alert up to a time. */
+    /** Records for the next round that an alert was not met up to this time. */
     void searched(Waiting waiting, long time) {
         searched.computeIfAbsent(waiting.user(), first -> new HashMap<>()).put(waiting.alert(), time);
     }

@@ -131,8 +131,8 @@ final class AlertWatch {
         long searchTime = result.getLong("searchTime", 0L);
         List<Split> untold = lacking(alert, splits, searchTime / 1_000 - 1);
         if (!untold.isEmpty()) {
-            // The analysis has prices after a split and knows nothing of it, because it has begun anew, as after a
-            // restore.
+            // The analysis has prices from after a split but no record of the split, because it has restarted, as after
+            // a restore.
             return replace(
                     waiting, after(alert, untold).startingAt(untold.getLast().time() + 1_000));
         }

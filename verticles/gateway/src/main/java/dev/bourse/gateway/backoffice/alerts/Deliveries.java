@@ -41,7 +41,7 @@ final class Deliveries {
         return gateway.telemetry().counter("alerts.webhooks", "requests to the webhooks of users", "outcome", outcome);
     }
 
-    /** Begins the attempts that are due. Users who had none for the longest time come first. */
+    /** Starts the attempts that are due. The users who have waited longest come first. */
     void sendDue() {
         long now = gateway.clock().millis();
         books.sending().stream()

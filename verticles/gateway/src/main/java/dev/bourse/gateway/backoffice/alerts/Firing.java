@@ -8,7 +8,7 @@ package dev.bourse.gateway.backoffice.alerts;
  */
 record Firing(long number, String id, Alert alert, Cause cause, Delivery delivery) {
     /**
-     * What has met the condition.
+     * The event that met the condition.
      *
      * @param time microseconds since 1970
      * @param price a decimal, empty if a signal has none

@@ -43,7 +43,7 @@ final class WebhookClient {
     private final Timeouts timeouts;
     private final Clock clock;
     private final HttpClientAgent http;
-    /** A lookup cannot be cancelled, and a hostile name server keeps it waiting. So they have threads of their own. */
+    /** A lookup cannot be cancelled, and a hostile name server can stall it, so lookups run on threads of their own. */
     private final Semaphore verifiedLookups = new Semaphore(128);
 
     private final Semaphore otherLookups = new Semaphore(64);

@@ -81,8 +81,8 @@ public record WebhookTargets(List<Network> allowed, List<Network> blocked) {
     }
 
     /**
-     * Returns the address to connect to. One bad address spoils all, and a name without any gets the same refusal, so
-     * that nobody learns which internal names exist.
+     * Returns the address to connect to. The name is refused if any of its addresses is forbidden. A name without
+     * addresses gets the same error, so that nobody can find out which internal names exist.
      *
      * @param addresses all that the host of the URL has
      * @param own the networks of this machine's interfaces

@@ -75,7 +75,7 @@ final class AllocationCalls {
                 exchange, body.list("allocations", MAX_ITEMS, item -> item), prepare, "allocation");
     }
 
-    /** A firm decides itself whether it takes a give-up. An account has no choice, so the caller needs the right. */
+    /** A firm can decline a give-up. An account cannot, so the caller needs the right to it. */
     private int receiver(Request request, Fields fields) {
         int receiver = AccountAccess.number(fields, "receiver");
         return firms().firmOf(receiver) == receiver

@@ -38,7 +38,8 @@ final class CapacityCalls {
     }
 
     /**
-     * The snapshots of a model of release 0.2.0 lack the capacities. One command that keeps them tells all gateways.
+     * The snapshots of a model of release 0.2.0 lack the capacities. A command that leaves them unchanged publishes
+     * them to all gateways.
      */
     private Future<?> known() {
         return exchange.model().maxima().isPresent()

@@ -26,7 +26,7 @@ record Listed(JsonObject fixed, Map<Call, JsonObject> rules) {
 
         /** The call that lists it. */
         final Call add;
-        /** The parameter that has its symbol in the calls that change its rules. */
+        /** The name of the parameter for its symbol in the calls that change its rules. */
         final String parameter;
 
         Kind(Call add, String parameter) {

@@ -111,7 +111,9 @@ public final class MarketUpdate {
                 .map(saved -> result());
     }
 
-    /** Lets other work of the context in, and keeps thousands of listings that need no call off the stack. */
+    /**
+     * Yields to other work of the context, so that thousands of listings that need no call do not overflow the stack.
+     */
     private Future<Void> later() {
         return Future.future(turn -> context.runOnContext(turn::complete));
     }

@@ -87,7 +87,7 @@ final class TradeCalls {
                 });
     }
 
-    /** The texts of orders would not say which of the three accounts is meant. */
+    /** The messages for orders would not say which of the three accounts is meant. */
     private static Problem problem(CommittedAnswer answer, ListedInstrument instrument, int revision) {
         RejectedDecoder rejected = new RejectedDecoder()
                 .wrapAndApplyHeader(

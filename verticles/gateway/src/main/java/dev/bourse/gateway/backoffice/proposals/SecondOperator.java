@@ -111,7 +111,10 @@ final class SecondOperator {
                 subjectAndVerb + " a second operator. POST /v1/proposals asks for one");
     }
 
-    /** The only operator of a new market has nobody to ask. Disabled operators count, so this never comes back. */
+    /**
+     * The only operator of a new market has nobody to ask. Disabled operators are counted, so this exception cannot
+     * apply again.
+     */
     private Guard unlessSecondOperator(Guard guard) {
         return (request, handler) -> {
             if (namingSecond
@@ -154,7 +157,7 @@ final class SecondOperator {
         return asset.step().count("maxShortValue", request.body().value("maxShortValue")) > before;
     }
 
-    /** Decides on what other gateways have changed, too. */
+    /** The decision includes the changes of other gateways. */
     private Guard current(Guard guard) {
         return (request, handler) -> exchange.caughtUp().compose(caughtUp -> guard.answer(request, handler));
     }
@@ -215,7 +218,7 @@ final class SecondOperator {
         return Optional.of(amount(transfer(request).terms().asset(), request));
     }
 
-    /** Who says that a transfer was paid changes a balance on his own word. To approve or refuse one does not. */
+    /** Marking a transfer as paid changes a balance without any proof. Approving or refusing one does not. */
     private Optional<Amount> payment(Request request) {
         Transfer transfer = transfer(request);
         return Fields.word(TransferState.PAID).equals(request.body().value("status"))

@@ -103,7 +103,10 @@ public final class UsersStore implements CheckedStore {
         private final boolean accepted;
         private final Timelines timelines = exchange.model().timelines();
         private final boolean foreign;
-        /** Whether the database has all that the journal has, and also the time that the last restore has lost. */
+        /**
+         * Whether the database has everything that the journal has, and also covers the period that the last restore
+         * has lost.
+         */
         private final boolean newer;
 
         private final List<Integer> reopened = new ArrayList<>();
@@ -130,7 +133,7 @@ public final class UsersStore implements CheckedStore {
                             .toList())
                     : Future.succeededFuture();
             for (User user : List.copyOf(gateway.users().all())) {
-                // Each turn keeps thousands of users that need nothing off the stack.
+                // Each step is asynchronous, so that thousands of users that need no change do not overflow the stack.
                 done = done.compose(before ->
                                 Future.<Void>future(turn -> gateway.context().runOnContext(turn::complete)))
                         .compose(turn -> repair(user));
@@ -140,7 +143,8 @@ public final class UsersStore implements CheckedStore {
 
         private Future<?> repair(User user) {
             if (user.membership().isPresent()) {
-                // The number of a lost firm is not given again. That of another exchange means other people.
+                // The number of a lost firm is never reused. On another exchange, the same number means a different
+                // firm.
                 boolean lost =
                         exchange.model().account(user.membership().get().firm()).isEmpty();
                 return lost || foreign ? detach(user) : Future.succeededFuture();

@@ -98,7 +98,10 @@ final class RoutingCalls {
                 .map(book -> Reply.ok(VenueJson.book(symbol, book, depth)));
     }
 
-    /** Asks the exchange for its sequence, so that an earlier mass cancel at another gateway spares the order. */
+    /**
+     * Gets the exchange's current sequence, so that an earlier mass cancel at another gateway does not cancel this
+     * order.
+     */
     private Future<Reply> place(Request request) {
         Fields body = request.body();
         if (body.flag("paper") && !simulated) {

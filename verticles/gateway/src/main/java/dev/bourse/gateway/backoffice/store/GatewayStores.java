@@ -21,7 +21,7 @@ public interface GatewayStores {
     /** The signatures that must not be accepted again. */
     SeenSignatures signatures();
 
-    /** Who has done what. */
+    /** The audit log. */
     AuditLog audit();
 
     /** The files of identity documents. */

@@ -37,7 +37,7 @@ public interface ParentStore {
         }
     }
 
-    /** The error for an account that has no room. */
+    /** The error for an account that has reached its limit. */
     static Problem tooMany(int maxOpen) {
         return Problem.of(ErrorCode.TOO_MANY_PARENT_ORDERS, "An account can have " + maxOpen + " open parent orders");
     }
@@ -68,6 +68,6 @@ public interface ParentStore {
     /** The earliest time at which an order is due, empty if all have ended. */
     Future<OptionalLong> nextDue();
 
-    /** Returns orders that are due and postpones them, so that other gateways take other ones. */
+    /** Returns orders that are due and postpones them, so that other gateways pick different ones. */
     Future<List<Stored>> claim(long now, long until, int limit);
 }

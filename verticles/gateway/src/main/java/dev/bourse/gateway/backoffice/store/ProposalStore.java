@@ -22,7 +22,7 @@ public interface ProposalStore {
     /** Maximum number of open proposals of an operator. */
     int MAX_OPEN = 100;
 
-    /** Where a proposal stands. */
+    /** The status of a proposal. */
     enum Status {
         /** Waits for a second operator. */
         OPEN,
@@ -68,7 +68,7 @@ public interface ProposalStore {
      */
     record Count(long id, long earlierUnits) {}
 
-    /** Stores an open proposal with its body, and returns its id. That is 0 if the proposer has no room. */
+    /** Stores an open proposal with its body, and returns its id, or 0 if the proposer has too many. */
     Future<Long> add(Proposal proposal, String body);
 
     /** Empty if there is none with this id. */

@@ -144,7 +144,7 @@ final class DemoCalls implements SimulatedAccounts {
         return Problem.of(ErrorCode.DEMO_CLOSED, "Only a simulated market has demo accounts");
     }
 
-    /** Only the way to sign in changes. The user keeps its first name, and with it all that it has. */
+    /** Only the login changes. The user keeps its original name, and so all of its data. */
     private Future<Reply> name(Request request) {
         if (!gateway.simulated()) {
             throw notSimulated();

@@ -2,7 +2,7 @@ package dev.bourse.gateway.backoffice.users;
 
 import dev.bourse.gateway.identity.Users;
 
-/** Users that stand for programs in the gateway's process. Nobody can register their names, or sign in as them. */
+/** The users of programs that run in the gateway's process. Nobody can register their names, or sign in as them. */
 public final class InternalUsers {
     private InternalUsers() {}
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 record PreferenceChange(
         Operation operation, List<String> path, @Nullable Object content) {
     enum Operation {
-        /** Adds an item. If it exists, it gets the items of the content, and keeps its other ones. */
+        /** Adds an item. If it exists, the items of the content are merged into it. */
         ADD,
         /** Replaces an item if it exists, so that a late change does not bring back what was removed. */
         REPLACE,

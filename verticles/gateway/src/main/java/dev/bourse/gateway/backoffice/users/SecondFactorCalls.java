@@ -17,7 +17,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * Lets users enrol and remove their second factor, and renew its recovery codes. What hands out a secret asks for the
+ * Lets users enrol and remove their second factor, and renew its recovery codes. Calls that return a secret need the
  * password, so that a stolen token is not enough.
  */
 final class SecondFactorCalls {

@@ -65,7 +65,8 @@ final class SecondFactors implements SecondFactorCheck {
     @Override
     public Future<Void> useCode(Call call, Request request) {
         if (call == Call.LOG_IN) {
-            // Its handler asks for the code after the password, so that a stranger cannot guess.
+            // Its handler checks the code only after the password, so that an attacker without the password cannot
+            // guess codes.
             return Future.succeededFuture();
         }
         if (InternalUsers.isInternal(request.principal().user())) {

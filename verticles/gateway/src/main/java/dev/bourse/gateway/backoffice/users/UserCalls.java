@@ -220,7 +220,7 @@ final class UserCalls {
         return json;
     }
 
-    /** Adds what only a demo user has to its document or its tokens. */
+    /** Adds the fields of a demo user to its document or its tokens. */
     static void describeDemo(User user, JsonObject json) {
         if (user.isDemo()) {
             json.put("demo", true);

@@ -204,7 +204,7 @@ public final class UsersFeature implements Feature {
         });
     }
 
-    /** The exchange then has room for another account. It keeps one that is not empty. */
+    /** This frees the exchange's capacity for another account. An account that is not empty is kept. */
     private void closeAccount(User user) {
         user.claim()
                 .ifPresent(claim ->

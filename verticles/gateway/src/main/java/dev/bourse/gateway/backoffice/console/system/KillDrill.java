@@ -87,7 +87,7 @@ public record KillDrill(
                 : "nothing-lost";
     }
 
-    /** Counts each partition alone, so that one that is ahead cannot hide one that stands still. */
+    /** Counts each partition separately, so that one that is ahead cannot hide one that has stalled. */
     private static KillOutcome.StreamCount count(
             String stream,
             List<StreamPositions.Cursor> start,

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** The latency of each hop in the last seconds, over all processes. */
 public record SystemLatency(long time, int seconds, List<HopRow> hops) {
-    /** The meter that counts what has not passed a hop. A command that is lost anywhere counts for its whole way. */
+    /** The meter of the messages lost at a hop. A command that is lost anywhere counts as lost for its whole path. */
     private static final Map<FlowHop, String> LOSSES = Map.of(
             FlowHop.COMMAND,
             "gateway.commands.unanswered",

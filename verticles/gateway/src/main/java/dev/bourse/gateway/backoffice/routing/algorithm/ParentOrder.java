@@ -17,7 +17,7 @@ public final class ParentOrder {
     private static final long SECOND = 1_000_000;
     /** The time that a slice has to reach its venue. It includes the difference of the clocks. */
     private static final long ARRIVAL = 3 * SECOND;
-    /** A slice that is later than this has met an outage. */
+    /** A slice that is later than this was delayed by an outage. */
     private static final long LATE = 5 * SECOND;
     /** An order that waits takes a step this often, to notice a mass cancel or a lost right. */
     private static final long CHECK = 5 * SECOND;
@@ -45,7 +45,7 @@ public final class ParentOrder {
     }
 
     /**
-     * How far an order has come.
+     * The progress of an order.
      *
      * @param reason a code for the last obstacle, or empty
      * @param decisions the number of the latest routing decision

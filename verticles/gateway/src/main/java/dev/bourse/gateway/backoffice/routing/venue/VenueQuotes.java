@@ -85,7 +85,7 @@ public record VenueQuotes(
         return levels;
     }
 
-    /** Only the levels that an order could reach if all of it came here. */
+    /** Only the levels that an order could reach if all of it were routed to this venue. */
     VenueQuotes reachedBy(boolean buy, BigDecimal quantity) {
         List<Quote> side = against(buy);
         int count = 0;

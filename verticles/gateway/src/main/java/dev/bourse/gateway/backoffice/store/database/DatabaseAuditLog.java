@@ -52,7 +52,7 @@ final class DatabaseAuditLog implements AuditLog {
             this(entry, resultOf, eventually, 0, stored);
         }
 
-        /** How many numbers it takes. */
+        /** The number of entry numbers that it uses. */
         long numbers() {
             return skipped == 0 ? 1 : skipped + 2;
         }
@@ -70,7 +70,7 @@ final class DatabaseAuditLog implements AuditLog {
         return addAndSkip(entry, 0);
     }
 
-    /** The entry takes the next number all the same, so another gateway that wants this one notices the new end. */
+    /** The entry still takes the next number, so that another gateway that tries to use it notices the new end. */
     @Override
     public Future<Long> addAndSkip(AuditEntry entry, long skipped) {
         return tables.isAvailable()

@@ -122,7 +122,7 @@ final class DatabaseProposalStore implements ProposalStore {
         return tables.execute(UNCOUNT, Tuple.of(id)).mapEmpty();
     }
 
-    /** Deletes what no longer counts. */
+    /** Deletes what is no longer needed. */
     Future<?> clean() {
         return tables.execute(
                 CLEAN, Tuple.of(clock.retentionMillis() - DAY.toMillis(), clock.retentionMillis() - KEPT.toMillis()));
@@ -155,7 +155,10 @@ final class DatabaseProposalStore implements ProposalStore {
                 UTF_8);
     }
 
-    /** Covers all that the second operator sees, so that nobody can show one call and have another one executed. */
+    /**
+     * Covers everything that the second operator sees, so that the call that is executed cannot differ from the one
+     * shown.
+     */
     private static String label(Proposal proposal) {
         return String.join(
                 "\n",

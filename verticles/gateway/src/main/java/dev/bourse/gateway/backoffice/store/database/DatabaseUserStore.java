@@ -94,7 +94,7 @@ final class DatabaseUserStore implements UserStore {
                 .map(rows -> rows.iterator().next().getInteger(0));
     }
 
-    /** Takes a change that a gateway has stored. */
+    /** Applies a change that a gateway has stored. */
     void onUser(String name, @Nullable String json) {
         User user;
         try {

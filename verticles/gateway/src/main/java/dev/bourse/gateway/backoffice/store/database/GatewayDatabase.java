@@ -54,7 +54,7 @@ public final class GatewayDatabase implements GatewayStores {
     private static final long CLEAN_MILLIS = 60_000;
     private static final Retry UNTIL_AVAILABLE =
             new Retry(Duration.ofMillis(50), Duration.ofSeconds(2), Integer.MAX_VALUE);
-    /** The first gateway stores its fingerprint. The others get that one. */
+    /** The first gateway stores its fingerprint, and the others read the stored one. */
     private static final String FINGERPRINT = """
         INSERT INTO gateway.secret AS first (fingerprint) VALUES ($1)
         ON CONFLICT (only_row) DO UPDATE SET fingerprint = first.fingerprint RETURNING fingerprint\
@@ -69,7 +69,7 @@ public final class GatewayDatabase implements GatewayStores {
         UPDATE gateway.secret SET fingerprint = $1\
         """;
 
-    /** The first gateway stores the kind of market. The others get that one. */
+    /** The first gateway stores the kind of market, and the others read the stored one. */
     private static final String KIND = """
         INSERT INTO gateway.market AS first (simulated) VALUES ($1)
         ON CONFLICT (only_row) DO UPDATE SET simulated = first.simulated RETURNING simulated\
@@ -138,7 +138,7 @@ public final class GatewayDatabase implements GatewayStores {
                         Optional.of(rows.iterator().next().getString(0)).filter(stored -> !stored.equals(fingerprint)));
     }
 
-    /** Makes a secret that of all gateways, after the audit log has an entry that says so. */
+    /** Makes this the secret of all gateways, after recording the change in the audit log. */
     public static Future<?> replaceSecret(Database database, Secret secret, AuditEntry entry) {
         Tables tables = new Tables(database.pool());
         return new DatabaseAuditLog(tables, secret)
@@ -225,7 +225,7 @@ public final class GatewayDatabase implements GatewayStores {
         return new DatabaseParentStore(tables);
     }
 
-    /** Begins to follow the other gateways, and to store what waits. */
+    /** Starts following the other gateways and storing pending changes. */
     public void start(Vertx vertx) {
         PgSubscriber notified = PgSubscriber.subscriber(vertx, PgConnectOptions.fromUri(url))
                 .reconnectPolicy(attempts -> FOLLOW_MILLIS);
@@ -322,7 +322,7 @@ public final class GatewayDatabase implements GatewayStores {
         deleteOldEntries().onFailure(GatewayDatabase::report);
     }
 
-    /** Deletes entries of the audit log that are too old. The log says so, and its chain goes on. */
+    /** Deletes entries of the audit log that are too old. The deletion is logged, and the hash chain continues. */
     Future<Void> deleteOldEntries() {
         long before = clock.retentionMillis() - auditRetention.toMillis();
         return tables.execute(OLD_ENTRIES, Tuple.of(AuditRows.time(before))).compose(rows -> {

@@ -17,7 +17,7 @@ final class MemoryAlertStore implements AlertStore {
     private final Map<String, Owned> documents = new HashMap<>();
     private long last;
 
-    /** A later user with the same name is somebody else. */
+    /** A later user with the same name is a different user. */
     private record Owned(long createdMillis, Stored stored) {}
 
     MemoryAlertStore(MemoryUserStore users) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The newest entries of the audit log. Nobody can reach them from outside, so their chain is always whole. */
+/** The newest entries of the audit log. They cannot be reached from outside, so their chain is always intact. */
 final class MemoryAuditLog implements AuditLog {
     private static final int KEPT = 10_000;
 

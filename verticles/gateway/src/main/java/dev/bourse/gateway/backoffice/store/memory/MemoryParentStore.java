@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** The parent orders and their decisions. When there are too many, the oldest one that has ended leaves. */
+/** The parent orders and their decisions. When there are too many, the oldest one that has ended is evicted. */
 final class MemoryParentStore implements ParentStore {
     private static final int KEPT = 10_000;
     private static final long FIRST_DUE_MICROS = 1_000_000;

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class MemoryPreferences {
     private final Map<Author, Map<String, Document>> documents = new ConcurrentHashMap<>();
 
-    /** A later user with the same name is somebody else. */
+    /** A later user with the same name is a different user. */
     private record Author(String name, long createdMillis) {
         static Optional<Author> of(MemoryUserStore users, String name) {
             return users.user(name).map(user -> new Author(name, user.createdMillis()));

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.ObjLongConsumer;
 
-/** The sessions of gateways that follow each other, so that one that has ended stays so. Thread-safe. */
+/** The sessions of successive gateways, so that a session that has ended stays ended. Thread-safe. */
 final class MemorySessions {
     private final Clock clock;
     private final Map<String, NumberedSession> sessions = new LinkedHashMap<>();
@@ -26,7 +26,7 @@ final class MemorySessions {
         sessions.values().forEach(session -> listener.accept(session.state(), session.number()));
     }
 
-    /** The store of one gateway. No other one runs beside it, so it sees for itself if a token is used twice. */
+    /** The store for one gateway. No other gateway runs beside it, so it detects the reuse of a token itself. */
     SessionStore reportingTo(ObjLongConsumer<SessionState> listener) {
         return new SessionStore() {
             @Override
