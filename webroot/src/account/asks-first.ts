@@ -3,7 +3,7 @@ import { live } from 'lit/directives/live.js';
 import { preference } from './preferences.ts';
 import { trading } from './trading.ts';
 
-/** Keeps the switch for the question before an order among the preferences of the user. */
+/** Keeps the switch for the confirmation before an order among the preferences of the user. */
 export function keepAsksFirst(): void {
   const { asksFirst } = trading.orders;
   const saved = preference('confirmations', true);

@@ -55,7 +55,7 @@ export class FillMessages {
     private readonly clock: Clock,
   ) {}
 
-  /** Takes note of the positions. Without them, the account has changed, and all is forgotten. */
+  /** Records the positions. If there are none, the account has changed, and all state is reset. */
   see(portfolio: Portfolio | undefined): void {
     const last = this.portfolios.at(-1);
     if (portfolio === undefined) {

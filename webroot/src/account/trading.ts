@@ -31,7 +31,7 @@ const orders = new OrderEntry(bourse, account, { ask, notify: toast, marketPrice
 /** The page's one client, session, account and order entry. */
 export const trading = { bourse, session, account, orders };
 
-/** A member of a firm sees in each question whose account it concerns. */
+/** A member of a firm sees in each confirmation whose account it concerns. */
 function ask(question: OrderQuestion): Promise<boolean> {
   const name = account.details?.name;
   return askTrader(name === undefined ? question : { ...question, title: `${question.title} for ${name}` });

@@ -17,7 +17,7 @@ interface Drawing extends Priced {
 
 /** All drawings fit into one preference. */
 const MAX_DRAWINGS = 300;
-/** The orders panel has the others. */
+/** Further orders are shown only in the orders panel. */
 const MAX_ORDERS = 30;
 
 const drawings = preference<readonly Drawing[]>('drawings', []);

@@ -29,7 +29,7 @@ const LAYERS = [
   ['delta', 'Delta', 'Cumulative delta: bought minus sold since the left edge'],
   ['profile', 'Profile', 'Volume of the day at each price'],
 ] as const;
-/** The panel Orders has the others. */
+/** Further orders are shown only in the panel Orders. */
 const MAX_LINES = 30;
 
 export function mount(panel: Panel): void {

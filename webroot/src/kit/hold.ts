@@ -24,7 +24,7 @@ export function holding(element: HTMLElement): Readable<boolean> {
 }
 
 export interface HeldRows<Row> {
-  /** The rows that were shown, in their order, with their newest values. */
+  /** The rows that were shown, in the same order, with their newest values. */
   readonly rows: readonly Row[];
   /** Keys of rows that no longer exist. They keep their place. */
   readonly gone: ReadonlySet<unknown>;

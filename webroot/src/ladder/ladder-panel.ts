@@ -74,7 +74,7 @@ class Ladder {
     let units = '';
     panel.root.append(tools.element, grid.element, this.position.element);
     grid.describe(QUEUE, 'Queue', 'Size that trades before your order');
-    // Otherwise the next Space would work the control again, and could turn the question off.
+    // Otherwise the next Space would activate the control again, and could turn the confirmation off.
     panel.root.addEventListener('click', ({ detail, target }) => {
       const control = (target as Element).closest('label, button');
       if (detail > 0 && control !== null) {

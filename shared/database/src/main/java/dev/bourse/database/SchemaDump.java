@@ -205,7 +205,7 @@ public final class SchemaDump {
                     refused);
         }
         try (Connection connection = begin(server, schema)) {
-            // Triggers would number the rows anew, and keys would dictate an order of the tables.
+            // Triggers would renumber the rows, and keys would dictate the order of the tables.
             List<List<String>> keys = query(connection, FOREIGN_KEYS);
             for (List<String> key : keys) {
                 execute(connection, "ALTER TABLE " + key.get(0) + " DROP CONSTRAINT " + key.get(1));

@@ -138,7 +138,7 @@ final class ArrowRows implements RowSource {
         return cells.row(++number, names);
     }
 
-    /** pandas writes its categories so, such as a column of symbols. */
+    /** pandas writes its categories this way, such as a column of symbols. */
     private Map<Long, List<String>> readDictionaries(FileChannel channel) throws IOException {
         Map<Long, List<String>> dictionaries = new HashMap<>();
         long bytes = 0;

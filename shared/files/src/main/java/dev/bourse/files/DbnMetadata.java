@@ -59,7 +59,7 @@ final class DbnMetadata {
             throw damage("symbols must have 1 to " + MAX_SYMBOL_BYTES + " bytes, but have " + symbolBytes);
         }
         skip(input, whole(input));
-        // The symbols that were asked for, found in part, and not found.
+        // The symbols that were requested, partially found, and not found.
         for (int list = 0; list < 3; list++) {
             skip(input, whole(input) * symbolBytes);
         }

@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
  * their bytes. Unlike a varint, this needs no branch for each byte.
  */
 final class DeltaCoding {
-    /** The room that the numbers need in a buffer, also for reading. */
+    /** The space that the numbers need in a buffer, also for reading. */
     static final int ROOM = 64;
 
     private static final int HEAD_BYTES = 3;

@@ -108,7 +108,7 @@ public final class SourceFile {
             for (ZipEntry entry :
                     zip.stream().sorted(Comparator.comparing(ZipEntry::getName)).toList()) {
                 if (!entry.isDirectory() && (zip.size() == 1 || isData(archive, entry.getName(), listener))) {
-                    // The size that an entry declares can be a lie, so the bytes are counted.
+                    // The size that an entry declares can be false, so the bytes are counted.
                     try (InputStream content = left.bound(zip.getInputStream(entry));
                             OutputStream out = Files.newOutputStream(unpacked)) {
                         left = left.less(content.transferTo(out));

@@ -225,7 +225,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 "--no-instructions");
     }
 
-    /** A copy of the script shows that it has run, so a start that was cut short or a new script repeats it. */
+    /**
+     * A copy of the script records that it has run, so it runs again after an interrupted start or if it has changed.
+     */
     private void createRoles() throws IOException {
         String script = ServerPassword.users(ROLES);
         Path done = folder.resolve(ROLES);

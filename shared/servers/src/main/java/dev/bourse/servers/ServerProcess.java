@@ -75,7 +75,7 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** The words before a command that gets SIGINT when this JVM has ended. On Linux, setpriv is the last program. */
+    /** The prefix for a command that is to get SIGINT when this JVM ends. On Linux, setpriv is the last program. */
     static List<String> tiedToThisProcess() {
         return HAS_LINUX_TOOLS ? ON_LINUX : ELSEWHERE;
     }

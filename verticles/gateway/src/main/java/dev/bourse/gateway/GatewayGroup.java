@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 
 /** The gateway as a group: a server on its own Vert.x, connected to an exchange. */
 public final class GatewayGroup implements Group {
-    /** Begins the line that names the file of the first operator's password. */
+    /** The prefix of the line that names the file with the first operator's password. */
     public static final String SIGN_IN =
             "For the console, choose the layout Operate and sign in as operator with the password in ";
 

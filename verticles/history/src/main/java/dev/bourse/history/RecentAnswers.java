@@ -7,7 +7,7 @@ import java.util.SequencedMap;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/** Uses the answer to a question again for some seconds, because programs often repeat it. Used on one context. */
+/** Caches the answer to a query for some seconds, because programs often repeat it. Used on one context. */
 final class RecentAnswers<Q, A> {
     /** Rows of all answers together. A candle takes about a kilobyte, and anybody can ask for thousands. */
     static final int MAX_ROWS = 50_000;

@@ -97,7 +97,7 @@ public final class Sandbox implements SandboxControl {
                 new ControlCalls(context.owner(), this, token)::addTo);
     }
 
-    /** Completes when the sandbox is ready. Fails with a {@code StartFailure} if the user can mend the cause. */
+    /** Completes when the sandbox is ready. Fails with a {@code StartFailure} if the user can fix the cause. */
     public static Future<Sandbox> start(SandboxOptions options) {
         Vertx vertx = DedicatedVertx.startWithoutFiles("sandbox", WORKERS);
         Context context = vertx.getOrCreateContext();

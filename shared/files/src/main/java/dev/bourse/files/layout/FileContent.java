@@ -1,7 +1,7 @@
 package dev.bourse.files.layout;
 
 /**
- * What a file has, as far as it matters for other files of the same time.
+ * The content of a file, as far as it matters for other files that cover the same time.
  *
  * @param kind such as {@link #TRADES} or {@link #BARS}
  * @param guessedSymbol whether the symbol is a part of the file's name

@@ -183,7 +183,7 @@ final class ShadowBook {
                 market.omit(Omission.HIDDEN_TRADE);
             } else {
                 if (!level.shown) {
-                    // The trade proves that this order was in the venue's book, so those in its way were not.
+                    // The trade proves that this order was in the venue's book, so the orders that block it were not.
                     List.copyOf(side(buy).upTo(level.price, true)).forEach(stale -> turn(side(buy), stale));
                     turn(side(!buy), level);
                 }

@@ -13,7 +13,7 @@ public sealed interface BookEvent {
     /** The index in {@link MarketRecording#listings}. */
     int instrument();
 
-    /** Where an order stands after a change. */
+    /** The position of an order in its queue after a change. */
     enum Place {
         /** Where it was, with the same price. What it has grown by is at the end of the queue. */
         KEPT,

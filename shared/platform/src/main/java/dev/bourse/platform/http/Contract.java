@@ -164,7 +164,7 @@ public final class Contract {
         return operations.values().stream()
                 .filter(operation -> operation.method().equalsIgnoreCase(method))
                 .flatMap(operation -> target(operation, path.split("/", -1)).stream())
-                // A fixed word wins over a parameter.
+                // A literal segment takes precedence over a parameter.
                 .min(Comparator.comparingInt(found -> found.parameters().size()));
     }
 

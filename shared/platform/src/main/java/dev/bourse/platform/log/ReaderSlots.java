@@ -23,7 +23,10 @@ final class ReaderSlots {
     /** The maximum that one append adds to a reader's silence, because the writer may have paused or been replaced. */
     private static final long MAX_STEP_MILLIS = 2_000;
 
-    /** What one report takes from a silence. So a reader that seldom catches up cannot slow the writer for ever. */
+    /**
+     * The amount by which one report reduces a reader's silence, so that a reader that rarely catches up cannot slow
+     * the writer for ever.
+     */
     private static final long CREDIT_MILLIS = 5_000;
 
     private final Map<String, Slot> slots = new TreeMap<>();
@@ -47,7 +50,7 @@ final class ReaderSlots {
         slots.remove(reader);
     }
 
-    /** Lets time pass for the readers that lack entries up to {@code last}. */
+    /** Advances the time of the readers that lack entries up to {@code last}. */
     void elapse(long writersMillis, long last) {
         long step = Math.clamp(writersMillis - nowMillis, 0, MAX_STEP_MILLIS);
         nowMillis = writersMillis;

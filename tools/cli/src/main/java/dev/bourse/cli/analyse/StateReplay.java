@@ -149,8 +149,8 @@ public final class StateReplay {
     }
 
     /**
-     * Applies a tick of a recording, after closing the bars that have ended before it. If the state refuses it, reports
-     * that there and returns false.
+     * Applies a tick of a recording, after closing the bars that ended before it. If the state refuses the tick,
+     * reports that to the recording and returns false.
      */
     public boolean apply(FileTick tick, Recording recording) {
         boolean applied = apply(tick);

@@ -159,7 +159,7 @@ final class SignalReplay implements StateReplay.Listener {
         }
     }
 
-    /** The market for an event, after the trader has had its turns before it. */
+    /** Returns the market for an event, after running the trader's earlier turns. */
     private FileMarket at(long time) {
         if (moment == Long.MIN_VALUE) {
             advance(time);

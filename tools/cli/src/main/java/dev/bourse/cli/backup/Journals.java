@@ -128,7 +128,9 @@ final class Journals {
         return journals;
     }
 
-    /** A former leader can have commands that were never committed. The node with the latest message has none such. */
+    /**
+     * A former leader can have commands that were never committed. The node with the latest message has none of those.
+     */
     private static Optional<ArchiveContents> newestOfStopped(Site site) throws IOException {
         List<ArchiveContents> journals = new ArrayList<>();
         for (Path node : site.nodes().stream().filter(ArchiveContents::isNode).toList()) {

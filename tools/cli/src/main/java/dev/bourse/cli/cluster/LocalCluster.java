@@ -63,7 +63,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a process whose output somebody follows.
+     * Starts a process with a listener for its output.
      *
      * @param lines receives each line of the output, on a thread of the process
      * @throws UncheckedIOException if the process cannot be started or its log cannot be opened

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * after each moment. Times are microseconds since 1970. A trader of signals needs only three of the methods.
  */
 public interface BacktestTrader extends BacktestListener {
-    /** The market has its first moment. */
+    /** Called at the first moment of the market. */
     default void begin(long time) {}
 
     /** From now on, orders count. */
@@ -56,7 +56,7 @@ public interface BacktestTrader extends BacktestListener {
         return Long.MAX_VALUE;
     }
 
-    /** All that happens up to and including this time has happened. */
+    /** Called when all events up to and including this time have been delivered. */
     default void turn(long time) {}
 
     /** Whether the trader wants more of the market. */
@@ -64,7 +64,7 @@ public interface BacktestTrader extends BacktestListener {
         return true;
     }
 
-    /** The market has ended. Returns false if nobody wants the results. */
+    /** Called when the market has ended. Returns false if the results are not wanted. */
     default boolean end(long time) {
         return true;
     }

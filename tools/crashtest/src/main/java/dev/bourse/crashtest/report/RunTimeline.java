@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A run as rows in the order of time: what the program did and heard, beside what happened at the exchange. */
+/** A run as rows in the order of time: what the program sent and received, beside what happened at the exchange. */
 final class RunTimeline {
     private static final Set<ClientProtocol> BINANCE =
             Set.of(ClientProtocol.BINANCE_REST, ClientProtocol.BINANCE_SOCKET);

@@ -173,7 +173,7 @@ final class OrderAudit {
         return event.contains("cancel") || event.contains("expire");
     }
 
-    /** The first open order about which the program has been in doubt since before a time. */
+    /** The first open order whose state has been unknown to the program since before this time. */
     Optional<CrashFinding> forgotten(long beforeMicros) {
         List<RoundTrip> failedCancels = trips.values().stream()
                 .filter(trip -> trip.is(Action.CANCEL) && trip.answer.isEmpty() && trip.micros < beforeMicros)
@@ -220,7 +220,7 @@ final class OrderAudit {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** The requests after a time whose answers can have told the program what has become of an order. */
+    /** The requests after this time whose answers could have told the program the state of an order. */
     private Stream<RoundTrip> looks(TrueOrder order, long afterMicros) {
         return trips.values().stream()
                 .filter(trip -> trip.micros > afterMicros && trip.informed())

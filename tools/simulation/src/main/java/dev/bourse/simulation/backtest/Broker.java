@@ -32,8 +32,8 @@ import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A strategy's way to a {@link SimulatedExchange}. Each command reaches the core after the latency, if the
- * {@link TradingAccount} can afford it. A listener hears what becomes of it, and may send further commands.
+ * A strategy's connection to a {@link SimulatedExchange}. Each command reaches the core after the latency, if the
+ * {@link TradingAccount} can afford it. A listener gets the result, and may send further commands.
  *
  * <p>Instrument {@code i} of {@link #instruments} has the number {@code i + 1}. Prices and quantities are its ticks and
  * lots, and times are microseconds since 1970. Used by one thread.

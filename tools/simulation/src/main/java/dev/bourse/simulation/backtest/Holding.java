@@ -117,7 +117,7 @@ final class Holding {
         }
     }
 
-    /** What 1 has become that was invested at the first price. */
+    /** The current value of 1 invested at the first price. */
     OptionalDouble growth() {
         return firstWorth > 0 ? OptionalDouble.of(converted(price).doubleValue() / firstWorth) : OptionalDouble.empty();
     }

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnOrders extends OutputObserver {
     private static final long MICROS = 1_000;
-    /** A target is cut a little whenever the price has risen since it was chosen. That is worth no warning. */
+    /** A target is cut slightly whenever the price has risen since it was chosen. That does not deserve a warning. */
     private static final double NOTABLE_CUT = 0.1;
 
     private final SimulatedExchange exchange;
@@ -211,7 +211,7 @@ final class OwnOrders extends OutputObserver {
         return Math.max(0, order.isBuy() ? -position : position);
     }
 
-    /** Exits give way to other sales. An order for an amount counts as one lot. */
+    /** Exits yield to other sales. An order for an amount counts as one lot. */
     private boolean isOversold(int instrumentId) {
         Holding holding = account.holding(instrumentId);
         long offered = of(instrumentId).stream()

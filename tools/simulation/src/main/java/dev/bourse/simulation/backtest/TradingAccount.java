@@ -234,7 +234,7 @@ public final class TradingAccount {
         changed = true;
     }
 
-    /** Lets the present equity count for highs, drawdowns and ruin. */
+    /** Updates the highs, drawdowns and bankruptcy with the current equity. */
     void measure() {
         if (changed) {
             changed = false;

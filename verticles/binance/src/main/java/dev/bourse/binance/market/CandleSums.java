@@ -8,7 +8,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Adds up stored candles to longer ones, going back in time. So each span must be before the one asked last. */
+/** Aggregates stored candles into longer ones, going back in time. So each span must precede the previous one. */
 final class CandleSums {
     private final List<Candle> candles;
     private int end;

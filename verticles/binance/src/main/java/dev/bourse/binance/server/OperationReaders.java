@@ -11,7 +11,7 @@ import dev.bourse.platform.time.Clock;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** Leads each operation that needs no connection to the code that reads it. */
+/** Routes each operation that needs no connection to the code that reads it. */
 public record OperationReaders(
         MarketOperations market,
         OrderOperations orders,

@@ -64,7 +64,7 @@ record OrderLeg(Order order, Part part, String clientId, long quantity, long fil
         };
     }
 
-    /** Binance has no word for a suspended exit, but it is not on the book. */
+    /** Binance has no status for a suspended exit, but such an order is not on the book. */
     boolean isWorking() {
         return workingMillis >= 0 && !order.isSuspended();
     }

@@ -5,7 +5,7 @@ import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Context;
 
 /**
- * What a feed uses of its process.
+ * The services of its process that a feed uses.
  *
  * @param node the process
  * @param context context of the data verticle, on which the feed runs except for its own threads

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Orders the trades of one market by their ids, each once. Trades after a gap wait until the venue's history has filled
- * it, or until it is given up. Used by one thread.
+ * it, or until it is skipped. Used by one thread.
  */
 public final class TradeSequence {
-    /** A longer gap is given up, since current trades would wait for minutes. */
+    /** A longer gap is skipped, since current trades would wait for minutes. */
     static final int LONGEST_GAP = 100_000;
 
     /** The number of requests without progress after which a gap is skipped. */
@@ -71,7 +71,7 @@ public final class TradeSequence {
         connected();
     }
 
-    /** The id of the last trade that was passed on or given up. */
+    /** The id of the last trade that was passed on or skipped. */
     public long lastId() {
         return lastId;
     }

@@ -89,7 +89,7 @@ record EchoedFields(String accountName, String parties) {
         }
     }
 
-    /** A replace or a cancel keeps what it leaves out. */
+    /** A replace or a cancel keeps the fields that it omits. */
     EchoedFields with(EchoedFields later) {
         return new EchoedFields(
                 later.accountName.isEmpty() ? accountName : later.accountName,

@@ -147,7 +147,7 @@ public final class DurableSession implements SessionClaim.Member {
         host.outputs().add(this);
     }
 
-    /** Stores the last entry, and then gives the claim up. */
+    /** Stores the last entry, and then releases the claim. */
     public void end() {
         stage = Stage.ENDED;
         host.outputs().remove(this);

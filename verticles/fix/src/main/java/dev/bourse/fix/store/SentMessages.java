@@ -112,7 +112,7 @@ final class SentMessages {
         recentFrom = next;
     }
 
-    /** Gives up the marks whose messages are all older than a time. */
+    /** Drops the marks whose messages are all older than a time. */
     void expire(long oldestMillis) {
         while (marks.size() > 1 && marks.get(1).millis() < oldestMillis) {
             marks.removeFirst();

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds a trade in the outputs that the exchange has recorded. So what an operator sees and amends does not depend on
- * how much history a gateway has, or on anybody's word. Runs on the gateway's context.
+ * how much history a gateway has, or on data that a user has entered. Runs on the gateway's context.
  */
 public final class RecordedTrades {
     private static final Logger LOG = LoggerFactory.getLogger(RecordedTrades.class);

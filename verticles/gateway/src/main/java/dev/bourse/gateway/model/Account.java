@@ -242,7 +242,7 @@ public final class Account {
         return positions.computeIfAbsent(instrument.id(), added -> new Position(instrument, model.version));
     }
 
-    /** Adds to a position what the balance of its base asset has gained in a way that is not known. */
+    /** Adds to a position the amount that the balance of its base asset has gained from an unknown source. */
     void found(ListedInstrument instrument, long unitsBefore) {
         long lot = instrument.baseUnits(1);
         long units = balance(instrument.base()).total();

@@ -42,7 +42,7 @@ final class ModelSeed implements ExchangeStateVisitor {
 
     void apply() {
         exchangeState.visit(this);
-        // The books have them by price, and an id out of its order moves all later ones of the account.
+        // The books sort them by price, and inserting an id out of order shifts all later ids of the account.
         orders.sort(Comparator.comparingLong(Order::id));
         orders.forEach(model.history::add);
         model.applied = exchangeState.number();

@@ -28,7 +28,7 @@ final class OrderRows {
     private static final int CLIENT_ID = TERMS + MAX_TERMS;
     private static final int PROGRESS = CLIENT_ID + ID_WORDS;
 
-    /** The order, or its instrument if it has become numbers. */
+    /** The order, or only its instrument once the order is stored as a row of numbers. */
     private static final int SUBJECT = 0;
     /** The reason of a cancel, or else the status. */
     private static final int OUTCOME = 1;

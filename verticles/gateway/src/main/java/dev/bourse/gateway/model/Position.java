@@ -15,7 +15,7 @@ public final class Position {
     /** The closed tax lots that are kept for corrections. */
     static final int CLOSED_LOTS = 32;
 
-    /** Stands for the day of a change before the first trade. The day's profit then counts from that trade. */
+    /** The day of a change that happened before the first trade. The day's profit then counts from that trade. */
     private static final long UNPRICED = -1;
 
     long bought;

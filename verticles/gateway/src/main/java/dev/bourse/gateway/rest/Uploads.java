@@ -20,8 +20,8 @@ import io.vertx.ext.web.handler.BodyHandler;
 
 /**
  * Accepts the large bodies of KYC documents and preferences. To protect the memory, only users with a session can send
- * them, and few at a time. An unfinished upload gives way to newer ones, see {@link Connections}. Runs on the gateway's
- * context.
+ * them, and few at a time. An unfinished upload is evicted by newer ones, see {@link Connections}. Runs on the
+ * gateway's context.
  */
 final class Uploads {
     private static final String PATH = "/v1/account/documents/:sha256";

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class Confinement {
     private static final int AF_INET = 2;
     private static final int SOCK_STREAM = 1;
-    /** A third of the processor time of another thread that wants it. */
+    /** Gets a third of the processor time of a competing thread. */
     private static final int NICE = 5;
 
     private Confinement() {}

@@ -86,7 +86,7 @@ enum SystemCall {
     TGKILL(234, 131),
     PRCTL(157, 167),
 
-    // They confine the process, or test that.
+    // These calls confine the process, or test the confinement.
     EXECVE(59, 221),
     KILL(62, 129),
     SOCKET(41, 198),

@@ -105,7 +105,7 @@ public final class HistoryDatabase implements AutoCloseable {
                 return;
             } catch (SQLException failure) {
                 QueryException explained = explain(failure, limits);
-                // DuckDB reads a replaced file by the index of the old one, which can give any error.
+                // DuckDB reads a replaced file with the index of the old one, which can cause any error.
                 boolean overtaken = isMissingFile(failure)
                         || (explained.reason() == Reason.INVALID && history.hasChangedSince(began));
                 if (attempt == ATTEMPTS || !overtaken) {

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /** The SQL that reads the files of the history. Paths are quoted, so they may have any characters. */
 public final class HistorySql {
-    /** Begins a line of a text file that is not a row. */
+    /** The prefix of a line in a text file that is not a row. */
     public static final char COMMENT = '\u0001';
     /** The last column of each complete row in a text file. A process may have died while it wrote the last row. */
     public static final String COMPLETE = ".";

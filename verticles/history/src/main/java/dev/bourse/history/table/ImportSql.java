@@ -3,8 +3,8 @@ package dev.bourse.history.table;
 import java.util.List;
 
 /**
- * The SQL of imported rows. It adds them to the recorded ones, and decides which rows give way when two sources cover
- * the same time, so that nothing counts twice.
+ * The SQL of imported rows. It adds them to the recorded ones, and decides which rows are replaced when two sources
+ * cover the same time, so that nothing counts twice.
  */
 public final class ImportSql {
     /** The prices of a bar. */

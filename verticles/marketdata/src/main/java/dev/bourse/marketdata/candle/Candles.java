@@ -126,7 +126,7 @@ public final class Candles {
         return true;
     }
 
-    /** The prices of the newest trades that stand, if the ring or the candles of one period have just these. */
+    /** The prices of the newest uncancelled trades, if the ring or the candles of one period cover exactly these. */
     public Optional<Prices> ofNewest(long count, long volume, TradeRing trades) {
         return ofTrades(
                         trades.between(Long.MIN_VALUE, Long.MAX_VALUE, (int) Math.min(count, Integer.MAX_VALUE)),

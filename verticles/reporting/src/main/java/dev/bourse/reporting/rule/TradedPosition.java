@@ -31,7 +31,10 @@ public final class TradedPosition {
      * @param price the last one that the account has seen itself, at the time {@code pricedAt}
      */
     public record Valuation(int instrument, BigDecimal shares, BigDecimal received, BigDecimal price, long pricedAt) {
-        /** Takes the price of a trade, unless the own one is newer. That of a split is newer than all old shares. */
+        /**
+         * Takes the price of a trade, unless the current price is newer. The price after a split is newer than any
+         * price in old shares.
+         */
         public Valuation at(BigDecimal traded, long time) {
             return time >= pricedAt ? new Valuation(instrument, shares, received, traded, time) : this;
         }

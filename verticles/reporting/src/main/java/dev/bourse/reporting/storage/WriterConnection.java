@@ -148,7 +148,10 @@ final class WriterConnection implements ReportDatabase.Connection {
                 .otherwiseEmpty());
     }
 
-    /** Thinning follows the carrying by one round, so that no reconciliation still adds up the rows that go. */
+    /**
+     * Old rows are thinned out one round after their sums are carried forward, so that no reconciliation is still
+     * adding up rows that are being deleted.
+     */
     private Future<RowSet<Row>> carry(long today, int maxDailyRows) {
         return maxDailyRows == 0
                 ? call(Statements.CARRY, today - DAYS_OF_ENTRIES)

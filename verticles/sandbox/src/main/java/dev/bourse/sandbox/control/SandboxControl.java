@@ -19,7 +19,7 @@ public interface SandboxControl {
     /** The traders in the order of the scenario. */
     List<SandboxTrader> traders();
 
-    /** The address at which also requests without a key count as those of a trader, and so meet its faults. */
+    /** The address at which even requests without a key are attributed to a trader, and so get its faults. */
     String url(SandboxTrader trader);
 
     /** The port of FIX. */

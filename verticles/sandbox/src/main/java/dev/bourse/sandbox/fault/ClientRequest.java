@@ -30,7 +30,7 @@ public record ClientRequest(
         REPLACE,
         QUERY,
         MARKET_QUERY,
-        /** A question for the venue's time. */
+        /** A query for the venue's time. */
         TIME,
         /** A login, a subscription, reference data and all else. */
         OTHER

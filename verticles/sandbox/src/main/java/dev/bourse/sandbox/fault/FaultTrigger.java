@@ -8,9 +8,9 @@ public enum FaultTrigger {
     CANCEL,
     /** A request to replace or amend an order. */
     REPLACE,
-    /** A question about the client's orders, trades or balances. */
+    /** A query about the client's orders, trades or balances. */
     QUERY,
-    /** A question about books, trades, candles or tickers. */
+    /** A query about books, trades, candles or tickers. */
     MARKET_QUERY,
     /** Any request, also a login or a subscription. */
     REQUEST,

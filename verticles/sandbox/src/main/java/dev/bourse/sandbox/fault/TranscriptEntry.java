@@ -30,7 +30,7 @@ public sealed interface TranscriptEntry {
     /** A fault has fired. The call is 0 if a message of a stream has set it off. */
     record Fired(long micros, long call, Fault fault) implements TranscriptEntry {}
 
-    /** What has become of a report. */
+    /** The handling of a report. */
     enum Handling {
         DELIVERED,
         /** Delivered for the second time. */

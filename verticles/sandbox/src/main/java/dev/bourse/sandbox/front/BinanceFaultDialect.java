@@ -188,7 +188,7 @@ final class BinanceFaultDialect implements JsonDialect {
                         -1007,
                         "Timeout waiting for response from backend server."
                                 + " Send status unknown; execution status unknown.");
-            // Not -1008, which ccxt takes for a passing error only at Binance's own addresses.
+            // Not -1008, which ccxt treats as a temporary error only at Binance's own addresses.
             case TRY_AGAIN, UNAVAILABLE ->
                 error(503, -1001, "Internal error; unable to process your request. Please try again.");
             case RATE_LIMIT -> error(429, -1003, "Too many requests queued.");

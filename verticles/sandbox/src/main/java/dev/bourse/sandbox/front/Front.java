@@ -324,7 +324,7 @@ public final class Front extends VerticleBase {
                 .onFailure(failure -> fail(routing, failure));
     }
 
-    /** The page must show the truth while a program is deceived, and an upload is no trading. */
+    /** The page must show the real state while a program gets faults, and an upload is not trading. */
     private static boolean passesUntouched(HttpServerRequest request, Door door) {
         boolean ofBrowser =
                 Objects.toString(request.getHeader(HttpHeaders.USER_AGENT), "").startsWith("Mozilla/")

@@ -31,7 +31,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** What a test can do to a market and nobody can do to a real one. All of it consists of the core's usual commands. */
+/**
+ * The actions that a test can take on a market, but that are impossible on a real one. All of them use the core's usual
+ * commands.
+ */
 final class Interventions {
 
     /** Each of the most traders can have this of an asset, in its smallest units. */

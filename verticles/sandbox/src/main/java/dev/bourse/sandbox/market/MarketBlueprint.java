@@ -50,7 +50,7 @@ public final class MarketBlueprint {
     private final List<byte[]> listing = new ArrayList<>();
     private final List<SandboxTrader> traders = new ArrayList<>();
 
-    /** Who trades beside the sandbox's clients. */
+    /** The participants other than the sandbox's clients. */
     public sealed interface Others {
         /** The crowd of the scenario. */
         record OfCrowd() implements Others {}

@@ -4,7 +4,10 @@ import dev.bourse.simulator.FlowCommands;
 import dev.bourse.simulator.OrderFlow;
 import java.util.Arrays;
 
-/** Who acts next: a binary heap of all actors by their times. Of two with the same time, the older one is first. */
+/**
+ * A binary heap of all actors, ordered by the time of their next action. If two have the same time, the older one is
+ * first.
+ */
 final class ActorQueue {
     /** A part of the crowd that acts at times of its own choice. */
     abstract static class Actor {

@@ -21,7 +21,7 @@ record BookShape(double unit, double depth) {
         return depth * (units + 0.5) * (units + 0.5);
     }
 
-    /** The distance that so many lots reach, with their sign. */
+    /** The price distance that this many lots reach, with their sign. */
     double reach(double lots) {
         return Math.copySign(unit * Math.sqrt(Math.abs(lots) / depth), lots);
     }

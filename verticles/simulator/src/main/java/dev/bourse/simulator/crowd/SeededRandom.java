@@ -72,7 +72,7 @@ final class SeededRandom {
         return (sum - 2 * 0xFFFF) * SUM_TO_NORMAL;
     }
 
-    /** The microseconds until the next of some events that come so often in a second. */
+    /** The microseconds until the next event, at this rate of events a second. */
     long delay(double rate) {
         return 1 + (long) Math.min(-StrictMath.log(uniform()) / rate * 1e6, 1e17);
     }

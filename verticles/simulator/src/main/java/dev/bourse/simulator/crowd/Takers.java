@@ -26,7 +26,7 @@ final class Takers {
     private static final int MAX_PARTS = 300;
     /** What the first part of a large order tells, for the square root of the number of parts. */
     private static final double FIRST_PART = 0.5;
-    /** Informed traders all take one side if the value is so many usual steps away. */
+    /** Informed traders all take one side if the value is this many typical steps away. */
     private static final double CONVINCING_STEPS = 12;
 
     private static final double HERDING = 0.6;

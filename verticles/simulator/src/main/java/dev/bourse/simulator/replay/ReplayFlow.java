@@ -294,7 +294,7 @@ public final class ReplayFlow extends OrderFlow {
 
     @Override
     public void onRejected(RejectedDecoder event) {
-        // An own order can fill a recorded one while its cancel is on the way.
+        // One of the user's orders can fill a recorded order while its cancel is in flight.
         if (accountSet.contains(event.accountId()) && event.reason() != RejectReason.UNKNOWN_ORDER) {
             refused++;
             long id = numberOf(event.clientOrderId());

@@ -19,7 +19,7 @@ import java.util.Map;
 
 /** Lists the instruments of an order flow, and works out what its accounts lack. */
 final class MarketSetup {
-    /** What an account has of each instrument, counted in its currency. */
+    /** The value that an account holds of each instrument, in its currency. */
     private static final BigDecimal WORTH = new BigDecimal("1e9");
     /** An account has so many times as much money. */
     private static final int MONEY_TIMES = 100;

@@ -71,7 +71,7 @@ public sealed class Ohlc permits MutableBar {
                 openTime = time;
             }
         } else if (close == NO_PRICE && TickFlags.setsHighLow(flags)) {
-            // Stands in until a trade may set open and close.
+            // A placeholder until a trade arrives that may set open and close.
             open = price;
             close = price;
         }

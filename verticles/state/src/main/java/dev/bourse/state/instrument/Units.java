@@ -68,7 +68,7 @@ final class Units {
         return size;
     }
 
-    /** Whether the converted tick or the state had to give up decimals. */
+    /** Whether the converted tick or the state had to drop decimals. */
     boolean wasRounded() {
         return rounded;
     }

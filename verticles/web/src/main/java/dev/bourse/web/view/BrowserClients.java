@@ -46,7 +46,7 @@ public final class BrowserClients {
      * Different sorted lists of all clients. Each is sorted again and again, on the thread that also forwards orders.
      */
     private static final int MAX_SORTS = 2_000;
-    /** Addresses that it takes to use up the sorted lists. */
+    /** The number of addresses that it takes to use up the sorted lists. */
     private static final int PARTS_OF_SORTS = 10;
     /** The number of addresses that it takes to use up the charts. */
     private static final int PARTS_OF_CHARTS = 4;

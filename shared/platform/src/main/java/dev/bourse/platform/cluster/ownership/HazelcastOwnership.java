@@ -272,8 +272,8 @@ public final class HazelcastOwnership implements Ownership {
     }
 
     /**
-     * Reads participants and leases again. Events may be lost while the cluster heals, and no event tells that the
-     * return of a lease was lost with a member.
+     * Reads participants and leases again. Events may be lost while the cluster heals, and no event reports that the
+     * release of a lease was lost with a member.
      */
     private void reload() {
         if (quorum.isMet()) {

@@ -51,7 +51,7 @@ public final class DiskMap implements MapStore<Object, Object> {
         file = RecordFile.open(path, this::restore);
     }
 
-    /** Writes entries to a file, in place of what that had. */
+    /** Writes entries to a file, replacing its content. */
     public DiskMap(Path path, Map<Object, Object> first) throws IOException {
         entries.putAll(first);
         file = RecordFile.create(path, current());

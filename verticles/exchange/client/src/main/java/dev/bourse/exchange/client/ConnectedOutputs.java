@@ -78,7 +78,7 @@ public final class ConnectedOutputs implements FollowedOutputs {
         private final Supplier<ExchangeConnection> connections;
         private final Function<ExchangeConnection, AutoCloseable> companions;
         private final AtomicLong changes = new AtomicLong();
-        /** Each replay holds a whole exchange in memory, so those of one source take turns. */
+        /** Each replay holds a whole exchange in memory, so the replays of one source run one at a time. */
         private final Semaphore replaying = new Semaphore(1);
 
         /**

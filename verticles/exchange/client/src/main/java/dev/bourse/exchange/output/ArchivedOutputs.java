@@ -242,7 +242,7 @@ public final class ArchivedOutputs implements FollowedOutputs {
         return asked;
     }
 
-    /** Ends an answer. If it has brought the reader no further, the next node is asked. */
+    /** Ends an answer. If the reader has made no progress with it, the next node is asked. */
     private void refuse(String why) {
         // The first output may only have been read again, for a comparison.
         ended = sequence.next() > wanted + 2;

@@ -81,7 +81,7 @@ public interface FollowedOutputs extends AutoCloseable {
          */
         FollowedOutputs open(long from);
 
-        /** Returns the time and the threads of those who read from this source. */
+        /** Returns the clock and the threads for the readers of this source. */
         default ClientRuntime runtime() {
             return ClientRuntime.SYSTEM;
         }

@@ -45,7 +45,7 @@ public interface JournalAnswer extends AutoCloseable {
         /** Returns the name for messages. */
         String name();
 
-        /** Sends a question. */
+        /** Sends a query. */
         JournalAnswer ask(JournalQuery.Kind kind, long output);
     }
 }

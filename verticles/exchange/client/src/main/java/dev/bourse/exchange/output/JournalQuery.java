@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.agrona.DirectBuffer;
 
 /**
- * A reader's question about the past of the exchange. It goes to the port of a node's archive, and the node sends the
+ * A reader's query about the past of the exchange. It goes to the port of a node's archive, and the node sends the
  * {@link Part}s of its answer on a stream of their own.
  *
  * @param output the output that the question is about
@@ -15,7 +15,7 @@ import org.agrona.DirectBuffer;
  * @param endpoint {@code host:port} of the answer, empty if reader and node share a media driver
  */
 public record JournalQuery(Kind kind, long output, int stream, String endpoint) {
-    /** The stream id of the questions. */
+    /** The stream id of the queries. */
     public static final int STREAM = 2020;
 
     /** Lower stream ids belong to the node's own components. */
@@ -37,7 +37,7 @@ public record JournalQuery(Kind kind, long output, int stream, String endpoint) 
         STATE_AFTER
     }
 
-    /** Returns the bytes of the question. */
+    /** Returns the bytes of the query. */
     public byte[] encode() {
         byte[] text = endpoint.getBytes(StandardCharsets.US_ASCII);
         return ByteBuffer.allocate(FIXED_BYTES + text.length)
@@ -49,7 +49,7 @@ public record JournalQuery(Kind kind, long output, int stream, String endpoint) 
                 .array();
     }
 
-    /** Reads a question. Empty if it is malformed, or of a version that this program does not know. */
+    /** Reads a query. Empty if it is malformed, or of a version that this program does not know. */
     public static Optional<JournalQuery> decode(DirectBuffer buffer, int offset, int length) {
         if (length < FIXED_BYTES || length > FIXED_BYTES + MAX_ENDPOINT_BYTES) {
             return Optional.empty();

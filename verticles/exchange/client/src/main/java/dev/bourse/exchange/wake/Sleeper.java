@@ -53,7 +53,7 @@ public final class Sleeper implements IdleStrategy {
             LockSupport.parkNanos(nanos);
             reset();
         } else {
-            // One empty round proves nothing: at the end of a term, Aeron needs a call to turn to the next one.
+            // One idle cycle is not enough: at the end of a term, Aeron needs another call to move to the next term.
             thread = Thread.currentThread();
             wasEmpty = true;
         }

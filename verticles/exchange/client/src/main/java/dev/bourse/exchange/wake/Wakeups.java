@@ -15,9 +15,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
- * Where the threads that use one media driver find each other. Commands, answers and outputs wake the thread that they
- * are for. Everything else, such as a new connection or a datagram, makes the threads {@link #pollForAWhile}.
- * Thread-safe.
+ * Connects the threads that use one media driver. Commands, answers and outputs wake the thread that they are meant
+ * for. Everything else, such as a new connection or a datagram, makes the threads {@link #pollForAWhile}. Thread-safe.
  */
 public final class Wakeups implements AutoCloseable {
 

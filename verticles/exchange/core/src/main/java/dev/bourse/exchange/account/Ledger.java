@@ -54,7 +54,7 @@ public final class Ledger {
     /** Five words with the limits that the account's firm has set. */
     public static final int FIRM_LIMITS = 22;
 
-    // What a firm, or an account without a firm, has in the tables that all share.
+    // The number of entries that a firm, or an account without a firm, holds in the shared tables.
     /** The number of holdings. */
     public static final int HOLDINGS = 27;
     /** The number of cancel timers of connections. */
@@ -146,7 +146,7 @@ public final class Ledger {
         return accountCount - abandonedCount;
     }
 
-    /** Notes a closed account without a firm to which nothing refers, so that its record can be used again. */
+    /** Marks a closed account without a firm to which nothing refers, so that its record can be reused. */
     void abandon(int account) {
         words[account + NEXT_OF_FIRM] = abandoned;
         abandoned = account;

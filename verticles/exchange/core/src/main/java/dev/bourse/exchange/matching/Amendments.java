@@ -154,7 +154,7 @@ final class Amendments {
         return (flags & OrderFlags.WAITING) == 0 ? placeable(flags, price) : takesOrders();
     }
 
-    /** A suspended order has no place that it could lose. */
+    /** A suspended order has no priority to lose. */
     private RejectReason replaceSuspended(int order, int flags, long price, long left, long stopPrice) {
         boolean waits = (flags & OrderFlags.WAITING) != 0;
         boolean onlyShrinks = left <= store.remaining(order)

@@ -51,7 +51,7 @@ public interface MatchListener {
 
     /**
      * Returns the highest price, up to the given one, that a market buy in an auction can pay for its open quantity, or
-     * {@link OrderBook#NO_PRICE}. This is a question and no event.
+     * {@link OrderBook#NO_PRICE}. This is a query, not an event.
      */
     default long affordable(OrderView buy, long price) {
         return price;

@@ -134,7 +134,10 @@ public final class OrderStore {
         return size;
     }
 
-    /** Returns how often a loop has gone on to another order or price level. It measures work, and is no state. */
+    /**
+     * Returns how often a loop has advanced to another order or price level. It measures work, and is not part of the
+     * state.
+     */
     public long steps() {
         return steps;
     }

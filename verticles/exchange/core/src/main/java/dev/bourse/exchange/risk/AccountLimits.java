@@ -14,13 +14,13 @@ public final class AccountLimits {
     /** High half: the low 32 bits of the second, which repeat after 136 years. Low half: the number of orders. */
     private static final int RATE = Ledger.RISK;
 
-    /** The word of a set with the quantity of an order. */
+    /** The index of the word with the limit for the quantity of an order. */
     public static final int ORDER_QUANTITY = 1;
-    /** The word of a set with the value of an order. */
+    /** The index of the word with the limit for the value of an order. */
     public static final int ORDER_VALUE = 2;
-    /** The word of a set with the position. */
+    /** The index of the word with the limit for the position. */
     public static final int POSITION = 3;
-    /** The word of a set with the day's volume. */
+    /** The index of the word with the limit for the day's volume. */
     public static final int DAY_VOLUME = 4;
 
     private static final long MICROS_PER_SECOND = 1_000_000;

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Says whose journal some files hold, and how far they are committed. A node keeps it in the file {@code head} of its
- * directory, and an archive in its index. Immutable.
+ * Identifies the journal in a set of files, and how far it is committed. A node keeps it in the file {@code head} of
+ * its directory, and an archive in its index. Immutable.
  *
  * @param timelines the history up to the end
  * @param forks where restores have cut the journal, oldest first.

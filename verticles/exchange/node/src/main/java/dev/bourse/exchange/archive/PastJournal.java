@@ -19,7 +19,7 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Answers one question of a reader from the snapshots and the journal that a node has, in its directory and in its
+ * Answers one query of a reader from the snapshots and the journal that a node has, in its directory and in its
  * archive. It only copies messages, and holds one file at a time. Not thread-safe. All methods block.
  */
 public final class PastJournal implements AutoCloseable {

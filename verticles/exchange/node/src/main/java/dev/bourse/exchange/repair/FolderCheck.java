@@ -84,8 +84,8 @@ final class FolderCheck {
 
     /**
      * Removes damaged outputs, and lets the node start as early as it can, so that it records them again. If the
-     * journal does not reach back to the damage, all outputs are removed, because readers can tell a late beginning
-     * from an error but not a gap.
+     * journal does not reach back to the damage, all outputs are removed, because readers can handle outputs that start
+     * late, but not a gap.
      */
     void remakeOutputs(Inventory inventory, Damage damage) throws IOException {
         CatalogEntry journal = inventory.journal();

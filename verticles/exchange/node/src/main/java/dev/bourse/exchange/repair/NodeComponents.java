@@ -7,7 +7,7 @@ public interface NodeComponents {
     /** Starts the parts. Blocks. */
     void launch();
 
-    /** Stops the parts, so that their files can be changed. Blocks. */
+    /** Stops the components, so that their files can be changed. Blocks. */
     void stop();
 
     /** Returns the state of the consensus module. Any thread may ask. */
@@ -28,7 +28,7 @@ public interface NodeComponents {
      * @param committed position in the journal up to which it knows the commands to be committed
      */
     record Progress(ElectionState election, boolean leader, long committed) {
-        /** That of a module that does not run, or is loading its snapshot. */
+        /** The progress of a module that is not running, or is loading its snapshot. */
         public static final Progress NONE = new Progress(ElectionState.INIT, false, 0);
 
         boolean isElected() {

@@ -96,7 +96,7 @@ final class PeerLink implements AutoCloseable {
         }
     }
 
-    /** Greets a node that has connected. */
+    /** Performs the handshake with a node that has connected. */
     static PeerLink accept(Member self, Socket socket) throws IOException {
         return new PeerLink(self, socket, false);
     }

@@ -97,7 +97,7 @@ final class Seal {
     }
 
     /**
-     * Takes over what Aeron has added to the recording log, undoes all other changes, and returns the entries.
+     * Accepts what Aeron has appended to the recording log, reverts all other changes, and returns the entries.
      *
      * @param stopped whether the node does not run, so that its file can be replaced
      */

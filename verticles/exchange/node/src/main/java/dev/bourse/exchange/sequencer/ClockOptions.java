@@ -8,7 +8,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**
- * How far a node believes its machine's clock.
+ * How far a node trusts its machine's clock.
  *
  * @param maxDowntime the longest time for which a machine is believed to have been switched off or asleep
  * @param slewPercent how much faster or slower the exchange's time runs while it approaches the clock

@@ -41,7 +41,7 @@ import org.slf4j.event.Level;
 final class JournalService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JournalService.class);
     private static final int MAX_ANSWERS = 64;
-    /** Those of the answers that read files. */
+    /** The maximum number of concurrent answers that read files. */
     private static final int MAX_READING = 8;
 
     private static final IdleStrategy WITHOUT_ROOM = new SleepingMillisIdleStrategy(1);

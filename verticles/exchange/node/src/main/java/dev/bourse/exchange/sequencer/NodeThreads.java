@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeThreads implements AutoCloseable {
 
-    /** The consensus looks this often for what nobody announces, such as the first datagram of a remote client. */
+    /**
+     * The consensus module polls this often for work that sends no wake-up, such as the first datagram of a remote
+     * client.
+     */
     private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
     private static final long SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -25,7 +25,9 @@ final class RepeatedErrors {
         this.nanoTime = nanoTime;
     }
 
-    /** Returns how many like it were left out before this one, or nothing if it should be left out too. */
+    /**
+     * Returns how many similar errors were suppressed before this one, or nothing if this one should be suppressed too.
+     */
     synchronized OptionalLong admit(Throwable error) {
         String text = String.valueOf(error.getMessage()).replaceAll("-?\\d+", "");
         String name = error.getClass().getName() + text.substring(0, Math.min(BEGINNING, text.length()));

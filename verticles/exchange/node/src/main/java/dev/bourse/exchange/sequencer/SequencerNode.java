@@ -418,7 +418,7 @@ public final class SequencerNode implements AutoCloseable {
         }
     }
 
-    /** Creates a thread that the node cannot do without. Aeron lets one whose start fails end in silence. */
+    /** Creates a thread that is essential to the node. Aeron lets a thread end silently if its start fails. */
     private Thread watched(Runnable work, AtomicBoolean expected) {
         return new Thread(() -> {
             try {

@@ -413,7 +413,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         return false;
     }
 
-    /** The consensus module takes nothing during an election, which may wait for other nodes for any time. */
+    /** The consensus module accepts nothing during an election, which can wait for other nodes indefinitely. */
     private void schedule(long deadline) {
         while (!startedCluster().scheduleTimer(SECOND, deadline)) {
             startedCluster().idleStrategy().idle();

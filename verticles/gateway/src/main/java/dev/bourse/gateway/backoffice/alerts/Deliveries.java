@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sends firings to the webhooks of their users. A user has one request at a time, and unverified users have places of
- * their own, so that slow receivers do not delay the others. Runs on the gateway's context.
+ * Sends firings to the webhooks of their users. A user has one request at a time, and unverified users have a separate
+ * pool, so that slow receivers do not delay the others. Runs on the gateway's context.
  */
 final class Deliveries {
     private static final int MAX_VERIFIED = 48;

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Manages the members of firms. A firm creates its own users, so it never gets hold of a user who exists. Each change
+ * Manages the members of firms. A firm creates its own users, so it can never take over an existing user. Each change
  * takes effect at once, also on open connections.
  */
 final class MemberCalls {

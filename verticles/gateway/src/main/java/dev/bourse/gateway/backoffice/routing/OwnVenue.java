@@ -161,7 +161,8 @@ final class OwnVenue implements VenueConnector {
     }
 
     /**
-     * Only the exchange's own time proves that an order can no longer arrive. A tick has no output with it, a hash has.
+     * Only the exchange's own time proves that an order can no longer arrive. A tick produces no output with that time,
+     * but a hash does.
      */
     private Future<ChildResult> afterDeadline(Ticket ticket) {
         int instrument = model().listed(ticket.parent().symbol()).id();

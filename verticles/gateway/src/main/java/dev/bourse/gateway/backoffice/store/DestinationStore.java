@@ -21,7 +21,7 @@ public interface DestinationStore {
     record Destination(
             long id, int account, String label, String type, String address, String institution, long createdMicros) {}
 
-    /** Adds a destination. Returns false if the account has no room. */
+    /** Adds a destination. Returns false if the account has reached its limit. */
     Future<Boolean> add(Destination destination);
 
     /** Takes a destination from the account's list. Returns false if the account never had it. */

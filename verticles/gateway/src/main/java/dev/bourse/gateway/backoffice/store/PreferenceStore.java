@@ -41,7 +41,7 @@ public interface PreferenceStore {
         }
     }
 
-    /** What has become of a write. */
+    /** The result of a write. */
     enum Outcome {
         SAVED,
         /** The user would exceed a limit. */

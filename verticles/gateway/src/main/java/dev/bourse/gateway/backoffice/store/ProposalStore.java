@@ -89,6 +89,6 @@ public interface ProposalStore {
     /** Adds a booking to its operator's sum, unless that would exceed the limit. */
     Future<Count> count(Booking booking, long limitUnits);
 
-    /** Takes back a booking that was counted, and then had no effect. */
+    /** Reverts a booking that was counted but had no effect. */
     Future<Void> uncount(long id);
 }

@@ -15,7 +15,7 @@ public record ChildResult(Status status, FillTotals filled, String orderId, Stri
         DONE,
         /** The venue did not accept it before its deadline, and never will. */
         MISSED,
-        /** The venue rejected it for a reason that passes, such as an auction. */
+        /** The venue rejected it for a temporary reason, such as an auction. */
         DEFERRED,
         /** The venue rejected it for a reason that the trader has to resolve. */
         REJECTED,
