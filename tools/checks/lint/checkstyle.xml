@@ -123,6 +123,11 @@
     <property name="checks" value="MissingJavadocMethod"/>
     <property name="files" value="[\\/]exchange[\\/]core[\\/]output[\\/]"/>
   </module>
+  <!-- Its switch has one line for each command. In several parts, the compiler could not find a missing one. -->
+  <module name="SuppressionSingleFilter">
+    <property name="checks" value="MethodLength"/>
+    <property name="files" value="[\\/]command[\\/]CommandReader\.java$"/>
+  </module>
   <!-- It waits for an event, and the time is only the limit. -->
   <module name="SuppressionSingleFilter">
     <property name="id" value="Sleep"/>

@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,11 +90,7 @@ public final class SessionLog {
     Future<LogClaim> claim(String user, String name, int importedId, int maxOfUser) {
         byte[] command = SessionCommands.claim(nextId(), hash(user), hash(user + " " + name), importedId, maxOfUser);
         return exchange.submitAndApply(command).compose(answer -> {
-            SessionChangedDecoder result = new SessionChangedDecoder()
-                    .wrapAndApplyHeader(
-                            new UnsafeBuffer(answer.messages()),
-                            answer.lastOf(SessionChangedDecoder.TEMPLATE_ID),
-                            header);
+            SessionChangedDecoder result = answer.lastOf(SessionChangedDecoder::new);
             return switch (result.result()) {
                 case CLAIMED ->
                     Future.<byte[]>future(done -> read(result, new ByteArrayOutputStream(), done))
@@ -139,18 +134,17 @@ public final class SessionLog {
 
     private void copy(CommittedAnswer page, ByteArrayOutputStream kept) {
         assert page.complete() : "a page fits into an answer";
-        List<Integer> outputs = page.allOf(SessionDataDecoder.TEMPLATE_ID);
+        List<SessionDataDecoder> outputs = page.allOf(SessionDataDecoder::new);
         if (outputs.isEmpty()) {
             throw new RefusedException(SessionResult.FENCED);
         }
-        outputs.forEach(at -> kept.writeBytes(SessionCommands.bytesOf(
-                new SessionDataDecoder().wrapAndApplyHeader(new UnsafeBuffer(page.messages()), at, header))));
+        outputs.forEach(output -> kept.writeBytes(SessionCommands.bytesOf(output)));
     }
 
     /** Whether the sessions of version 2 are still to be imported, after this call may have ended that. */
     Future<Boolean> isImportDue(boolean done) {
         return exchange.execute(SessionCommands.importSessions(nextId(), done))
-                .map(answer -> !answer.allOf(SessionChangedDecoder.TEMPLATE_ID).isEmpty());
+                .map(answer -> !answer.allOf(SessionChangedDecoder::new).isEmpty());
     }
 
     /** Sends again what may be lost. */

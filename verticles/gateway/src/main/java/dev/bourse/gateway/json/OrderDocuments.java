@@ -6,7 +6,6 @@ import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.FillPreviewedDecoder;
-import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderPreviewedDecoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.state.AmendedTrades;
@@ -26,7 +25,6 @@ import dev.bourse.platform.http.Responses;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Set;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON of orders, of their events and of dry runs, in the format of {@link Documents}. */
@@ -110,17 +108,13 @@ public final class OrderDocuments {
 
     private static JsonObject wouldAccept(ListedInstrument instrument, boolean buy, CommittedAnswer answer) {
         Step lot = instrument.lot();
-        UnsafeBuffer buffer = new UnsafeBuffer(answer.messages());
-        MessageHeaderDecoder header = new MessageHeaderDecoder();
         JsonArray fills = new JsonArray();
-        for (int at : answer.allOf(FillPreviewedDecoder.TEMPLATE_ID)) {
-            FillPreviewedDecoder fill = new FillPreviewedDecoder().wrapAndApplyHeader(buffer, at, header);
+        for (FillPreviewedDecoder fill : answer.allOf(FillPreviewedDecoder::new)) {
             fills.add(new JsonObject()
                     .put("price", instrument.tickAt(fill.outputNumber()).text(fill.price()))
                     .put("quantity", lot.text(fill.quantity())));
         }
-        OrderPreviewedDecoder result = new OrderPreviewedDecoder()
-                .wrapAndApplyHeader(buffer, answer.lastOf(OrderPreviewedDecoder.TEMPLATE_ID), header);
+        OrderPreviewedDecoder result = answer.lastOf(OrderPreviewedDecoder::new);
         JsonObject json = new JsonObject()
                 .put("accepted", true)
                 .put("quantity", lot.text(result.quantity()))

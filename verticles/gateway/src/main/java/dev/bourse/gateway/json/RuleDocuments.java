@@ -17,7 +17,6 @@ import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetDecoder;
 import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
 import dev.bourse.exchange.protocol.MatchingPolicySetDecoder;
-import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.protocol.WithdrawalFreezeSetDecoder;
@@ -42,7 +41,6 @@ import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,9 +84,7 @@ public final class RuleDocuments {
 
     /** The limits of an account, as the exchange has set them. */
     public static JsonObject accountLimits(CommittedAnswer answer) {
-        AccountLimitsSetDecoder set = new AccountLimitsSetDecoder();
-        set.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(AccountLimitsSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        AccountLimitsSetDecoder set = answer.lastOf(AccountLimitsSetDecoder::new);
         return new JsonObject()
                 .put(
                         "before",
@@ -112,9 +108,7 @@ public final class RuleDocuments {
 
     /** The limits in an instrument, as the exchange has set them. */
     public static JsonObject limits(CommittedAnswer answer, ListedInstrument instrument) {
-        InstrumentLimitsSetDecoder set = new InstrumentLimitsSetDecoder();
-        set.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(InstrumentLimitsSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        InstrumentLimitsSetDecoder set = answer.lastOf(InstrumentLimitsSetDecoder::new);
         return new JsonObject()
                 .put("symbol", instrument.symbol())
                 .put(
@@ -137,8 +131,7 @@ public final class RuleDocuments {
 
     /** The bounds that the exchange has set. */
     public static JsonObject bounds(CommittedAnswer answer, ListedInstrument instrument) {
-        BoundsSetDecoder set = new BoundsSetDecoder();
-        set.wrapAndApplyHeader(buffer(answer), answer.lastOf(BoundsSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        BoundsSetDecoder set = answer.lastOf(BoundsSetDecoder::new);
         return new JsonObject()
                 .put("symbol", instrument.symbol())
                 .put("before", bounds(instrument, Bounds.before(set)))
@@ -156,8 +149,7 @@ public final class RuleDocuments {
 
     /** The tick sizes that the exchange has set. */
     public static JsonObject ticks(CommittedAnswer answer, ListedInstrument instrument) {
-        TicksSetDecoder set = new TicksSetDecoder();
-        set.wrapAndApplyHeader(buffer(answer), answer.lastOf(TicksSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        TicksSetDecoder set = answer.lastOf(TicksSetDecoder::new);
         Step before = instrument.tick(set.tickDivisor() / set.factor());
         Step after = instrument.tick(set.tickDivisor());
         return new JsonObject()
@@ -173,8 +165,7 @@ public final class RuleDocuments {
 
     /** The fees that the exchange has set. */
     public static JsonObject fees(CommittedAnswer answer, ListedInstrument instrument) {
-        FeesSetDecoder set = new FeesSetDecoder();
-        set.wrapAndApplyHeader(buffer(answer), answer.lastOf(FeesSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        FeesSetDecoder set = answer.lastOf(FeesSetDecoder::new);
         return new JsonObject()
                 .put("symbol", instrument.symbol())
                 .put("before", fees(FeeSchedule.before(set)))
@@ -183,9 +174,7 @@ public final class RuleDocuments {
 
     /** The fee schedule of an account or a firm, as the exchange has set it. */
     public static JsonObject feeSchedule(CommittedAnswer answer, ReadModel model) {
-        FeeScheduleSetDecoder set = new FeeScheduleSetDecoder();
-        set.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(FeeScheduleSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        FeeScheduleSetDecoder set = answer.lastOf(FeeScheduleSetDecoder::new);
         Function<FeeSchedule, JsonObject> own = fees -> feeSchedule(fees, "own", model);
         return new JsonObject()
                 .put("account", set.accountId())
@@ -210,9 +199,7 @@ public final class RuleDocuments {
 
     /** The durations that the exchange has set. */
     public static JsonObject durations(CommittedAnswer answer, ListedInstrument instrument) {
-        DurationsSetDecoder set = new DurationsSetDecoder();
-        set.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(DurationsSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        DurationsSetDecoder set = answer.lastOf(DurationsSetDecoder::new);
         return new JsonObject()
                 .put("symbol", instrument.symbol())
                 .put("before", durations(AuctionDurations.before(set)))
@@ -247,9 +234,7 @@ public final class RuleDocuments {
 
     /** The rules of the circuit breaker that the exchange has set. */
     public static JsonObject breakerRules(CommittedAnswer answer) {
-        CircuitBreakerSetDecoder set = new CircuitBreakerSetDecoder();
-        set.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(CircuitBreakerSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        CircuitBreakerSetDecoder set = answer.lastOf(CircuitBreakerSetDecoder::new);
         return new JsonObject()
                 .put("before", breakerRules(BreakerRules.before(set)))
                 .put("after", breakerRules(BreakerRules.after(set)));
@@ -266,9 +251,7 @@ public final class RuleDocuments {
 
     /** The weight in the index that the exchange has set. */
     public static JsonObject indexWeight(CommittedAnswer answer, ListedInstrument instrument) {
-        IndexMemberSetDecoder set = new IndexMemberSetDecoder();
-        set.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(IndexMemberSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        IndexMemberSetDecoder set = answer.lastOf(IndexMemberSetDecoder::new);
         return new JsonObject()
                 .put("symbol", instrument.symbol())
                 .put("before", JsonObject.of("weight", set.oldWeight()))
@@ -277,9 +260,7 @@ public final class RuleDocuments {
 
     /** The matching policy that the exchange has set. */
     public static JsonObject matchingPolicy(CommittedAnswer answer, ListedInstrument instrument) {
-        MatchingPolicySetDecoder set = new MatchingPolicySetDecoder();
-        set.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(MatchingPolicySetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        MatchingPolicySetDecoder set = answer.lastOf(MatchingPolicySetDecoder::new);
         return new JsonObject()
                 .put("symbol", instrument.symbol())
                 .put("before", JsonObject.of("matchingPolicy", Fields.word(set.oldPolicy())))
@@ -288,9 +269,7 @@ public final class RuleDocuments {
 
     /** The amount above which a transfer needs approval. */
     public static JsonObject approvalLimit(CommittedAnswer answer, Asset asset) {
-        ApprovalLimitSetDecoder set = new ApprovalLimitSetDecoder();
-        set.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(ApprovalLimitSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        ApprovalLimitSetDecoder set = answer.lastOf(ApprovalLimitSetDecoder::new);
         return new JsonObject()
                 .put("asset", asset.symbol())
                 .put("before", new JsonObject().put("amount", asset.text(set.oldAmount())))
@@ -299,9 +278,7 @@ public final class RuleDocuments {
 
     /** The price bands that the exchange has set. */
     public static JsonObject bands(CommittedAnswer answer, ListedInstrument instrument) {
-        PriceBandsSetDecoder set = new PriceBandsSetDecoder();
-        set.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(PriceBandsSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        PriceBandsSetDecoder set = answer.lastOf(PriceBandsSetDecoder::new);
         return new JsonObject()
                 .put("symbol", instrument.symbol())
                 .put("before", band(instrument, set.oldBandBps(), set.oldCollarBps(), set.oldReferencePrice()))
@@ -310,9 +287,7 @@ public final class RuleDocuments {
 
     /** Whether the exchange is halted now. */
     public static JsonObject halt(CommittedAnswer answer) {
-        MarketHaltSetDecoder set = new MarketHaltSetDecoder();
-        set.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(MarketHaltSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        MarketHaltSetDecoder set = answer.lastOf(MarketHaltSetDecoder::new);
         return new JsonObject()
                 .put("instruments", set.instruments())
                 .put("before", new JsonObject().put("halted", set.wasHalted() == Flag.YES))
@@ -321,9 +296,7 @@ public final class RuleDocuments {
 
     /** The freeze of withdrawals that the exchange has set. */
     public static JsonObject freeze(CommittedAnswer answer) {
-        WithdrawalFreezeSetDecoder set = new WithdrawalFreezeSetDecoder();
-        set.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(WithdrawalFreezeSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        WithdrawalFreezeSetDecoder set = answer.lastOf(WithdrawalFreezeSetDecoder::new);
         return new JsonObject()
                 .put("before", new JsonObject().put("frozen", set.wasFrozen() == Flag.YES))
                 .put("after", new JsonObject().put("frozen", set.frozen() == Flag.YES));
@@ -331,9 +304,7 @@ public final class RuleDocuments {
 
     /** The sizes of the exchange's tables. */
     public static JsonObject capacities(CommittedAnswer answer) {
-        CapacitiesSetDecoder set = new CapacitiesSetDecoder();
-        set.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(CapacitiesSetDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        CapacitiesSetDecoder set = answer.lastOf(CapacitiesSetDecoder::new);
         return capacities(CapacityLimits.of(set));
     }
 
@@ -351,9 +322,7 @@ public final class RuleDocuments {
 
     /** The instrument that the exchange has delisted. */
     public static JsonObject delisted(CommittedAnswer answer, ListedInstrument instrument) {
-        InstrumentDelistedDecoder ended = new InstrumentDelistedDecoder();
-        ended.wrapAndApplyHeader(
-                buffer(answer), answer.lastOf(InstrumentDelistedDecoder.TEMPLATE_ID), new MessageHeaderDecoder());
+        InstrumentDelistedDecoder ended = answer.lastOf(InstrumentDelistedDecoder::new);
         return new JsonObject()
                 .put("symbol", instrument.symbol())
                 .put("cancelledOrders", ended.orders())
@@ -402,9 +371,5 @@ public final class RuleDocuments {
 
     private static @Nullable String limit(long value, LongFunction<String> text) {
         return value == 0 ? null : text.apply(Math.max(0, value));
-    }
-
-    private static UnsafeBuffer buffer(CommittedAnswer answer) {
-        return new UnsafeBuffer(answer.messages());
     }
 }

@@ -1,6 +1,5 @@
 package dev.bourse.gateway.json;
 
-import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.ShortLimitSetDecoder;
 import dev.bourse.exchange.state.ExchangeCollateral;
 import dev.bourse.gateway.model.Account;
@@ -10,7 +9,6 @@ import dev.bourse.gateway.model.ShortEvent;
 import dev.bourse.gateway.order.CommittedAnswer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** The JSON of short sales and their collateral, in the format of {@link Documents}. */
 public final class ShortDocuments {
@@ -58,11 +56,7 @@ public final class ShortDocuments {
 
     /** The limit that the exchange has set. */
     public static JsonObject limit(CommittedAnswer answer, Asset asset) {
-        ShortLimitSetDecoder set = new ShortLimitSetDecoder()
-                .wrapAndApplyHeader(
-                        new UnsafeBuffer(answer.messages()),
-                        answer.lastOf(ShortLimitSetDecoder.TEMPLATE_ID),
-                        new MessageHeaderDecoder());
+        ShortLimitSetDecoder set = answer.lastOf(ShortLimitSetDecoder::new);
         return new JsonObject()
                 .put("asset", asset.symbol())
                 .put("before", new JsonObject().put("maxShortValue", asset.text(set.oldMaxShortValue())))

@@ -3,7 +3,9 @@ package dev.bourse.gateway.order;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageDecoderFlyweight;
 
 /**
  * The committed answer of the exchange to a command.
@@ -22,24 +24,27 @@ public record CommittedAnswer(long commandNumber, long firstOutput, int outputs,
         return firstOutput + outputs - 1;
     }
 
-    /** Offset of the last message with the given template id. */
-    public int lastOf(int templateId) {
-        List<Integer> found = allOf(templateId);
+    /** Decodes the last output of a kind, as in {@code answer.lastOf(RejectedDecoder::new)}. */
+    public <D extends MessageDecoderFlyweight> D lastOf(Supplier<D> kind) {
+        List<D> found = allOf(kind);
         if (found.isEmpty()) {
-            throw new IllegalStateException(
-                    "the answer to command " + commandNumber + " has no message with template " + templateId);
+            throw new IllegalStateException("the answer to command " + commandNumber + " has no message with template "
+                    + kind.get().sbeTemplateId());
         }
         return found.getLast();
     }
 
-    /** Offsets of all messages with the given template id. */
-    public List<Integer> allOf(int templateId) {
+    /** Decodes all outputs of a kind. */
+    public <D extends MessageDecoderFlyweight> List<D> allOf(Supplier<D> kind) {
+        int templateId = kind.get().sbeTemplateId();
         UnsafeBuffer buffer = new UnsafeBuffer(messages);
         MessageHeaderDecoder header = new MessageHeaderDecoder();
-        List<Integer> found = new ArrayList<>();
+        List<D> found = new ArrayList<>();
         for (int at = 0; at < messages.length; at += MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength()) {
             if (header.wrap(buffer, at).templateId() == templateId) {
-                found.add(at);
+                D output = kind.get();
+                output.wrap(buffer, at + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
+                found.add(output);
             }
         }
         return found;

@@ -5,7 +5,6 @@ import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
-import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
@@ -35,7 +34,6 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Places, changes and cancels orders of the caller's accounts. What an answer contains is committed. */
 final class OrderCalls {
@@ -89,11 +87,7 @@ final class OrderCalls {
         long seconds = request.body().whole("seconds", 0, Integer.MAX_VALUE);
         return exchange.execute(exchange.commands().cancelAfter(account, seconds))
                 .map(answer -> {
-                    CancelTimerSetDecoder timer = new CancelTimerSetDecoder()
-                            .wrapAndApplyHeader(
-                                    new UnsafeBuffer(answer.messages()),
-                                    answer.lastOf(CancelTimerSetDecoder.TEMPLATE_ID),
-                                    new MessageHeaderDecoder());
+                    CancelTimerSetDecoder timer = answer.lastOf(CancelTimerSetDecoder::new);
                     JsonObject json = new JsonObject().put("time", timer.timestamp());
                     return Reply.ok(seconds == 0 ? json : json.put("cancelTime", timer.cancelTime()));
                 });

@@ -2,7 +2,6 @@ package dev.bourse.sandbox.market;
 
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
-import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.simulator.SimulatedExchange;
@@ -42,9 +41,7 @@ final class WallTimers {
 
     /** Takes over the timer that a command has set, if it has set one. */
     void follow(CommittedAnswer answer) {
-        for (int offset : answer.allOf(CancelTimerSetDecoder.TEMPLATE_ID)) {
-            CancelTimerSetDecoder set = new CancelTimerSetDecoder()
-                    .wrapAndApplyHeader(new UnsafeBuffer(answer.messages()), offset, new MessageHeaderDecoder());
+        for (CancelTimerSetDecoder set : answer.allOf(CancelTimerSetDecoder::new)) {
             Holder holder = new Holder(set.accountId(), set.connectionId());
             if (set.cancelTime() > exchange.now()) {
                 deadlines.put(holder, wall.monotonicNanos() + (set.cancelTime() - exchange.now()) * 1_000);

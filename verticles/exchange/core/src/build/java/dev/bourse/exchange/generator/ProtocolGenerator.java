@@ -133,16 +133,20 @@ public final class ProtocolGenerator {
                 public enum CommandType {
                 %s    ;
 
-                    /** Returns the kind of a command. */
+                    private static final CommandType[] BY_TEMPLATE_ID = new CommandType[%s];
+
+                    static {
+                %s    }
+
+                    /** Returns the kind of a command. The caller has checked that the schema has such a command. */
                     public static CommandType of(int templateId) {
-                        return switch (templateId) {
-                %s            default -> throw new IllegalArgumentException("no command has the id " + templateId);
-                        };
+                        return BY_TEMPLATE_ID[templateId];
                     }
                 }
                 """.formatted(
                         each(schema.commands(), command -> "/** $description. */\n$NAME,"),
-                        each(schema.commands(), command -> "        case $NameDecoder.TEMPLATE_ID -> $NAME;"));
+                        schema.commands().stream().mapToInt(Message::id).max().orElseThrow() + 1,
+                        each(schema.commands(), command -> "    BY_TEMPLATE_ID[$NameDecoder.TEMPLATE_ID] = $NAME;"));
     }
 
     private String commandDecoders() {
@@ -156,12 +160,11 @@ public final class ProtocolGenerator {
                     private int block;
 
                     /** Points at the header of a command that has all fields of the newest version. */
-                    public CommandDecoders wrap(DirectBuffer buffer, int offset) {
+                    public void wrap(DirectBuffer buffer, int offset) {
                         if (this.buffer != buffer) {
                             this.buffer = buffer;
                         }
                         block = offset + MessageHeaderDecoder.ENCODED_LENGTH;
-                        return this;
                     }
                 %s}
                 """.formatted(codecs(schema.commands(), "Decoder"), each(schema.commands(), command -> """
@@ -181,20 +184,35 @@ public final class ProtocolGenerator {
                  * Begins outputs with their header at the start of a buffer, without allocation. A field that is not
                  * set has no value if it is optional, and is 0 otherwise. Not thread-safe.
                  */
-                public class OutputEncoders {
+                public final class OutputEncoders {
                     private final MutableDirectBuffer buffer;
                     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
                 %s
+                    private long number;
+                    private long command;
+                    private long time;
+                    private long correlationId;
+
                     public OutputEncoders(MutableDirectBuffer buffer) {
                         this.buffer = buffer;
+                    }
+
+                    /** Sets the fields with which the next output begins. */
+                    public OutputEncoders numbered(long number, long command, long time, long correlationId) {
+                        this.number = number;
+                        this.command = command;
+                        this.time = time;
+                        this.correlationId = correlationId;
+                        return this;
                     }
                 %s}
                 """.formatted(codecs(schema.outputs(), "Encoder"), each(schema.outputs(), output -> """
 
                 /** $description. */
-                public final $NameEncoder $name() {
+                public $NameEncoder $name() {
                     %s
-                    return %s;
+                    return %s
+                            .outputNumber(number).commandNumber(command).timestamp(time).correlationId(correlationId);
                 }
                 """.formatted(CLEAR, begin(output))));
     }

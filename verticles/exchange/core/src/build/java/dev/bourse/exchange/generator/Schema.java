@@ -45,6 +45,10 @@ record Schema(String javaPackage, List<Topic> topics, List<Message> messages) {
             return xml.getAttribute("name");
         }
 
+        int id() {
+            return Integer.parseInt(xml.getAttribute("id"));
+        }
+
         String description() {
             return xml.getAttribute("description");
         }

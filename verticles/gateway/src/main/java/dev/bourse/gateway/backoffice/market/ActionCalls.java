@@ -3,7 +3,6 @@ package dev.bourse.gateway.backoffice.market;
 import dev.bourse.exchange.protocol.ActionChangedDecoder;
 import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.exchange.protocol.ActionState;
-import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
@@ -26,7 +25,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Lists splits, dividends and changes of symbols. Operators schedule and cancel them. */
 final class ActionCalls {
@@ -94,12 +92,7 @@ final class ActionCalls {
         CorporateAction.Terms terms = terms(body, instrument);
         Future<Reply> scheduled =
                 exchange.reply(exchange.commands().scheduleAction(instrument.id(), exDate, terms), answer -> {
-                    long id = new ActionChangedDecoder()
-                            .wrapAndApplyHeader(
-                                    new UnsafeBuffer(answer.messages()),
-                                    answer.lastOf(ActionChangedDecoder.TEMPLATE_ID),
-                                    new MessageHeaderDecoder())
-                            .actionId();
+                    long id = answer.lastOf(ActionChangedDecoder::new).actionId();
                     return Reply.created(document(exchange.model().actions().get(id)));
                 });
         return scheduled.recover(failure -> Future.failedFuture(explain(failure, terms, instrument)));

@@ -1,7 +1,6 @@
 package dev.bourse.gateway.backoffice.market;
 
 import dev.bourse.exchange.protocol.AmendTradeEncoder;
-import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.state.AmendedTrades;
@@ -23,7 +22,6 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Shows a trade to operators, and cancels or corrects it. A change names the revision, so it can be repeated. */
 final class TradeCalls {
@@ -89,11 +87,7 @@ final class TradeCalls {
 
     /** The messages for orders would not say which of the three accounts is meant. */
     private static Problem problem(CommittedAnswer answer, ListedInstrument instrument, int revision) {
-        RejectedDecoder rejected = new RejectedDecoder()
-                .wrapAndApplyHeader(
-                        new UnsafeBuffer(answer.messages()),
-                        answer.lastOf(RejectedDecoder.TEMPLATE_ID),
-                        new MessageHeaderDecoder());
+        RejectedDecoder rejected = answer.lastOf(RejectedDecoder::new);
         return switch (rejected.reason()) {
             case INSUFFICIENT_FUNDS -> lacks(ErrorCode.INSUFFICIENT_FUNDS, rejected, instrument.quote());
             case INSUFFICIENT_SHARES -> lacks(ErrorCode.INSUFFICIENT_SHARES, rejected, instrument.base());

@@ -5,20 +5,14 @@ import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
 import dev.bourse.exchange.order.OrderOptions;
-import dev.bourse.exchange.protocol.ActionChangedEncoder;
 import dev.bourse.exchange.protocol.ActionState;
 import dev.bourse.exchange.protocol.Flag;
-import dev.bourse.exchange.protocol.InstrumentAdjustedEncoder;
-import dev.bourse.exchange.protocol.OrderAdjustedEncoder;
 import dev.bourse.exchange.state.Adjustment;
 import dev.bourse.exchange.state.CorporateAction;
 
 /** Writes the outputs about corporate actions as numbered SBE messages. */
 final class ActionOutputs {
     private final OutputNumbering numbering;
-    private final ActionChangedEncoder changed = new ActionChangedEncoder();
-    private final InstrumentAdjustedEncoder instrumentAdjusted = new InstrumentAdjustedEncoder();
-    private final OrderAdjustedEncoder orderAdjusted = new OrderAdjustedEncoder();
 
     ActionOutputs(OutputNumbering numbering) {
         this.numbering = numbering;
@@ -26,11 +20,9 @@ final class ActionOutputs {
 
     void changed(CorporateAction action) {
         CorporateAction.Terms terms = action.terms();
-        changed.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .actionChanged()
                 .actionId(action.id())
                 .amount(terms.amount())
                 .symbol(terms.symbol())
@@ -43,18 +35,14 @@ final class ActionOutputs {
                 .kind(terms.kind())
                 .state(action.state())
                 .renamesAsset(action.renamesAsset() ? Flag.YES : Flag.NO)
-                .failure(action.state() == ActionState.FAILED ? action.failure().value() : 0);
-        numbering.send(ActionChangedEncoder.BLOCK_LENGTH);
+                .failure(action.state() == ActionState.FAILED ? action.failure().value() : 0));
     }
 
     void instrumentAdjusted(long actionId, CoreInstrument instrument, Adjustment adjustment) {
         OrderBook book = instrument.book;
-        instrumentAdjusted
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .instrumentAdjusted()
                 .actionId(actionId)
                 .priceCut(adjustment.priceCut())
                 .lastPrice(Math.max(0, book.lastPrice()))
@@ -62,19 +50,15 @@ final class ActionOutputs {
                 .referencePrice(Math.max(0, book.guard().reference()))
                 .newShares((int) adjustment.newShares())
                 .oldShares((int) adjustment.oldShares())
-                .instrumentId(instrument.id);
-        numbering.send(InstrumentAdjustedEncoder.BLOCK_LENGTH);
+                .instrumentId(instrument.id));
     }
 
     void orderAdjusted(CorporateAction action, int instrumentId, AdjustedOrder order, long held) {
         OrderImage image = order.image;
         OrderOptions options = order.options;
-        orderAdjusted
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .orderAdjusted()
                 .orderId(image.orderId)
                 .actionId(action.id())
                 .price(image.price)
@@ -91,7 +75,6 @@ final class ActionOutputs {
                 .accountId((int) image.accountId)
                 .instrumentId(instrumentId)
                 .kind(action.terms().kind())
-                .moved(order.hasMoved() ? Flag.YES : Flag.NO);
-        numbering.send(OrderAdjustedEncoder.BLOCK_LENGTH);
+                .moved(order.hasMoved() ? Flag.YES : Flag.NO));
     }
 }

@@ -27,6 +27,7 @@ import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.exchange.protocol.AdjustmentCause;
 import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.protocol.InstrumentLimitsSetEncoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.risk.Exposures;
 import dev.bourse.exchange.risk.InstrumentLimits;
@@ -289,13 +290,13 @@ public final class Adjustments {
     private void splitLimits(CoreInstrument instrument, Adjustment split) {
         InstrumentLimits limits = instrument.limits;
         if (limits.maxOrderQuantity() > 0 || limits.maxPosition() > 0 || limits.maxDayVolume() > 0) {
-            marketOutputs.limitsBefore(limits);
+            InstrumentLimitsSetEncoder output = marketOutputs.limitsBefore(limits);
             limits.set(
                     split.limit(limits.maxOrderQuantity()),
                     limits.maxOrderValue(),
                     split.limit(limits.maxPosition()),
                     split.limit(limits.maxDayVolume()));
-            marketOutputs.limitsSet(limits, instrument.id);
+            marketOutputs.limitsSet(output, limits, instrument.id);
         }
     }
 

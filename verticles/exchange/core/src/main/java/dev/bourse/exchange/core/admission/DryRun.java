@@ -52,15 +52,14 @@ public final class DryRun {
                 waits || (request.timeInForce.rests() && request.type != OrderType.STOP && !estimate.cancelsRest);
         long value = instrument.roundUp(estimate.value * instrument.tickQuoteUnits);
         int account = accounts.find((int) request.accountId);
-        outputs.preview()
+        outputs.send(outputs.preview()
                 .quantity(request.quantity)
                 .filled(estimate.quantity)
                 .remaining(staysOpen ? request.quantity - estimate.quantity : 0)
                 .value(value)
                 .fee(fees.preview(account, instrument, request.side == Side.BUY, value))
                 .held(held)
-                .collateral(collateral);
-        outputs.sendPreview();
+                .collateral(collateral));
         return RejectReason.NULL_VAL;
     }
 }

@@ -9,6 +9,7 @@ import dev.bourse.exchange.core.output.AccountOutputs;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.OptionalLimits;
+import dev.bourse.exchange.protocol.AccountLimitsSetEncoder;
 import dev.bourse.exchange.protocol.ChangeKycDecoder;
 import dev.bourse.exchange.protocol.CloseAccountDecoder;
 import dev.bourse.exchange.protocol.Kyc;
@@ -134,7 +135,7 @@ public final class AccountCommands {
 
     private void change(SetAccountLimitsDecoder command, int set) {
         AccountLimits limits = accountLimits;
-        outputs.limitsBefore(limits, set);
+        AccountLimitsSetEncoder output = outputs.limitsBefore(limits, set);
         limits.setOrders(
                 set,
                 OptionalLimits.after(command.maxOpenOrders(), limits.openOrdersIn(set)),
@@ -143,7 +144,7 @@ public final class AccountCommands {
         change(set, AccountLimits.ORDER_VALUE, command.maxOrderValue());
         change(set, AccountLimits.POSITION, command.maxPosition());
         change(set, AccountLimits.DAY_VOLUME, command.maxDayVolume());
-        outputs.limitsSet(limits, set, command.accountId(), command.firmId());
+        outputs.limitsSet(output, limits, set, command.accountId(), command.firmId());
     }
 
     private void change(int set, int word, long given) {

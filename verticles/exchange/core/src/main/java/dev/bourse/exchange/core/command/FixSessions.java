@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongCounterMap;
 
@@ -45,12 +44,6 @@ public final class FixSessions {
     private final Int2ObjectHashMap<Kept> byId = new Int2ObjectHashMap<>();
     private final Long2LongCounterMap wordsOfOwner = new Long2LongCounterMap(0);
     private final Long2LongCounterMap sessionsOfOwner = new Long2LongCounterMap(0);
-    private final ClaimSessionDecoder claim = new ClaimSessionDecoder();
-    private final WriteSessionDecoder write = new WriteSessionDecoder();
-    private final ReadSessionDecoder read = new ReadSessionDecoder();
-    private final ImportSessionsDecoder imports = new ImportSessionsDecoder();
-    private final SessionChangedEncoder changed = new SessionChangedEncoder();
-    private final SessionDataEncoder data = new SessionDataEncoder();
     private long used;
     private boolean importDue;
 
@@ -84,17 +77,7 @@ public final class FixSessions {
         importDue = true;
     }
 
-    RejectReason execute(DirectBuffer buffer, int at, int templateId, int blockLength, int version) {
-        return switch (templateId) {
-            case WriteSessionDecoder.TEMPLATE_ID -> write(write.wrap(buffer, at, blockLength, version));
-            case ClaimSessionDecoder.TEMPLATE_ID -> claim(claim.wrap(buffer, at, blockLength, version));
-            case ReadSessionDecoder.TEMPLATE_ID -> read(read.wrap(buffer, at, blockLength, version));
-            case ImportSessionsDecoder.TEMPLATE_ID -> endImport(imports.wrap(buffer, at, blockLength, version));
-            default -> RejectReason.UNKNOWN_TEMPLATE;
-        };
-    }
-
-    private RejectReason endImport(ImportSessionsDecoder command) {
+    RejectReason endImport(ImportSessionsDecoder command) {
         if (command.doneRaw() > Flag.YES.value()) {
             return RejectReason.MALFORMED;
         }
@@ -102,7 +85,7 @@ public final class FixSessions {
         return importDue ? refuse(SessionResult.IMPORT_DUE, 0, 0, 0) : RejectReason.NULL_VAL;
     }
 
-    private RejectReason claim(ClaimSessionDecoder command) {
+    RejectReason claim(ClaimSessionDecoder command) {
         if (command.importedId() < 0) {
             return RejectReason.MALFORMED;
         }
@@ -165,7 +148,7 @@ public final class FixSessions {
         }
     }
 
-    private RejectReason write(WriteSessionDecoder command) {
+    RejectReason write(WriteSessionDecoder command) {
         if (command.words() > WORDS
                 || command.published() > command.words()
                 || Math.max(command.checkpointRaw(), command.lastRaw()) > Flag.YES.value()) {
@@ -203,11 +186,13 @@ public final class FixSessions {
     private void append(Kept session, WriteSessionDecoder command) {
         int published = command.published();
         if (published > 0) {
-            beginData(session, published).published(Flag.YES).first(session.partsOfEntry == 0 ? Flag.YES : Flag.NO);
-            for (int i = 0; i < WORDS; i++) {
-                data.data(i, i < published ? command.data(i) : 0);
+            SessionDataEncoder data = beginData(session, published)
+                    .published(Flag.YES)
+                    .first(session.partsOfEntry == 0 ? Flag.YES : Flag.NO);
+            for (int i = 0; i < published; i++) {
+                data.data(i, command.data(i));
             }
-            numbering.send(SessionDataEncoder.BLOCK_LENGTH);
+            numbering.send(data);
         }
         int at = session.end;
         resize(session, at + command.words() - published);
@@ -247,7 +232,7 @@ public final class FixSessions {
         used += words;
     }
 
-    private RejectReason read(ReadSessionDecoder command) {
+    RejectReason read(ReadSessionDecoder command) {
         Kept session = byId.get(command.sessionId());
         if (session == null || session.epoch != command.epoch()) {
             return refuse(SessionResult.FENCED, command.sessionId(), command.epoch(), 0);
@@ -257,47 +242,37 @@ public final class FixSessions {
         }
         int end = Math.min(session.complete, command.from() + SessionCommands.PAGE_WORDS);
         for (int at = command.from(); at < end; at += WORDS) {
-            beginData(session, Math.min(WORDS, end - at)).published(Flag.NO).first(Flag.NO);
-            for (int i = 0; i < WORDS; i++) {
-                data.data(i, at + i < end ? session.words[at + i] : 0);
+            int words = Math.min(WORDS, end - at);
+            SessionDataEncoder data = beginData(session, words);
+            for (int i = 0; i < words; i++) {
+                data.data(i, session.words[at + i]);
             }
-            numbering.send(SessionDataEncoder.BLOCK_LENGTH);
+            numbering.send(data);
         }
         return RejectReason.NULL_VAL;
     }
 
     private SessionDataEncoder beginData(Kept session, int words) {
-        return data.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
-                .sessionId(session.id)
-                .words((short) words);
+        return numbering.begin().sessionData().sessionId(session.id).words((short) words);
     }
 
     private void confirm(SessionResult result, Kept session) {
         session.usedMicros = numbering.timestamp;
-        beginResult(result, session.id, session.epoch)
+        numbering.send(beginResult(result, session.id, session.epoch)
                 .entryOutput(session.entryOutput)
                 .part(session.part)
-                .kept(session.complete)
-                .stream(0);
-        numbering.send(SessionChangedEncoder.BLOCK_LENGTH);
+                .kept(session.complete));
     }
 
     private RejectReason refuse(SessionResult result, int id, long epoch, int stream) {
-        beginResult(result, id, epoch).entryOutput(0).part(0).kept(0).stream(stream);
-        numbering.send(SessionChangedEncoder.BLOCK_LENGTH);
+        numbering.send(beginResult(result, id, epoch).stream(stream));
         return RejectReason.NULL_VAL;
     }
 
     private SessionChangedEncoder beginResult(SessionResult result, int id, long epoch) {
-        return changed.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        return numbering
+                .begin()
+                .sessionChanged()
                 .epoch(epoch)
                 .sessionId(id)
                 .result(result);

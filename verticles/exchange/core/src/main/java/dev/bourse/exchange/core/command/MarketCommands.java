@@ -31,6 +31,7 @@ import dev.bourse.exchange.protocol.ChangePhaseDecoder;
 import dev.bourse.exchange.protocol.DelistInstrumentDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.HashBookDecoder;
+import dev.bourse.exchange.protocol.InstrumentLimitsSetEncoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.SetBoundsDecoder;
 import dev.bourse.exchange.protocol.SetCapacitiesDecoder;
@@ -175,13 +176,13 @@ public final class MarketCommands {
             return RejectReason.INVALID_LIMIT;
         }
         InstrumentLimits limits = instrument.limits;
-        outputs.limitsBefore(limits);
+        InstrumentLimitsSetEncoder output = outputs.limitsBefore(limits);
         limits.set(
                 OptionalLimits.after(command.maxOrderQuantity(), limits.maxOrderQuantity()),
                 OptionalLimits.after(command.maxOrderValue(), limits.maxOrderValue()),
                 OptionalLimits.after(command.maxPosition(), limits.maxPosition()),
                 OptionalLimits.after(command.maxDayVolume(), limits.maxDayVolume()));
-        outputs.limitsSet(limits, instrument.id);
+        outputs.limitsSet(output, limits, instrument.id);
         return RejectReason.NULL_VAL;
     }
 

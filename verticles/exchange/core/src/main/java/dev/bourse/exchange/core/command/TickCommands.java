@@ -31,8 +31,6 @@ public final class TickCommands {
     private final OrderMoney money;
     private final Settlement settlement;
 
-    private final TicksSetEncoder output = new TicksSetEncoder();
-
     public TickCommands(
             OutputNumbering numbering,
             OrderRecords orders,
@@ -111,11 +109,9 @@ public final class TickCommands {
     }
 
     private void write(CoreInstrument instrument, int factor, int cancelled, TickTable before) {
-        output.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        TicksSetEncoder output = numbering
+                .begin()
+                .ticksSet()
                 .instrumentId(instrument.id)
                 .tickDivisor(instrument.tickDivisor)
                 .factor(factor)
@@ -125,6 +121,6 @@ public final class TickCommands {
             output.steps(row, table.stepAt(row)).starts(row, table.startAt(row));
             output.oldSteps(row, before.stepAt(row)).oldStarts(row, before.startAt(row));
         }
-        numbering.send(TicksSetEncoder.BLOCK_LENGTH);
+        numbering.send(output);
     }
 }

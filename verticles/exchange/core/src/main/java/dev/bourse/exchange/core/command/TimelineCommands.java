@@ -10,7 +10,6 @@ import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.protocol.BeginTimelineDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.exchange.protocol.TimelineBeganEncoder;
 import dev.bourse.exchange.protocol.WithdrawalFreezeSetEncoder;
 import dev.bourse.exchange.state.Timeline;
 
@@ -25,8 +24,6 @@ public final class TimelineCommands {
     private final CoreTransfers transfers;
     private final OrderRecords orders;
     private final Settlement settlement;
-
-    private final TimelineBeganEncoder began = new TimelineBeganEncoder();
 
     public TimelineCommands(
             OutputNumbering numbering,
@@ -50,16 +47,13 @@ public final class TimelineCommands {
             return RejectReason.INVALID_TIMELINE;
         }
         identity.begin(next);
-        began.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .timelineBegan()
                 .exchangeId(identity.timelines().exchange())
                 .timelineId(next.id())
                 .fork(next.fork())
-                .number(next.number());
-        numbering.send(TimelineBeganEncoder.BLOCK_LENGTH);
+                .number(next.number()));
         if (next.number() > 1) {
             orders.skipIds(next.offset(ORDER_STEP) - before.offset(ORDER_STEP));
             settlement.skipIds(next.idOf(0) - before.idOf(0));

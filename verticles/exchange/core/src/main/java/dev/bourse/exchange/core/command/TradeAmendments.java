@@ -58,7 +58,6 @@ public final class TradeAmendments {
     private final CircuitBreaker breaker;
 
     private final AmendedTrades amended = new AmendedTrades();
-    private final TradeAmendedEncoder encoder = new TradeAmendedEncoder();
     private final MarketOutputs marketOutputs;
 
     /** What happens to one side. */
@@ -357,7 +356,7 @@ public final class TradeAmendments {
         }
         TradeAmendment amendment = new TradeAmendment(
                 identity.nextId(),
-                numbering.next(),
+                numbering.outputNumber + 1,
                 numbering.timestamp,
                 side.party.execution(),
                 command.matchId(),
@@ -368,13 +367,12 @@ public final class TradeAmendments {
                 side.after,
                 command.reason());
         amended.add(amendment);
-        write(amendment, side)
+        numbering.send(write(amendment, side)
                 .tradeTime(command.tradeTime())
                 .lastPrice(prices.last)
                 .closePrice(prices.close)
                 .counterpartyId(counterpartyId)
-                .sameDay(today ? Flag.YES : Flag.NO);
-        numbering.send(TradeAmendedEncoder.BLOCK_LENGTH);
+                .sameDay(today ? Flag.YES : Flag.NO));
     }
 
     private void addTraded(int exposure, long lots) {
@@ -384,11 +382,9 @@ public final class TradeAmendments {
     }
 
     private TradeAmendedEncoder write(TradeAmendment amendment, Change side) {
-        return encoder.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(amendment.output())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        return numbering
+                .begin()
+                .tradeAmended()
                 .amendmentId(amendment.id())
                 .previousId(side.previousId)
                 .executionId(amendment.execution())

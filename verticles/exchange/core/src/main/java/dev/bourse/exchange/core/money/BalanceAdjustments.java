@@ -7,7 +7,6 @@ import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.ExitPositions;
 import dev.bourse.exchange.protocol.AdjustmentCause;
-import dev.bourse.exchange.protocol.BalanceAdjustedEncoder;
 import org.jspecify.annotations.Nullable;
 
 /** Changes balances without an order or a transfer, and tells all readers with one kind of output. Not thread-safe. */
@@ -18,8 +17,6 @@ public final class BalanceAdjustments {
     private final Balances balances;
     private final ExitPositions exitPositions;
     private final ShortPositions shortPositions;
-
-    private final BalanceAdjustedEncoder adjusted = new BalanceAdjustedEncoder();
 
     public BalanceAdjustments(
             OutputNumbering numbering,
@@ -66,11 +63,9 @@ public final class BalanceAdjustments {
         if (cause == AdjustmentCause.SPLIT || cause == AdjustmentCause.FRACTION || cause == AdjustmentCause.DIVIDEND) {
             assets.addToTotal(assetId, amount);
         }
-        adjusted.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .balanceAdjusted()
                 .accountId(accounts.accountId(account))
                 .assetId(assetId)
                 .amount(amount)
@@ -78,8 +73,7 @@ public final class BalanceAdjustments {
                 .held(balances.held(balance))
                 .sourceId(sourceId)
                 .instrumentId(instrument == null ? 0 : instrument.id)
-                .cause(cause);
-        numbering.send(BalanceAdjustedEncoder.BLOCK_LENGTH);
+                .cause(cause));
     }
 
     /** Lets the exits and the collateral of an account follow a balance that has changed without an order. */

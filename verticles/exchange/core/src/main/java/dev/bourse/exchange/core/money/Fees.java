@@ -9,7 +9,6 @@ import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.OrderRecords;
-import dev.bourse.exchange.protocol.FeeScheduleSetEncoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.RejectReason;
@@ -38,8 +37,6 @@ public final class Fees {
     private final Assets assets;
     private final Accounts accounts;
     private final OrderRecords orders;
-
-    private final FeeScheduleSetEncoder scheduleSet = new FeeScheduleSetEncoder();
 
     /** By the number of the account or firm. */
     private final Int2ObjectHashMap<FeeSchedule> schedules = new Int2ObjectHashMap<>();
@@ -74,12 +71,9 @@ public final class Fees {
         FeeSchedule known =
                 command.removed() == Flag.YES ? schedules.remove(accountId) : schedules.put(accountId, after);
         FeeSchedule before = known == null ? FeeSchedule.FREE : known;
-        scheduleSet
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .feeScheduleSet()
                 .accountId(accountId)
                 .makerPpm(after.makerPpm())
                 .takerPpm(after.takerPpm())
@@ -90,8 +84,7 @@ public final class Fees {
                 .oldMinimum(before.minimum())
                 .oldMinimumAssetId(before.minimumAssetId())
                 .removed(command.removed())
-                .wasAbsent(known == null ? Flag.YES : Flag.NO);
-        numbering.send(FeeScheduleSetEncoder.BLOCK_LENGTH);
+                .wasAbsent(known == null ? Flag.YES : Flag.NO));
         return RejectReason.NULL_VAL;
     }
 

@@ -11,7 +11,6 @@ import dev.bourse.exchange.order.MutableOptions;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.Flag;
-import dev.bourse.exchange.protocol.OrderTermsChangedEncoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.ReplaceOrderWithKeyDecoder;
 import dev.bourse.exchange.risk.FieldChecks;
@@ -27,7 +26,6 @@ public final class TermChanges {
     private final Expiries expiries;
     private final ContingentOrders contingent;
 
-    private final OrderTermsChangedEncoder output = new OrderTermsChangedEncoder();
     /** The trail and the bracket of the command. The check removes what the order has already. */
     private final MutableOptions changed = new MutableOptions();
     /** All options of the order after the change. */
@@ -187,11 +185,9 @@ public final class TermChanges {
             instrument.triggers().awaitBetter(contingent.get(order), instrument.book.lastPrice());
         }
         if (changesAny()) {
-            output.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                    .outputNumber(numbering.next())
-                    .commandNumber(numbering.commandNumber)
-                    .timestamp(numbering.timestamp)
-                    .correlationId(numbering.correlationId)
+            numbering.send(numbering
+                    .begin()
+                    .orderTermsChanged()
                     .orderId(orders.orderId(order))
                     .displayQuantity(peak)
                     .expireTime(expireTime)
@@ -199,8 +195,7 @@ public final class TermChanges {
                     .trailingBps(changed.trailingBps())
                     .takeProfitPrice(changed.takeProfitPrice())
                     .stopLossPrice(changed.stopLossPrice())
-                    .stopLossLimitPrice(changed.stopLossLimitPrice());
-            numbering.send(OrderTermsChangedEncoder.BLOCK_LENGTH);
+                    .stopLossLimitPrice(changed.stopLossLimitPrice()));
         }
     }
 }

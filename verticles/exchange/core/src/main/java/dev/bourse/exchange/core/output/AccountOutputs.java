@@ -1,68 +1,38 @@
 package dev.bourse.exchange.core.output;
 
 import dev.bourse.exchange.core.sequence.OutputNumbering;
-import dev.bourse.exchange.protocol.AccountClosedEncoder;
 import dev.bourse.exchange.protocol.AccountLimitsSetEncoder;
-import dev.bourse.exchange.protocol.AccountOpenedEncoder;
-import dev.bourse.exchange.protocol.AllCancelledEncoder;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.Flag;
-import dev.bourse.exchange.protocol.KillSwitchSetEncoder;
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.exchange.protocol.KycChangedEncoder;
 import dev.bourse.exchange.protocol.Sides;
 import dev.bourse.exchange.risk.AccountLimits;
 
 /** Writes the outputs about accounts as numbered SBE messages. */
 public final class AccountOutputs {
     private final OutputNumbering numbering;
-    private final AccountOpenedEncoder opened = new AccountOpenedEncoder();
-    private final KycChangedEncoder kycChanged = new KycChangedEncoder();
-    private final AccountClosedEncoder closed = new AccountClosedEncoder();
-    private final AccountLimitsSetEncoder limitsSet = new AccountLimitsSetEncoder();
-    private final KillSwitchSetEncoder killSwitchSet = new KillSwitchSetEncoder();
-    private final AllCancelledEncoder allCancelled = new AllCancelledEncoder();
 
     public AccountOutputs(OutputNumbering numbering) {
         this.numbering = numbering;
     }
 
     public void opened(int accountId) {
-        opened.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
-                .accountId(accountId);
-        numbering.send(AccountOpenedEncoder.BLOCK_LENGTH);
+        numbering.send(numbering.begin().accountOpened().accountId(accountId));
     }
 
     public void kycChanged(int accountId, Kyc kyc) {
-        kycChanged
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
-                .accountId(accountId)
-                .kyc(kyc);
-        numbering.send(KycChangedEncoder.BLOCK_LENGTH);
+        numbering.send(numbering.begin().kycChanged().accountId(accountId).kyc(kyc));
     }
 
     public void closed(int accountId) {
-        closed.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
-                .accountId(accountId);
-        numbering.send(AccountClosedEncoder.BLOCK_LENGTH);
+        numbering.send(numbering.begin().accountClosed().accountId(accountId));
     }
 
-    /** Writes the previous limits of an account. {@link #limitsSet} adds the new limits and sends the message. */
-    public void limitsBefore(AccountLimits limits, int set) {
-        limitsSet
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
+    /** Begins with the previous limits of an account. {@link #limitsSet} adds the new ones and sends the output. */
+    public AccountLimitsSetEncoder limitsBefore(AccountLimits limits, int set) {
+        return numbering
+                .begin()
+                .accountLimitsSet()
                 .oldMaxOpenOrders(limits.openOrdersIn(set))
                 .oldMaxOrdersPerSecond(limits.ordersPerSecondIn(set))
                 .oldMaxOrderQuantity(limits.in(set, AccountLimits.ORDER_QUANTITY))
@@ -71,33 +41,23 @@ public final class AccountOutputs {
                 .oldMaxDayVolume(limits.in(set, AccountLimits.DAY_VOLUME));
     }
 
-    public void limitsSet(AccountLimits limits, int set, int accountId, int firmId) {
-        limitsSet
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
-                .accountId(accountId)
+    public void limitsSet(AccountLimitsSetEncoder output, AccountLimits limits, int set, int accountId, int firmId) {
+        numbering.send(output.accountId(accountId)
                 .maxOpenOrders(limits.openOrdersIn(set))
                 .maxOrdersPerSecond(limits.ordersPerSecondIn(set))
                 .maxOrderQuantity(limits.in(set, AccountLimits.ORDER_QUANTITY))
                 .maxOrderValue(limits.in(set, AccountLimits.ORDER_VALUE))
                 .maxPosition(limits.in(set, AccountLimits.POSITION))
-                .maxDayVolume(limits.in(set, AccountLimits.DAY_VOLUME));
-        limitsSet.firmId(firmId);
-        numbering.send(AccountLimitsSetEncoder.BLOCK_LENGTH);
+                .maxDayVolume(limits.in(set, AccountLimits.DAY_VOLUME))
+                .firmId(firmId));
     }
 
     public void killSwitchSet(int accountId, boolean engaged) {
-        killSwitchSet
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .killSwitchSet()
                 .accountId(accountId)
-                .engaged(engaged ? Flag.YES : Flag.NO);
-        numbering.send(KillSwitchSetEncoder.BLOCK_LENGTH);
+                .engaged(engaged ? Flag.YES : Flag.NO));
     }
 
     public void allCancelled(int accountId, int instrumentId, long orders, CancelReason reason) {
@@ -105,17 +65,13 @@ public final class AccountOutputs {
     }
 
     public void allCancelled(int accountId, int instrumentId, Sides sides, long orders, CancelReason reason) {
-        allCancelled
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .allCancelled()
                 .accountId(accountId)
                 .instrumentId(instrumentId)
                 .orders(orders)
                 .reason(reason)
-                .sides(sides);
-        numbering.send(AllCancelledEncoder.BLOCK_LENGTH);
+                .sides(sides));
     }
 }

@@ -4,24 +4,19 @@ import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.RejectedEncoder;
-import dev.bourse.exchange.protocol.SnapshotMarkedEncoder;
 
 /** Writes the outputs about rejected commands and snapshots as numbered SBE messages. */
 public final class CommandOutputs {
     private final OutputNumbering numbering;
-    private final RejectedEncoder rejected = new RejectedEncoder();
-    private final SnapshotMarkedEncoder snapshotMarked = new SnapshotMarkedEncoder();
 
     public CommandOutputs(OutputNumbering numbering) {
         this.numbering = numbering;
     }
 
     public void rejected( RejectReason reason, CommandSubject subject) {
-        rejected.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        RejectedEncoder rejected = numbering
+                .begin()
+                .rejected()
                 .orderId(subject.orderId)
                 .instrumentId(subject.instrumentId)
                 .allowed(subject.allowed)
@@ -29,22 +24,16 @@ public final class CommandOutputs {
                 .reason(reason);
         subject.clientId.write(numbering.buffer, rejected.offset() + RejectedEncoder.clientOrderIdEncodingOffset());
         rejected.accountId(subject.accountId);
-        numbering.send(RejectedEncoder.BLOCK_LENGTH);
+        numbering.send(rejected);
     }
 
     /** Writes the hash of the state, which already includes the number of this output. */
     public void snapshotMarked(long snapshotId, StateHashing hashing) {
-        long number = numbering.next();
-        long hash = hashing.stateHash();
-        snapshotMarked
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(number)
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .snapshotMarked()
                 .snapshotId(snapshotId)
-                .stateHash(hash);
-        numbering.send(SnapshotMarkedEncoder.BLOCK_LENGTH);
+                .stateHash(hashing.stateHash()));
     }
 
     /** Calculates the hash of the complete state. */

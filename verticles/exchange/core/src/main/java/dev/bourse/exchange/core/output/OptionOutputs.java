@@ -2,8 +2,6 @@ package dev.bourse.exchange.core.output;
 
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.order.MutableOptions;
-import dev.bourse.exchange.protocol.CancelTimerSetEncoder;
-import dev.bourse.exchange.protocol.FillPreviewedEncoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.OrderOptionsSetEncoder;
 import dev.bourse.exchange.protocol.OrderPreviewedEncoder;
@@ -11,64 +9,40 @@ import dev.bourse.exchange.protocol.OrderPreviewedEncoder;
 /** Writes the outputs about options of orders, dry runs and cancel timers. Not thread-safe. */
 public final class OptionOutputs {
     private final OutputNumbering numbering;
-    private final OrderOptionsSetEncoder orderOptionsSet = new OrderOptionsSetEncoder();
-    private final FillPreviewedEncoder fillPreviewed = new FillPreviewedEncoder();
-    private final OrderPreviewedEncoder orderPreviewed = new OrderPreviewedEncoder();
-    private final CancelTimerSetEncoder cancelTimerSet = new CancelTimerSetEncoder();
 
     public OptionOutputs(OutputNumbering numbering) {
         this.numbering = numbering;
     }
 
     public void optionsSet(long orderId, MutableOptions options, boolean suspended) {
-        orderOptionsSet
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        OrderOptionsSetEncoder orderOptionsSet = numbering
+                .begin()
+                .orderOptionsSet()
                 .orderId(orderId)
                 .suspended(suspended ? Flag.YES : Flag.NO);
         options.write(orderOptionsSet);
-        numbering.send(OrderOptionsSetEncoder.BLOCK_LENGTH);
+        numbering.send(orderOptionsSet);
     }
 
     public void fillPreviewed(long price, long quantity) {
-        fillPreviewed
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
-                .price(price)
-                .quantity(quantity);
-        numbering.send(FillPreviewedEncoder.BLOCK_LENGTH);
+        numbering.send(numbering.begin().fillPreviewed().price(price).quantity(quantity));
     }
 
-    /** Starts the result of a dry run. Set its fields, and then call {@link #sendPreview}. */
+    /** Starts the result of a dry run. Set its fields, and pass it to {@link #send}. */
     public OrderPreviewedEncoder preview() {
-        return orderPreviewed
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId);
+        return numbering.begin().orderPreviewed();
     }
 
-    public void sendPreview() {
-        numbering.send(OrderPreviewedEncoder.BLOCK_LENGTH);
+    public void send(OrderPreviewedEncoder preview) {
+        numbering.send(preview);
     }
 
     public void timerSet(int accountId, long connectionId, long cancelTime) {
-        cancelTimerSet
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .cancelTimerSet()
                 .connectionId(connectionId)
                 .cancelTime(cancelTime)
-                .accountId(accountId);
-        numbering.send(CancelTimerSetEncoder.BLOCK_LENGTH);
+                .accountId(accountId));
     }
 }

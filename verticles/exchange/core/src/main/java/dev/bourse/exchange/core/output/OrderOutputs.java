@@ -14,7 +14,6 @@ import dev.bourse.exchange.protocol.OrderAcceptedEncoder;
 import dev.bourse.exchange.protocol.OrderCancelledEncoder;
 import dev.bourse.exchange.protocol.OrderReplacedEncoder;
 import dev.bourse.exchange.protocol.OrderRestedEncoder;
-import dev.bourse.exchange.protocol.OrderTriggeredEncoder;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -42,7 +41,6 @@ public final class OrderOutputs {
     private final OrderRecords orders;
 
     private final byte[] bytes;
-    private final OrderTriggeredEncoder triggered = new OrderTriggeredEncoder();
 
     public OrderOutputs(OutputNumbering numbering, OrderRecords orders) {
         this.numbering = numbering;
@@ -143,20 +141,16 @@ public final class OrderOutputs {
     }
 
     public void triggered(int order) {
-        triggered
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .orderTriggered()
                 .orderId(orders.orderId(order))
                 .accountId(orders.accountId(order))
                 .instrumentId(orders.instrumentId(order))
                 .side(
                         orders.isBuy(order)
                                 ? dev.bourse.exchange.protocol.Side.BUY
-                                : dev.bourse.exchange.protocol.Side.SELL);
-        numbering.send(OrderTriggeredEncoder.BLOCK_LENGTH);
+                                : dev.bourse.exchange.protocol.Side.SELL));
     }
 
     /** Writes the header and the first fields of an output. These fields have the same offsets in all five messages. */

@@ -4,18 +4,13 @@ import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.core.sequence.ClientId;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.CoreTransfer;
-import dev.bourse.exchange.protocol.ApprovalLimitSetEncoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.TransferChangedEncoder;
-import dev.bourse.exchange.protocol.WithdrawalFreezeSetEncoder;
 
 /** Writes the outputs about transfers as numbered SBE messages. */
 public final class TransferOutputs {
     private final OutputNumbering numbering;
     private final Balances balances;
-    private final TransferChangedEncoder changed = new TransferChangedEncoder();
-    private final ApprovalLimitSetEncoder approvalLimitSet = new ApprovalLimitSetEncoder();
-    private final WithdrawalFreezeSetEncoder freezeSet = new WithdrawalFreezeSetEncoder();
 
     public TransferOutputs(OutputNumbering numbering, Balances balances) {
         this.numbering = numbering;
@@ -24,11 +19,7 @@ public final class TransferOutputs {
 
     /** Writes the state of a transfer. The reason is a text that may be empty. */
     public void changed(ClientId reference, CoreTransfer transfer, int balance, ClientId reason) {
-        changed.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId);
+        TransferChangedEncoder changed = numbering.begin().transferChanged();
         reference.write(numbering.buffer, changed.offset() + TransferChangedEncoder.referenceEncodingOffset());
         // This also writes the four bytes after the text, which belong to the asset.
         reason.write(numbering.buffer, changed.offset() + TransferChangedEncoder.reasonEncodingOffset());
@@ -43,32 +34,24 @@ public final class TransferOutputs {
                 .transferType(transfer.type)
                 .state(transfer.state)
                 .cost(transfer.cost);
-        numbering.send(TransferChangedEncoder.BLOCK_LENGTH);
+        numbering.send(changed);
     }
 
     public void approvalLimitSet(int assetId, long amount, long oldAmount) {
-        approvalLimitSet
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .approvalLimitSet()
                 .amount(amount)
                 .oldAmount(oldAmount)
-                .assetId(assetId);
-        numbering.send(ApprovalLimitSetEncoder.BLOCK_LENGTH);
+                .assetId(assetId));
     }
 
     public void freezeSet(int accountId, boolean frozen, boolean wasFrozen) {
-        freezeSet
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .withdrawalFreezeSet()
                 .accountId(accountId)
                 .frozen(frozen ? Flag.YES : Flag.NO)
-                .wasFrozen(wasFrozen ? Flag.YES : Flag.NO);
-        numbering.send(WithdrawalFreezeSetEncoder.BLOCK_LENGTH);
+                .wasFrozen(wasFrozen ? Flag.YES : Flag.NO));
     }
 }

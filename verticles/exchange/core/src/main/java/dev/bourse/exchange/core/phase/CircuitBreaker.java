@@ -10,10 +10,7 @@ import dev.bourse.exchange.core.table.OptionalLimits;
 import dev.bourse.exchange.core.table.Schedule;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.Phase;
-import dev.bourse.exchange.protocol.CircuitBreakerSetEncoder;
 import dev.bourse.exchange.protocol.Flag;
-import dev.bourse.exchange.protocol.IndexChangedEncoder;
-import dev.bourse.exchange.protocol.IndexMemberSetEncoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.SetCircuitBreakerDecoder;
 import dev.bourse.exchange.risk.BreakerRules;
@@ -38,10 +35,6 @@ public final class CircuitBreaker {
     private final MarketIndex index;
     private final Markets markets;
     private final Phases phases;
-
-    private final CircuitBreakerSetEncoder rulesSet = new CircuitBreakerSetEncoder();
-    private final IndexMemberSetEncoder memberSet = new IndexMemberSetEncoder();
-    private final IndexChangedEncoder changed = new IndexChangedEncoder();
 
     private BreakerRules rules = BreakerRules.DEFAULT;
     private int reportedBps;
@@ -75,11 +68,9 @@ public final class CircuitBreaker {
             return RejectReason.INVALID_CIRCUIT_BREAKER;
         }
         rules = after;
-        rulesSet.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .circuitBreakerSet()
                 .level1Bps(after.level1Bps())
                 .level2Bps(after.level2Bps())
                 .level3Bps(after.level3Bps())
@@ -89,8 +80,7 @@ public final class CircuitBreaker {
                 .oldLevel2Bps(before.level2Bps())
                 .oldLevel3Bps(before.level3Bps())
                 .oldHaltSeconds(before.haltSeconds())
-                .oldCutoffSeconds(before.cutoffSeconds());
-        numbering.send(CircuitBreakerSetEncoder.BLOCK_LENGTH);
+                .oldCutoffSeconds(before.cutoffSeconds()));
         return RejectReason.NULL_VAL;
     }
 
@@ -102,16 +92,12 @@ public final class CircuitBreaker {
             return RejectReason.INVALID_INDEX_MEMBER;
         }
         IndexMember member = known == null ? new IndexMember() : known;
-        memberSet
-                .wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .indexMemberSet()
                 .instrumentId(instrument.id)
                 .weight(weight)
-                .oldWeight(member.weight);
-        numbering.send(IndexMemberSetEncoder.BLOCK_LENGTH);
+                .oldWeight(member.weight));
         member.weight = weight;
         instrument.indexMember = weight == 0 ? null : member;
         index.addUp();
@@ -262,15 +248,12 @@ public final class CircuitBreaker {
 
     private void report() {
         reportedBps = index.changeBps();
-        changed.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
+        numbering.send(numbering
+                .begin()
+                .indexChanged()
                 .resumeTime(resumeTime)
                 .changeBps(reportedBps)
                 .level(level)
-                .halting(halting ? Flag.YES : Flag.NO);
-        numbering.send(IndexChangedEncoder.BLOCK_LENGTH);
+                .halting(halting ? Flag.YES : Flag.NO));
     }
 }

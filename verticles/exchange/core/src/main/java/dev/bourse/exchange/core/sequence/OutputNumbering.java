@@ -2,8 +2,10 @@ package dev.bourse.exchange.core.sequence;
 
 import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
+import dev.bourse.exchange.protocol.OutputEncoders;
 import dev.bourse.market.snapshot.Snapshot;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
  * Numbers commands and outputs without gaps, and supplies the first fields of every output: its number, and the number,
@@ -18,7 +20,7 @@ public final class OutputNumbering {
     /** A view of the same bytes. */
     public final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
 
-    public final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final OutputEncoders encoders = new OutputEncoders(buffer);
 
     public long outputNumber;
     public long commandNumber;
@@ -74,6 +76,22 @@ public final class OutputNumbering {
     /** Returns the number of the next output. */
     public long next() {
         return ++outputNumber;
+    }
+
+    /**
+     * Gives the next output its number. Choose its kind, set its fields, and send it before you begin another:
+     *
+     * <pre>{@code
+     * numbering.send(numbering.begin().accountOpened().accountId(accountId));
+     * }</pre>
+     */
+    public OutputEncoders begin() {
+        return encoders.numbered(next(), commandNumber, timestamp, correlationId);
+    }
+
+    /** Sends the output that was begun last. */
+    public void send(MessageEncoderFlyweight output) {
+        send(output.sbeBlockLength());
     }
 
     /** Sends the message at the start of the buffer. The length does not include the header. */

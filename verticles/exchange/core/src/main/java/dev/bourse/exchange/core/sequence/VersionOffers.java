@@ -2,8 +2,6 @@ package dev.bourse.exchange.core.sequence;
 
 import dev.bourse.exchange.protocol.OfferVersionDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
-import dev.bourse.exchange.protocol.VersionOfferedEncoder;
-import dev.bourse.exchange.protocol.VersionSwitchedEncoder;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.function.IntConsumer;
@@ -21,8 +19,6 @@ public final class VersionOffers {
     private final IntConsumer onSwitch;
     private final long[] versions = new long[MAX_NODES];
     private final long[] times = new long[MAX_NODES];
-    private final VersionOfferedEncoder offered = new VersionOfferedEncoder();
-    private final VersionSwitchedEncoder switched = new VersionSwitchedEncoder();
 
     /** @param onSwitch gets the previous version after a switch, to derive the state that the new one adds */
     public VersionOffers(OutputNumbering numbering, VersionInForce inForce, IntConsumer onSwitch) {
@@ -48,14 +44,7 @@ public final class VersionOffers {
         for (int each = 0; each < nodes; each++) {
             common = Math.min(common, numbering.timestamp - times[each] > VALID_MICROS ? 0 : versions[each]);
         }
-        offered.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
-                .node(node)
-                .offered(command.offered());
-        numbering.send(VersionOfferedEncoder.BLOCK_LENGTH);
+        numbering.send(numbering.begin().versionOffered().node(node).offered(command.offered()));
         if (common > inForce.number()) {
             switchTo(DataVersion.require("the journal from command " + numbering.commandNumber + " on", common));
         }
@@ -71,14 +60,7 @@ public final class VersionOffers {
     private void switchTo(int next) {
         int previous = inForce.number();
         inForce.set(next);
-        switched.wrapAndApplyHeader(numbering.buffer, 0, numbering.header)
-                .outputNumber(numbering.next())
-                .commandNumber(numbering.commandNumber)
-                .timestamp(numbering.timestamp)
-                .correlationId(numbering.correlationId)
-                .previous(previous)
-                .inForce(next);
-        numbering.send(VersionSwitchedEncoder.BLOCK_LENGTH);
+        numbering.send(numbering.begin().versionSwitched().previous(previous).inForce(next));
         onSwitch.accept(previous);
     }
 }
