@@ -238,7 +238,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
     }
 
     private RejectionFile openRejections() {
-        RejectionFile opened = RejectionFile.open(options.rejects(), node.clock()::millis, node.telemetry());
+        RejectionFile opened = RejectionFile.open(options.rejects(), node.clock(), node.telemetry());
         rejectionFile = opened;
         return opened;
     }

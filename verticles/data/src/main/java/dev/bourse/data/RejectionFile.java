@@ -4,12 +4,12 @@ import dev.bourse.files.record.RejectionListener;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.telemetry.RotatingLog;
 import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Context;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class RejectionFile implements AutoCloseable {
     private final @Nullable RotatingLog log;
-    private final LongSupplier clockMillis;
+    private final Clock clock;
 
-    private RejectionFile(@Nullable RotatingLog log, LongSupplier clockMillis) {
+    private RejectionFile(@Nullable RotatingLog log, Clock clock) {
         this.log = log;
-        this.clockMillis = clockMillis;
+        this.clock = clock;
     }
 
     /**
@@ -31,10 +31,10 @@ final class RejectionFile implements AutoCloseable {
      *
      * @throws StartFailure if the file cannot be written
      */
-    static RejectionFile open(RejectionOptions options, LongSupplier clockMillis, Telemetry telemetry) {
+    static RejectionFile open(RejectionOptions options, Clock clock, Telemetry telemetry) {
         Optional<Path> file = options.file();
         if (file.isEmpty()) {
-            return new RejectionFile(null, clockMillis);
+            return new RejectionFile(null, clock);
         }
         try {
             RotatingLog log = new RotatingLog("rejects", file.get(), options.bytes(), options.kept(), options.queue());
@@ -42,7 +42,7 @@ final class RejectionFile implements AutoCloseable {
                     "data.rejects.unwritten",
                     "Rejected records missing from the file because too many waited or writing failed",
                     log::dropped);
-            return new RejectionFile(log, clockMillis);
+            return new RejectionFile(log, clock);
         } catch (IOException unwritable) {
             throw new StartFailure(
                     file.get() + " cannot be written, set another file with --data.rejects.file", unwritable);
@@ -51,14 +51,14 @@ final class RejectionFile implements AutoCloseable {
 
     /** A listener that logs and writes the rejected records of a feed. */
     RejectionListener of(String feed) {
-        RejectionLog logged = new RejectionLog(feed, clockMillis);
+        RejectionLog logged = new RejectionLog(feed, clock);
         RotatingLog file = log;
         if (file == null) {
             return logged;
         }
         return rejection -> {
             logged.rejected(rejection);
-            long now = clockMillis.getAsLong();
+            long now = clock.millis();
             RotatingLog.Line line = out -> rejection.appendCsv(out.append(Instant.ofEpochMilli(now))
                     .append(',')
                     .append(feed)

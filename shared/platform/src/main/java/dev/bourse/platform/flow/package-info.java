@@ -1,6 +1,7 @@
 /**
- * Rules for a complete and ordered stream of batches, in plain Java. The sender has a bounded window of unacknowledged
- * batches. The receiver checks epoch and sequence.
+ * Flow control, in plain Java. A stream of batches stays complete and ordered, because the sender has a bounded window
+ * of unacknowledged batches and the receiver checks epoch and sequence. Rates are limited by a token bucket, whether
+ * they are those of clients, of our own requests or of log lines.
  */
 @NullMarked
 package dev.bourse.platform.flow;

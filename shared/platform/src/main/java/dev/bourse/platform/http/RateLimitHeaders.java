@@ -1,6 +1,6 @@
 package dev.bourse.platform.http;
 
-import dev.bourse.platform.http.limit.Quota;
+import dev.bourse.platform.flow.Quota;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;

@@ -5,6 +5,7 @@ import dev.bourse.files.format.JsonValue;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.flow.TokenBucket;
 import dev.bourse.platform.http.ExactJson;
 import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Future;
@@ -40,7 +41,7 @@ final class VenueClient {
     private final Options options;
     private final HttpClient http;
     private final WebSocketClient sockets;
-    private long nextMillis;
+    private final TokenBucket requests;
     private long bannedUntilMillis;
 
     /**
@@ -72,6 +73,8 @@ final class VenueClient {
     VenueClient(Node node, Options options) {
         this.node = node;
         this.options = options;
+        this.requests = new TokenBucket(
+                1e9 / options.pace().toNanos(), BURST, node.clock().monotonicNanos());
         this.http = node.vertx().createHttpClient();
         this.sockets = node.vertx()
                 .createWebSocketClient(new WebSocketClientOptions()
@@ -142,11 +145,9 @@ final class VenueClient {
 
     /** Completes when the next request may be sent. Venues ban clients that ignore {@code Retry-After}. */
     private Future<Void> turn() {
-        long now = node.clock().monotonicMillis();
-        long pace = options.pace().toMillis();
-        nextMillis = Math.max(nextMillis, now - BURST * pace) + pace;
+        long waitNanos = requests.reserve(node.clock().monotonicNanos());
         return node.vertx()
-                .timer(Math.max(1, nextMillis - now))
+                .timer(Math.max(1, TimeUnit.NANOSECONDS.toMillis(waitNanos)))
                 .compose(due -> node.clock().monotonicMillis() < bannedUntilMillis
                         ? Future.failedFuture("the venue allows no requests until "
                                 + Instant.ofEpochMilli(node.clock().millis()

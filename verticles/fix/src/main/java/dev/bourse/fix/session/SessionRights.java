@@ -11,7 +11,7 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.trading.CancelOnDisconnect;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.platform.http.limit.TokenBucket;
+import dev.bourse.platform.flow.TokenBucket;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;

@@ -1,6 +1,6 @@
 package dev.bourse.web.bridge;
 
-import dev.bourse.platform.http.limit.TokenBucket;
+import dev.bourse.platform.flow.TokenBucket;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.web.view.FrameSink;

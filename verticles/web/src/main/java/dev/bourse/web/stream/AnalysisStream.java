@@ -2,12 +2,12 @@ package dev.bourse.web.stream;
 
 import dev.bourse.market.instrument.SymbolPattern;
 import dev.bourse.platform.flow.ClientConnection;
+import dev.bourse.platform.flow.TokenBucket;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Party;
-import dev.bourse.platform.http.limit.TokenBucket;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.socket.SocketServer;
 import dev.bourse.platform.http.socket.SubscriptionLimit;

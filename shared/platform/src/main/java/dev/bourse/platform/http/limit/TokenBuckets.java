@@ -1,5 +1,7 @@
 package dev.bourse.platform.http.limit;
 
+import dev.bourse.platform.flow.Quota;
+import dev.bourse.platform.flow.TokenBucket;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.util.LinkedHashMap;

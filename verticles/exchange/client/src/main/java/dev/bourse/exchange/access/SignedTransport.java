@@ -1,10 +1,11 @@
 package dev.bourse.exchange.access;
 
+import dev.bourse.platform.flow.LogThrottle;
 import io.aeron.driver.MediaDriver;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,13 +19,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class SignedTransport {
     private static final Logger LOG = LoggerFactory.getLogger(SignedTransport.class);
-    private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Keyring keys;
     private final int ingressPort;
     private final int archivePort;
     private final AtomicLong refused = new AtomicLong();
-    private long nextLogAt = System.nanoTime();
+    private final LogThrottle warnings = new LogThrottle(1, Duration.ofSeconds(10), System.nanoTime());
 
     private SignedTransport(Keyring keys, int ingressPort, int archivePort) {
         this.keys = keys;
@@ -65,9 +65,7 @@ public final class SignedTransport {
     /** Counts a rejection, and logs at most one in 10 s. Called by the driver's thread only. */
     void refuse(InetSocketAddress source, String what) {
         long count = refused.incrementAndGet();
-        long now = System.nanoTime();
-        if (now - nextLogAt >= 0) {
-            nextLogAt = now + LOG_INTERVAL_NANOS;
+        if (warnings.admit(System.nanoTime()).isPresent()) {
             LOG.warn("rejected {} from {}, {} rejected since the start", what, source, count);
         }
     }

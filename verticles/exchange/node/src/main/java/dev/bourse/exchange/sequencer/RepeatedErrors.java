@@ -1,9 +1,10 @@
 package dev.bourse.exchange.sequencer;
 
+import dev.bourse.platform.flow.LogThrottle;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -11,15 +12,13 @@ import java.util.function.LongSupplier;
  * in a second. Errors are alike if their class and the beginning of their text are, without the numbers. Thread-safe.
  */
 final class RepeatedErrors {
-    private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final Duration PERIOD = Duration.ofMinutes(1);
     private static final int BEGINNING = 60;
     /** Further kinds count as one. */
     private static final int MAX_KINDS = 100;
 
     private final LongSupplier nanoTime;
-    private final Map<String, Kind> kinds = new HashMap<>();
-
-    private record Kind(long loggedAt, long skipped) {}
+    private final Map<String, LogThrottle> kinds = new HashMap<>();
 
     RepeatedErrors(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -33,12 +32,7 @@ final class RepeatedErrors {
         String name = error.getClass().getName() + text.substring(0, Math.min(BEGINNING, text.length()));
         String key = kinds.size() < MAX_KINDS || kinds.containsKey(name) ? name : "";
         long now = nanoTime.getAsLong();
-        Kind kind = kinds.get(key);
-        if (kind != null && now - kind.loggedAt() < PERIOD_NANOS) {
-            kinds.put(key, new Kind(kind.loggedAt(), kind.skipped() + 1));
-            return OptionalLong.empty();
-        }
-        kinds.put(key, new Kind(now, 0));
-        return OptionalLong.of(kind == null ? 0 : kind.skipped());
+        return kinds.computeIfAbsent(key, added -> new LogThrottle(1, PERIOD, now))
+                .admit(now);
     }
 }

@@ -1,4 +1,4 @@
-package dev.bourse.platform.http.limit;
+package dev.bourse.platform.flow;
 
 /**
  * The state of a rate limit, which tells a client to slow down before it is refused.

@@ -1,4 +1,4 @@
-package dev.bourse.platform.http.limit;
+package dev.bourse.platform.flow;
 
 /** A token bucket that is full at first. The caller gives the time. Not thread-safe. */
 public final class TokenBucket {
@@ -27,18 +27,29 @@ public final class TokenBucket {
 
     /** Takes a token and returns 0. If there is none, returns the nanoseconds until the next one. */
     public long take(long nowNanos) {
-        long passed = Math.max(0, nowNanos - atNanos);
-        tokens = Math.min(burst, tokens + passed * perSecond / NANOS);
-        atNanos = Math.max(atNanos, nowNanos);
-        if (tokens >= 1) {
+        long wait = waitNanos(nowNanos);
+        if (wait == 0) {
             tokens -= 1;
-            return 0;
         }
-        return (long) Math.ceil((1 - tokens) / perSecond * NANOS);
+        return wait;
+    }
+
+    /** Takes the next token even if it is still to come, and returns the nanoseconds until it may be used. */
+    public long reserve(long nowNanos) {
+        long wait = waitNanos(nowNanos);
+        tokens -= 1;
+        return wait;
     }
 
     /** The state after the last {@link #take} or {@link #charge}. */
-    Quota quota() {
+    public Quota quota() {
         return new Quota((long) burst, (long) Math.max(0, tokens), (long) Math.ceil((burst - tokens) / perSecond));
+    }
+
+    private long waitNanos(long nowNanos) {
+        long passed = Math.max(0, nowNanos - atNanos);
+        tokens = Math.min(burst, tokens + passed * perSecond / NANOS);
+        atNanos = Math.max(atNanos, nowNanos);
+        return tokens >= 1 ? 0 : (long) Math.ceil((1 - tokens) / perSecond * NANOS);
     }
 }
