@@ -2,6 +2,7 @@ package dev.bourse.servers;
 
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.Processes;
 import dev.bourse.platform.process.Program;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -146,8 +147,7 @@ final class ServerProcess implements AutoCloseable {
         }
         try {
             // SIGINT: both servers then write their data and end without waiting for their clients.
-            // The shell sends it, since a minimal Debian has no program kill.
-            Program.run("/bin/sh", "-c", "kill -INT " + process.pid());
+            Processes.signal(process.pid(), "INT");
             process.onExit().get(END_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException stuck) {
             kill();

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.platform.process.FreePorts;
-import dev.bourse.platform.process.Program;
+import dev.bourse.platform.process.Processes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -58,7 +58,7 @@ class RestartsIT {
                     .findFirst()
                     .orElseThrow();
             try {
-                Program.runOrThrow("/bin/sh", "-c", "kill -STOP " + child.pid());
+                assertThat(Processes.signal(child.pid(), "STOP")).isTrue();
                 server.kill();
 
                 server.start();

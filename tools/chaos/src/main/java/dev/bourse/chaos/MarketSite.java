@@ -6,6 +6,7 @@ import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.platform.process.Processes;
 import dev.bourse.platform.process.Program;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -125,9 +126,7 @@ final class MarketSite implements AutoCloseable {
     public void close() {
         Process running = market;
         if (running != null) {
-            List<ProcessHandle> all = Stream.concat(Stream.of(running.toHandle()), running.descendants())
-                    .toList();
-            all.forEach(ProcessHandle::destroyForcibly);
+            List<ProcessHandle> all = Processes.killTree(running);
             await("all processes have ended", () -> all.stream().noneMatch(ProcessHandle::isAlive));
             market = null;
         }

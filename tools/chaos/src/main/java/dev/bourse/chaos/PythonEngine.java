@@ -1,6 +1,6 @@
 package dev.bourse.chaos;
 
-import dev.bourse.platform.process.Program;
+import dev.bourse.platform.process.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ final class PythonEngine {
                 .get(host(run))
                 .process()
                 .children()
-                .forEach(python -> Program.run("kill", "-" + signal, String.valueOf(python.pid())));
+                .forEach(python -> Processes.signal(python.pid(), signal));
         run.await("Python is replaced", () -> run.processes().metric(RESTARTS) > before);
     }
 }

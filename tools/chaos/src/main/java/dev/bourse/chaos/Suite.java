@@ -1,6 +1,7 @@
 package dev.bourse.chaos;
 
 import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,8 +81,7 @@ record Suite(Path folder, Duration deadline, Function<Path, List<String>> comman
     }
 
     private static void stop(Process process) throws IOException, InterruptedException {
-        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                .toList();
+        List<ProcessHandle> all = Processes.tree(process.toHandle());
         process.getOutputStream().close();
         process.waitFor(CLEAN_UP_SECONDS, TimeUnit.SECONDS);
         all.forEach(ProcessHandle::destroyForcibly);

@@ -1,13 +1,13 @@
 package dev.bourse.chaos;
 
 import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Records what the JVMs of a stalled scenario are doing. */
 final class ThreadDumps {
@@ -19,7 +19,7 @@ final class ThreadDumps {
     /** Appends the threads of a process and of its descendants to a file {@code threads-PID.txt} for each. Blocks. */
     static void write(ProcessHandle root, Path folder, Consumer<String> log) {
         String jcmd = ClassArchives.jcmd();
-        List<ProcessHandle> jvms = Stream.concat(Stream.of(root), root.descendants())
+        List<ProcessHandle> jvms = Processes.tree(root).stream()
                 .filter(process -> process.info().command().orElse("").endsWith("/java"))
                 .toList();
         List<Process> dumps = new ArrayList<>();

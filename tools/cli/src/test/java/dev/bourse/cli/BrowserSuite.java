@@ -3,13 +3,14 @@ package dev.bourse.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.Processes;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
@@ -35,7 +36,7 @@ record BrowserSuite(Class<?> owner, String filter, Map<String, String> environme
     }
 
     /** Runs the compiled tests. Blocks until the last one has ended. */
-    Stream<DynamicTest> run() throws IOException, InterruptedException {
+    Stream<DynamicTest> run() throws IOException {
         Path results = Files.writeString(file("jsonl"), "");
         Path log = Files.writeString(file("log"), "");
         ProcessBuilder node = new ProcessBuilder(
@@ -52,11 +53,7 @@ record BrowserSuite(Class<?> owner, String filter, Map<String, String> environme
         node.environment().putAll(environment);
         node.environment().putAll(Map.of("BOURSE_RESULTS", results.toString(), "BOURSE_PATIENCE", "90"));
         ChildProcess child = ChildProcess.start(node.directory(WEBROOT.toFile()), log, line -> {});
-        try {
-            child.process().waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
-        } finally {
-            child.process().toHandle().destroyForcibly();
-        }
+        Processes.awaitOrKill(child.process(), Duration.ofMinutes(TIMEOUT_MINUTES));
         child.logged().join();
         List<String> lines = Files.readAllLines(results);
         assertThat(lines)

@@ -1,5 +1,6 @@
 package dev.bourse.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
@@ -12,7 +13,7 @@ import dev.bourse.platform.cluster.TestNode.TestCluster;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.process.FreePorts;
-import dev.bourse.platform.process.Program;
+import dev.bourse.platform.process.Processes;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.servers.EmbeddedRedis;
@@ -218,6 +219,6 @@ class CacheIT {
     }
 
     private static void signal(EmbeddedRedis redis, String name) {
-        Program.runOrThrow("kill", "-" + name, String.valueOf(redis.pid()));
+        assertThat(Processes.signal(redis.pid(), name)).isTrue();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.platform.process.Processes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -13,11 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Runs programs and returns their output. */
 final class Command {
@@ -42,8 +43,7 @@ final class Command {
         Process process = start(environment, command);
         CompletableFuture<List<String>> err = CompletableFuture.supplyAsync(() -> lines(process.getErrorStream()));
         List<String> out = lines(process.getInputStream());
-        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            process.destroyForcibly();
+        if (!Processes.awaitOrKill(process, Duration.ofSeconds(TIMEOUT_SECONDS))) {
             throw new IllegalStateException(List.of(command) + " did not end within " + TIMEOUT_SECONDS + " s");
         }
         return new Result(process.exitValue(), out, err.join());

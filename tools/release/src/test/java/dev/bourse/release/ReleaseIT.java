@@ -10,6 +10,7 @@ import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.platform.process.Processes;
 import dev.bourse.platform.process.Program;
 import dev.bourse.platform.time.Polling;
 import dev.bourse.programs.ExternalProgram;
@@ -29,12 +30,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -283,9 +284,7 @@ class ReleaseIT {
         } finally {
             // A supervised process ends with its input.
             bourse.getOutputStream().close();
-            if (!bourse.waitFor(1, TimeUnit.MINUTES)) {
-                bourse.destroyForcibly();
-            }
+            Processes.awaitOrKill(bourse, Duration.ofMinutes(1));
         }
     }
 

@@ -2,9 +2,11 @@ package dev.bourse.gateway;
 
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.platform.process.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -78,10 +80,7 @@ final class GatewayProcess implements AutoCloseable {
     public void close() {
         // Process.destroy would close the stream that is still being read.
         process.toHandle().destroy();
-        process.onExit()
-                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .exceptionally(timeout -> process.destroyForcibly())
-                .join();
+        Processes.awaitOrKill(process, Duration.ofSeconds(TIMEOUT_SECONDS));
     }
 
     private void read(String line) {

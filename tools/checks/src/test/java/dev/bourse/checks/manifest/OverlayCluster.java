@@ -3,6 +3,7 @@ package dev.bourse.checks.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.bourse.platform.process.Processes;
 import dev.bourse.platform.process.Program;
 import dev.bourse.platform.time.Polling;
 import java.io.IOException;
@@ -241,9 +242,7 @@ final class OverlayCluster implements AutoCloseable {
     }
 
     private static void kill(Process process) {
-        List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle()))
-                .toList();
-        all.forEach(ProcessHandle::destroyForcibly);
+        Processes.killTree(process);
         process.onExit().join();
     }
 }

@@ -1,7 +1,7 @@
 package dev.bourse.cli.cluster;
 
 import dev.bourse.platform.process.ChildProcess;
-import dev.bourse.platform.process.Program;
+import dev.bourse.platform.process.Processes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -242,13 +242,12 @@ public final class GroupProcess {
 
     /** Sends SIGKILL to the process and to those that it has started. */
     public void kill() {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.toHandle().destroyForcibly();
+        Processes.killTree(process);
     }
 
     /** Sends a signal by its name, such as {@code STOP} or {@code CONT}. */
     public void signal(String signal) {
-        Program.run("kill", "-" + signal, String.valueOf(process.pid()));
+        Processes.signal(process.pid(), signal);
     }
 
     /** Blocks until the process has ended, and returns whether it did so in time. */

@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.Processes;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.scenario.SandboxTrader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,12 +58,8 @@ class BinanceClientsIT {
                         "BOURSE_SECRET",
                         alice.secret()));
         Process node = ChildProcess.withoutLog(command);
-        try {
-            boolean passed = node.waitFor(4, TimeUnit.MINUTES) && node.exitValue() == 0;
-            assertThat(passed).withFailMessage(Files.readString(log)).isTrue();
-            assertThat(log).content().containsPattern("pass [1-9]");
-        } finally {
-            node.destroyForcibly();
-        }
+        boolean passed = Processes.awaitOrKill(node, Duration.ofMinutes(4)) && node.exitValue() == 0;
+        assertThat(passed).withFailMessage(Files.readString(log)).isTrue();
+        assertThat(log).content().containsPattern("pass [1-9]");
     }
 }

@@ -3,6 +3,7 @@ package dev.bourse.exchange.archive;
 import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.Processes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,9 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 
 /** A destination for archived files. A new file replaces an older one with the same name. All methods block. */
 interface Destination {
@@ -109,20 +110,14 @@ interface Destination {
             Process process = ChildProcess.withoutLog(new ProcessBuilder("sh", "-c", command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD));
-            try {
-                if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
-                    throw new IOException(
-                            "the archive command took more than " + TIMEOUT_MINUTES + " minutes: " + command);
-                }
-                if (process.exitValue() != 0) {
-                    throw new IOException(
-                            "the archive command exited with code " + process.exitValue() + ": " + command);
-                }
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-                throw new IOException("the archive command was interrupted: " + command, interrupted);
-            } finally {
-                process.destroyForcibly();
+            if (!Processes.awaitOrKill(process, Duration.ofMinutes(TIMEOUT_MINUTES))) {
+                String what = Thread.currentThread().isInterrupted()
+                        ? "was interrupted"
+                        : "took more than " + TIMEOUT_MINUTES + " minutes";
+                throw new IOException("the archive command " + what + ": " + command);
+            }
+            if (process.exitValue() != 0) {
+                throw new IOException("the archive command exited with code " + process.exitValue() + ": " + command);
             }
         }
 
