@@ -18,11 +18,8 @@ import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.EventCursor;
 import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.trading.CancelOnDisconnect;
-import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.gateway.trading.EventStreams.EventSink;
-import dev.bourse.gateway.trading.EventStreams.EventStream;
-import dev.bourse.platform.access.Role;
+import dev.bourse.gateway.trading.TradingSession;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.limit.Address;
@@ -35,7 +32,6 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.parsetools.RecordParser;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One connection of the binary gateway. It stops reading while the client does not read, or has too many requests in
@@ -53,27 +49,22 @@ final class BinarySession implements EventSink {
     private final BinaryServer.Services services;
     private final NetSocket socket;
     private final ConnectionGuard.Guarded connection;
-    private final Address address;
     private final RecordParser input;
     private final BinaryWriter output;
-    private final CancelOnDisconnect cancelOnDisconnect;
-    private Principal principal = Principal.PUBLIC;
-    private @Nullable EventStream stream;
+    private final TradingSession session;
     private long timeoutMillis;
     private long receivedMillis;
     private int inFlight;
     private int unmetered;
-    private boolean ended;
 
     BinarySession(BinaryServer server, Context context, NetSocket socket, ConnectionGuard.Guarded connection) {
         this.server = server;
         this.socket = socket;
         this.connection = connection;
-        address = connection.client();
         services = server.services();
         input = RecordParser.newFixed(MessageHeaderDecoder.ENCODED_LENGTH, socket);
         output = new BinaryWriter(() -> context.runOnContext(next -> flush()));
-        cancelOnDisconnect = new CancelOnDisconnect(services.exchange(), services.clock());
+        session = new TradingSession(connection.client(), services.exchange(), services.events(), services.clock());
         timeoutMillis = services.logonTimeout().toMillis();
         receivedMillis = services.clock().monotonicMillis();
     }
@@ -94,34 +85,32 @@ final class BinarySession implements EventSink {
         }
         if (nowMillis - receivedMillis > timeoutMillis) {
             logOut(
-                    isLoggedOn() ? LogoutReason.SILENT : LogoutReason.NOT_LOGGED_ON,
+                    session.isLoggedIn() ? LogoutReason.SILENT : LogoutReason.NOT_LOGGED_ON,
                     "No message for " + timeoutMillis + " ms");
         }
         checkKey();
-        cancelOnDisconnect.check(nowMillis);
-        if (isLoggedOn() && hasRoom()) {
+        session.keepAlive(nowMillis);
+        if (session.isLoggedIn() && hasRoom()) {
             output.heartbeat(nowMillis * 1_000);
         }
     }
 
     private void checkKey() {
-        if (isLoggedOn()
+        if (session.isLoggedIn()
                 && !services.authentication()
-                        .isValid(principal, services.clock().millis())) {
+                        .isValid(principal(), services.clock().millis())) {
             logOut(LogoutReason.KEY_ENDED, "The key is no longer valid");
         }
     }
 
     /** Ends the subscription, and cancels the orders if the client asked for that. */
     void end() {
-        ended = true;
-        unsubscribe();
-        cancelOnDisconnect.disconnected();
+        session.end();
     }
 
     @Override
     public Principal principal() {
-        return principal;
+        return session.principal();
     }
 
     /** Events take only half of a write, so that many stored events do not keep requests waiting. */
@@ -131,7 +120,7 @@ final class BinarySession implements EventSink {
     }
 
     private boolean hasRoom(int maxBytes) {
-        return !ended && output.length() < maxBytes && !socket.writeQueueFull();
+        return !session.hasEnded() && output.length() < maxBytes && !socket.writeQueueFull();
     }
 
     @Override
@@ -148,10 +137,10 @@ final class BinarySession implements EventSink {
         int template = request.template();
         receivedMillis = services.clock().monotonicMillis();
         checkKey();
-        if (ended) {
+        if (session.hasEnded()) {
             return;
         }
-        if (!isLoggedOn() && template != LogonDecoder.TEMPLATE_ID) {
+        if (!session.isLoggedIn() && template != LogonDecoder.TEMPLATE_ID) {
             logOut(LogoutReason.NOT_LOGGED_ON, "The first message must be Logon");
         } else if (template == HeartbeatDecoder.TEMPLATE_ID) {
             countUnmetered();
@@ -186,9 +175,10 @@ final class BinarySession implements EventSink {
 
     private Future<BinaryAnswer> execute(BinaryRequest request) {
         DirectBuffer block = request.block();
+        Principal principal = session.principal();
         try {
-            if (isLoggedOn()) {
-                services.rates().admit(principal, address, cancels(request));
+            if (session.isLoggedIn()) {
+                services.rates().admit(principal, session.address(), cancels(request));
             }
             services.exchange().requireCurrent();
             return switch (request.template()) {
@@ -203,8 +193,8 @@ final class BinarySession implements EventSink {
                             .answer(
                                     new BinaryCaller(
                                             principal,
-                                            address,
-                                            cancelOnDisconnect.connectionId(),
+                                            session.address(),
+                                            session.connectionId(),
                                             () -> services.rates().admit(principal, false)),
                                     request);
             };
@@ -223,7 +213,7 @@ final class BinarySession implements EventSink {
     }
 
     private Future<JsonObject> logOn(LogonDecoder logon) {
-        if (isLoggedOn()) {
+        if (session.isLoggedIn()) {
             throw Problem.of(ErrorCode.NOT_ALLOWED, "A connection can log on only once");
         }
         Fields fields = new BinaryFields()
@@ -232,46 +222,32 @@ final class BinarySession implements EventSink {
                 .build();
         long seconds = fields.whole("timeoutSeconds", 5, 300);
         Signed signed = new Signed(logon.key(), String.valueOf(logon.timestamp()), logon.nonce(), logon.signature());
-        principal = services.rates()
+        Address address = session.address();
+        Principal principal = services.rates()
                 .logIn(
                         address,
                         () -> services.authentication()
                                 .signed(signed, ApiCredentials.METHOD, ApiCredentials.TARGET, address, receivedMillis));
+        session.logIn(principal);
         connection.usedBy(services.rates().party(principal, address));
         timeoutMillis = seconds * 1_000;
         if (!fields.flag("cancelOnDisconnect")) {
             return Future.succeededFuture(new JsonObject());
         }
         Call.CANCEL_AFTER.check(principal);
-        return cancelOnDisconnect
-                .start(services.events().timerOwner(principal), seconds)
-                .map(new JsonObject());
+        return session.cancelOnDisconnect(seconds).map(new JsonObject());
     }
 
     private Future<JsonObject> subscribe(SubscribeDecoder request) {
-        Call.EVENTS.check(principal);
-        EventStreams events = services.events();
-        Account account = events.account(principal);
+        Call.EVENTS.check(principal());
+        Account account = services.events().account(principal());
         long after = request.after() < 0 ? services.exchange().model().applied() : request.after();
         boolean balances = new BinaryFields()
                 .flag("balances", request.balancesRaw())
                 .build()
                 .flag("balances");
-        return events.above(account, after, request.after() < 0 ? 0 : request.timeline(), balances)
-                .map(reached -> {
-                    if (!ended) {
-                        unsubscribe();
-                        stream = events.open(account, after, balances, this);
-                    }
-                    return JsonObject.of("sequence", after);
-                });
-    }
-
-    private void unsubscribe() {
-        if (stream != null) {
-            stream.close();
-            stream = null;
-        }
+        return session.subscribe(account, after, request.after() < 0 ? 0 : request.timeline(), balances, this)
+                .map(JsonObject.of("sequence", after));
     }
 
     private void countUnmetered() {
@@ -281,7 +257,7 @@ final class BinarySession implements EventSink {
     }
 
     private void flush() {
-        if (!ended) {
+        if (!session.hasEnded()) {
             socket.write(output.take());
             resume();
         }
@@ -291,21 +267,15 @@ final class BinarySession implements EventSink {
         if (mayRead()) {
             input.resume();
         }
-        if (stream != null) {
-            stream.resume();
-        }
+        session.sendEvents();
     }
 
     private boolean mayRead() {
         return inFlight < MAX_IN_FLIGHT && hasRoom(MAX_BYTES_PER_WRITE);
     }
 
-    private boolean isLoggedOn() {
-        return principal.role() != Role.PUBLIC;
-    }
-
     private void logOut(LogoutReason reason, String detail) {
-        if (!ended) {
+        if (!session.hasEnded()) {
             end();
             server.countLogout(reason);
             output.logout(reason, detail);

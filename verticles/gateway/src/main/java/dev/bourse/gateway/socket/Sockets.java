@@ -11,9 +11,8 @@ import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.rest.GatewayApi;
-import dev.bourse.gateway.trading.CancelOnDisconnect;
 import dev.bourse.gateway.trading.EventStreams;
-import dev.bourse.platform.access.Role;
+import dev.bourse.gateway.trading.TradingSession;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -58,7 +57,7 @@ public final class Sockets implements SocketServer.Service<Client> {
 
     /** Creates the client of a new connection. */
     public Client open(WebSocketConnection connection, Address address) {
-        return new Client(connection, address, new CancelOnDisconnect(exchange, clock), clock.monotonicMillis());
+        return new Client(connection, new TradingSession(address, exchange, events, clock), clock.monotonicMillis());
     }
 
     @Override
@@ -86,7 +85,7 @@ public final class Sockets implements SocketServer.Service<Client> {
             case "login" -> Future.succeededFuture(logIn(client, message));
             case "subscribe" -> subscribe(client, message);
             case "unsubscribe" -> {
-                client.unsubscribe();
+                client.session().unsubscribe();
                 yield Future.succeededFuture(Reply.ok(new JsonObject()));
             }
             case "cancel-on-disconnect" -> cancelOnDisconnect(client, message);
@@ -103,7 +102,7 @@ public final class Sockets implements SocketServer.Service<Client> {
     /** Closes a client that has not logged in in time, or whose session or key has ended. Others get a heartbeat. */
     @Override
     public void check(Client client, long nowMillis) {
-        if (client.principal().role() == Role.PUBLIC) {
+        if (!client.session().isLoggedIn()) {
             if (nowMillis - client.openedMillis() > loginTimeout.toMillis()) {
                 client.close(WebSocketConnection.NOT_LOGGED_IN, "no login in time");
             }
@@ -118,16 +117,15 @@ public final class Sockets implements SocketServer.Service<Client> {
     /** Removes the client's subscription, and cancels its orders if it asked for that. */
     @Override
     public void disconnected(Client client) {
-        client.unsubscribe();
-        client.cancelOnDisconnect().disconnected();
+        client.session().end();
     }
 
     private Future<Reply> cancelOnDisconnect(Client client, Fields message) {
         Call.CANCEL_AFTER.check(client.principal());
         exchange.requireCurrent();
         long seconds = message.whole("seconds", 5, 300, 10);
-        return client.cancelOnDisconnect()
-                .start(events.timerOwner(client.principal()), seconds)
+        return client.session()
+                .cancelOnDisconnect(seconds)
                 .map(started -> Reply.ok(new JsonObject().put("seconds", seconds)));
     }
 
@@ -138,8 +136,7 @@ public final class Sockets implements SocketServer.Service<Client> {
         }
         Principal principal = rateLimiter.logIn(client.address(), () -> authenticate(client, message, now));
         long expires = message.has("token") ? authentication.expiryMillis(message.text("token", 1_024), now) : 0;
-        if (client.principal().role() != Role.PUBLIC
-                && !client.principal().user().equals(principal.user())) {
+        if (client.session().isLoggedIn() && !client.principal().user().equals(principal.user())) {
             throw Problem.of(ErrorCode.NOT_ALLOWED, "A connection belongs to one user. Open another one");
         }
         client.logIn(principal, rateLimiter.party(principal, client.address()), expires);
@@ -166,11 +163,10 @@ public final class Sockets implements SocketServer.Service<Client> {
         Account account = events.account(client.principal(), message);
         long after = message.whole("after", 0, Long.MAX_VALUE, exchange.model().applied());
         boolean balances = message.flag("balances");
-        return events.above(account, after, message.has("after") ? EventStreams.timeline(message) : 0, balances)
-                .map(reached -> {
-                    if (!client.isClosed()) {
-                        client.subscribe(events.open(account, after, balances, client));
-                    }
+        int knownTimeline = message.has("after") ? EventStreams.timeline(message) : 0;
+        return client.session()
+                .subscribe(account, after, knownTimeline, balances, client)
+                .map(subscribed -> {
                     int timeline = exchange.model().timelines().current().number();
                     JsonObject answer = new JsonObject().put("after", after);
                     return Reply.ok(timeline == 0 ? answer : answer.put("timeline", timeline));
@@ -191,7 +187,7 @@ public final class Sockets implements SocketServer.Service<Client> {
                         client.address(),
                         message.fields("parameters"),
                         message.fields("body"),
-                        client.cancelOnDisconnect().connectionId(),
+                        client.session().connectionId(),
                         message.text("code", 64, "")));
     }
 }

@@ -67,7 +67,7 @@ public final class EventStreams {
     }
 
     /** See {@link AccountAccess#timerOwner}. */
-    public int timerOwner(Principal principal) {
+    int timerOwner(Principal principal) {
         return accounts.timerOwner(principal);
     }
 
