@@ -4,9 +4,8 @@ import dev.bourse.cli.backup.Backup;
 import dev.bourse.cli.site.Site;
 import dev.bourse.cli.site.SiteLayout;
 import dev.bourse.exchange.archive.ArchiveContents;
-import dev.bourse.exchange.archive.ArchivedJournal;
+import dev.bourse.exchange.archive.BoundedReplay;
 import dev.bourse.exchange.archive.JournalArchive;
-import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.file.AtomicFiles;
@@ -362,13 +361,8 @@ final class SiteLoss {
             JournalArchive.in(whole)
                     .add(ArchiveContents.read(Backup.open(backups).archive()).followedBy(ofNode));
             List<String> outputs = new ArrayList<>();
-            ArchivedJournal.replay(
-                    whole,
-                    0,
-                    Long.MAX_VALUE,
-                    Long.MAX_VALUE,
-                    new ExchangeCore(1_000),
-                    (buffer, offset, length) -> outputs.add(text.text(buffer, offset)));
+            BoundedReplay.run(
+                    whole, BoundedReplay.Range.ALL, (buffer, offset, length) -> outputs.add(text.text(buffer, offset)));
             most = outputs.size() > most.size() ? outputs : most;
         }
         return most;

@@ -19,9 +19,7 @@ import dev.bourse.cli.status.StatusCommand;
 import dev.bourse.cli.strategy.TradeCommand;
 import dev.bourse.crashtest.command.CrashTestCommand;
 import dev.bourse.exchange.commandfile.MatchTool;
-import dev.bourse.exchange.replay.JournalTool;
 import dev.bourse.exchange.replay.ReplayTool;
-import dev.bourse.exchange.sequencer.ExportTool;
 import dev.bourse.history.SqlCommand;
 import dev.bourse.marketdata.multicast.MulticastCommand;
 import dev.bourse.platform.launch.Application;
@@ -80,14 +78,17 @@ public final class Bourse implements Runnable {
                             BacktestCommand.class,
                             SimulateCommand.class,
                             MatchTool.class,
-                            JournalTool.class,
-                            ReplayTool.class,
-                            ExportTool.class)),
+                            ReplayTool.class)),
             new Section(
                     "Back up and restore",
                     List.of(BackupCommand.class, VerifyCommand.class, RestoreCommand.class, InspectCommand.class)),
             new Section("Develop Bourse, in its source tree", Develop.COMMANDS),
             new Section("Get help", List.of(HelpCommand.class, CompletionCommand.class)));
+
+    /** The commands of release 0.2.0 that are gone, with what takes their place. */
+    private static final Map<String, String> REMOVED = Map.of(
+            "export", "'./bourse replay' reads the directory of a node, or its archive",
+            "journal", "'./bourse run' trades a simulated market, whose directory './bourse replay' reads");
 
     /** The section of a command's help that lists its settings. */
     public static final String SETTINGS_SECTION = "settings";
@@ -142,6 +143,13 @@ public final class Bourse implements Runnable {
         line.setHelpSectionMap(sections).setHelpSectionKeys(order);
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Bourse::commandList);
+        if (arguments.length > 0 && REMOVED.containsKey(arguments[0])) {
+            line.setParameterExceptionHandler((fault, words) -> {
+                line.getErr().println("bourse: " + words[0] + " was removed. " + REMOVED.get(words[0]));
+                line.getErr().flush();
+                return 1;
+            });
+        }
         return line;
     }
 

@@ -124,6 +124,8 @@ class BourseIT {
         sql x --format=xml      | 2 | --format must be one of table, csv, json, parquet, but is 'xml'
         sql x --folder=/no/x    | 1 | there is no history in '/no/x'
         match /no/x             | 1 | /no/x: No such file or directory
+        export node file        | 1 | export was removed. './bourse replay' reads the directory of a node
+        journal file --seed=2   | 1 | journal was removed. './bourse run' trades a simulated market
         replay /no/x            | 1 | /no/x: No such file or directory
         """)
     void aMistakeIsOneLineOnStandardError(String arguments, int code, String beginning) {

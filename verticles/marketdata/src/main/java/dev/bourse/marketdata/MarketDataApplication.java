@@ -1,9 +1,6 @@
 package dev.bourse.marketdata;
 
 import dev.bourse.exchange.client.ConnectedOutputs;
-import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.marketdata.outputs.JournalOutputs;
-import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.launch.Group;
 
@@ -16,14 +13,8 @@ public final class MarketDataApplication {
         Application.main(arguments, group());
     }
 
-    /** The group that follows a running exchange, or a journal if the settings name one. */
+    /** The group that follows a running exchange. */
     public static Group group() {
-        return new MarketDataGroup(MarketDataApplication::outputs);
-    }
-
-    private static FollowedOutputs.Source outputs(Settings settings, MarketDataOptions options) {
-        return options.journal()
-                .<FollowedOutputs.Source>map(JournalOutputs::source)
-                .orElseGet(() -> ConnectedOutputs.of(settings, "marketdata"));
+        return new MarketDataGroup(settings -> ConnectedOutputs.of(settings, "marketdata"));
     }
 }

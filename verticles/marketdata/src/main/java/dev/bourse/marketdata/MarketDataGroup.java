@@ -2,7 +2,6 @@ package dev.bourse.marketdata;
 
 import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.follow.ModelSnapshots;
-import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.market.MarketListener;
@@ -36,7 +35,7 @@ public final class MarketDataGroup extends ServiceGroup {
         /**
          * Opens the source of outputs, on a thread that may block. The user sees the message of a {@code StartFailure}.
          */
-        FollowedOutputs.Source open(Settings settings, MarketDataOptions options);
+        FollowedOutputs.Source open(Settings settings);
     }
 
     public MarketDataGroup(Source source) {
@@ -82,9 +81,8 @@ public final class MarketDataGroup extends ServiceGroup {
     }
 
     private MarketDataServer.Market open(Node node, Settings settings, MarketDataOptions options) {
-        FollowedOutputs.Source outputs = source.open(settings, options);
-        ModelSnapshots snapshots =
-                new ModelSnapshots(NAME, options.journal().isPresent() ? SnapshotOptions.none() : options.snapshots());
+        FollowedOutputs.Source outputs = source.open(settings);
+        ModelSnapshots snapshots = new ModelSnapshots(NAME, options.snapshots());
         MarketLimits limits =
                 MarketLimits.DEFAULTS.withCalendar(options.calendar()).withLevels(options.pastLevels());
         MarketReader.Sender sender;

@@ -19,7 +19,6 @@ import java.util.Optional;
  * The options of the market data group.
  *
  * @param address {@code marketdata.host}, {@code marketdata.port}: address of REST and WebSocket
- * @param journal {@code marketdata.journal}: recorded journal to publish, in place of a running exchange
  * @param calendar {@code calendar}: trading calendar of daily, weekly and monthly candles
  * @param snapshots {@code marketdata.snapshot-folder}, {@code -interval}, {@code -outputs}: snapshots of the market
  * @param pastLevels {@code marketdata.past-levels}: levels on each side of a past book
@@ -33,7 +32,6 @@ import java.util.Optional;
  */
 public record MarketDataOptions(
         HostPort address,
-        Optional<Path> journal,
         TradingCalendar calendar,
         SnapshotOptions snapshots,
         int pastLevels,
@@ -73,7 +71,6 @@ public record MarketDataOptions(
         Path snapshots = settings.path("marketdata.snapshot-folder", folder.resolve("snapshots"));
         return new MarketDataOptions(
                 settings.listener("marketdata.host", "marketdata.port", 8_091),
-                settings.readableFile("marketdata.journal"),
                 CalendarOptions.from(settings).calendar(),
                 SnapshotOptions.from(settings, "marketdata", snapshots),
                 settings.integer("marketdata.past-levels", MarketLimits.DEFAULTS.levels(), 1, BookSnapshot.MAX_DEPTH),

@@ -49,7 +49,7 @@ class MarketDataIT {
     private static final long TIMEOUT_SECONDS = 60;
     private static final CoreOutputs CORE = new CoreOutputs();
     private static final TestSessions SESSIONS = TestSessions.standingStill();
-    private static final MarketDataGroup GROUP = MarketDataGroup.quiet((settings, options) -> from -> CORE, SESSIONS);
+    private static final MarketDataGroup GROUP = MarketDataGroup.quiet(settings -> from -> CORE, SESSIONS);
     private static Vertx vertx;
     private static HttpClientAgent http;
     private static WebSocketClient sockets;

@@ -69,7 +69,7 @@ class MarketDataRolesIT {
 
     private final CoreOutputs core = new CoreOutputs();
     private final TestSessions sessions = TestSessions.standingStill();
-    private final MarketDataGroup group = MarketDataGroup.quiet((settings, options) -> from -> core, sessions);
+    private final MarketDataGroup group = MarketDataGroup.quiet(settings -> from -> core, sessions);
     private Vertx vertx;
     private HttpClientAgent http;
 
@@ -172,7 +172,7 @@ class MarketDataRolesIT {
     void noisyNeighbour() throws Exception {
         CoreOutputs outputs = new CoreOutputs();
         outputs.buy(10, 9_990);
-        MarketDataGroup small = MarketDataGroup.quiet((settings, options) -> from -> outputs, sessions);
+        MarketDataGroup small = MarketDataGroup.quiet(settings -> from -> outputs, sessions);
         Settings settings = Settings.of(Map.of(
                 "marketdata.port", "0",
                 "marketdata.max-requests", "20",

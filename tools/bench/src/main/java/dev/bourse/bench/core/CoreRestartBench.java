@@ -1,9 +1,8 @@
 package dev.bourse.bench.core;
 
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.journal.JournalException;
-import dev.bourse.exchange.journal.JournalReplay;
-import dev.bourse.exchange.journal.JournalWriter;
+import dev.bourse.exchange.journal.Replayer;
+import dev.bourse.exchange.session.SequencedExchange;
 import dev.bourse.exchange.simulation.SimulatedSession;
 import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.snapshot.SnapshotWriter;
@@ -14,13 +13,19 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.agrona.concurrent.UnsafeBuffer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures the parts of a restart: replay of a journal, snapshot, restore, and hash of the state. */
 @Command(name = "restart", description = "Replay of a journal, and snapshots.")
 final class CoreRestartBench implements Callable<Integer> {
+    /** So many commands are generated and then replayed, because the whole journal would not fit into memory. */
+    private static final int PART = 10_000;
+
     @Option(names = "--commands", paramLabel = "N", description = "Commands in the journal.")
     private int commands = 10_000_000;
 
@@ -28,25 +33,12 @@ final class CoreRestartBench implements Callable<Integer> {
     private int resting = 1_000_000;
 
     @Override
-    public Integer call() throws IOException, JournalException {
-        Path folder = Files.createTempDirectory("bourse-restart");
-        Path journal = folder.resolve("journal");
-        Path snapshot = folder.resolve("snapshot");
+    public Integer call() throws IOException {
+        Path file = Files.createTempFile("bourse-restart", ".snapshot");
         try {
-            ExchangeCore original = write(journal, commands, resting);
-            System.out.printf("journal of %,d commands, %,d bytes%n", original.commandNumber(), Files.size(journal));
-            ExchangeCore replayed = new ExchangeCore(resting * 2);
-            long start = System.nanoTime();
-            JournalReplay.replay(journal, Long.MAX_VALUE, replayed, (buffer, offset, length) -> {});
-            double seconds = seconds(start);
-            System.out.printf(
-                    "replayed in %.2f s, %.2f million commands/s, same state: %b%n",
-                    seconds, original.commandNumber() / seconds / 1e6, replayed.stateHash() == original.stateHash());
-            snapshot(original, snapshot, resting);
+            snapshot(replay(), file, resting);
         } finally {
-            Files.deleteIfExists(journal);
-            Files.deleteIfExists(snapshot);
-            Files.deleteIfExists(folder);
+            Files.deleteIfExists(file);
         }
         return 0;
     }
@@ -83,21 +75,43 @@ final class CoreRestartBench implements Callable<Integer> {
         }
     }
 
-    private static ExchangeCore write(Path journal, int commands, int resting) throws IOException {
+    /** Trades a session, measures a replay of its commands, and returns the session's core. */
+    private ExchangeCore replay() {
         // The open orders of a session vary between nine tenths of its target and the target.
         int target = Math.ceilDiv(resting, 9) * 10 + 1_000;
         SimulatedSession session = new SimulatedSession(new SimulatedSession.Settings(1, 100, 100_000, target, false));
-        ExchangeCore core = new ExchangeCore(resting * 2);
-        try (JournalWriter writer = new JournalWriter(journal)) {
-            int left = commands;
-            while (left > 0) {
-                int length = session.next();
-                long timestamp = (core.commandNumber() + 1) * 10;
-                writer.append(core, session.buffer(), 0, length, timestamp, session);
+        ExchangeCore original = new ExchangeCore(resting * 2);
+        Replayer replayer = new Replayer();
+        double seconds = 0;
+        int left = commands;
+        while (left > 0) {
+            List<UnsafeBuffer> part = new ArrayList<>();
+            while (left > 0 && part.size() < PART) {
+                byte[] command = new byte[session.next()];
+                session.buffer().getBytes(0, command);
+                part.add(new UnsafeBuffer(command));
+                original.apply(part.getLast(), 0, command.length, timeAfter(original.commandNumber()), session);
                 left -= session.isSettingUp() ? 0 : 1;
             }
+            long start = System.nanoTime();
+            SequencedExchange exchange = replayer.exchange();
+            for (UnsafeBuffer command : part) {
+                exchange.apply(command, 0, command.capacity(), timeAfter(exchange.commandNumber()));
+            }
+            replayer.flush();
+            seconds += seconds(start);
         }
-        return core;
+        System.out.printf(
+                "%,d commands replayed in %.2f s, %.2f million commands/s, same state: %b%n",
+                original.commandNumber(),
+                seconds,
+                original.commandNumber() / seconds / 1e6,
+                replayer.exchange().coreHash() == original.stateHash());
+        return original;
+    }
+
+    private static long timeAfter(long command) {
+        return (command + 1) * CommandStream.STEP_MICROS;
     }
 
     private static void write(OutputStream out, byte[] block, int length) {

@@ -2,14 +2,13 @@ package dev.bourse.chaos.outputs;
 
 import dev.bourse.chaos.seed.World;
 import dev.bourse.exchange.core.CoreView;
-import dev.bourse.exchange.output.ClusterLogReader;
+import dev.bourse.exchange.journal.Replayer;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OutputListener;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.VersionSwitchedDecoder;
 import dev.bourse.exchange.session.Messages;
-import dev.bourse.exchange.session.SequencedExchange;
 import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.snapshot.SnapshotWriter;
 import dev.bourse.exchange.state.ExchangeModel;
@@ -50,8 +49,7 @@ final class CommittedLog {
     private final Map<String, String> ids = new HashMap<>();
 
     private final OutputDecoder decoder = new OutputDecoder(new Ids());
-    private SequencedExchange exchange = new SequencedExchange(EXPECTED_ORDERS, new Applied());
-    private ClusterLogReader reader = new ClusterLogReader(exchange);
+    private Replayer replayer = new Replayer(this::onBatch, this::beforeCommand);
 
     /**
      * A snapshot of the exchange.
@@ -65,11 +63,7 @@ final class CommittedLog {
         }
 
         ExchangeState state() {
-            SequencedExchange loaded = new SequencedExchange(EXPECTED_ORDERS, new Unheard());
-            SnapshotReader from = new SnapshotReader(input());
-            loaded.transfer(from);
-            from.finish();
-            return loaded.view().exchangeState();
+            return Replayer.stateOf(new SnapshotReader(input())).view().exchangeState();
         }
     }
 
@@ -80,11 +74,12 @@ final class CommittedLog {
     void commit(ClusterEntry entry) {
         entries.add(entry);
         DirectBuffer bytes = entry.encode();
-        reader.onMessage(bytes, 0, bytes.capacity());
+        replayer.apply(bytes, 0, bytes.capacity());
+        replayer.flush();
         if (entry instanceof ClusterEntry.SnapshotAction) {
             ByteArrayOutputStream saved = new ByteArrayOutputStream();
             SnapshotWriter writer = new SnapshotWriter((block, length) -> saved.write(block, 0, length));
-            exchange.transfer(writer);
+            replayer.exchange().transfer(writer);
             writer.finish();
             snapshots.add(new Saved(entries.size(), outputs.size(), new UnsafeBuffer(saved.toByteArray())));
             everSaved.add(snapshots.getLast());
@@ -98,8 +93,7 @@ final class CommittedLog {
         outputs.clear();
         snapshots.clear();
         applied.clear();
-        exchange = new SequencedExchange(EXPECTED_ORDERS, new Applied());
-        reader = new ClusterLogReader(exchange);
+        replayer = new Replayer(this::onBatch, this::beforeCommand);
         kept.forEach(this::commit);
     }
 
@@ -130,7 +124,7 @@ final class CommittedLog {
     }
 
     CoreView view() {
-        return exchange.view();
+        return replayer.exchange().view();
     }
 
     /** Whether the surviving history has this output. */
@@ -174,37 +168,21 @@ final class CommittedLog {
         return split(batch, Messages.lengthAt(batch, 0, length), length);
     }
 
-    private static class Unheard implements SequencedExchange.Listener {
-        @Override
-        public void onAnswers(DirectBuffer buffer, int length, boolean refused) {
-            // Only the leader answers.
-        }
-
-        @Override
-        public void onOutputs(long first, int count, DirectBuffer buffer, int length) {
-            // A state has no outputs.
+    private void beforeCommand(DirectBuffer buffer, int offset, int length, long timestampMicros) {
+        long correlation = Messages.correlationOfCommand(buffer, offset, length);
+        if (correlation >= FIRST_CORRELATION) {
+            world.check(applied.add(correlation), () -> "command " + correlation + " is applied twice");
+            everApplied
+                    .computeIfAbsent(correlation, first -> new HashSet<>())
+                    .add(replayer.exchange().commandNumber() + 1);
         }
     }
 
-    private final class Applied extends Unheard {
-        @Override
-        public void onCommand(DirectBuffer buffer, int offset, int length, long timestampMicros) {
-            long correlation = Messages.correlationOfCommand(buffer, offset, length);
-            if (correlation >= FIRST_CORRELATION) {
-                world.check(applied.add(correlation), () -> "command " + correlation + " is applied twice");
-                everApplied
-                        .computeIfAbsent(correlation, first -> new HashSet<>())
-                        .add(exchange.commandNumber() + 1);
-            }
-        }
-
-        @Override
-        public void onOutputs(long first, int count, DirectBuffer buffer, int length) {
-            for (DirectBuffer output : outputsOf(buffer, length)) {
-                outputs.add(output);
-                if (everOutput.add(output)) {
-                    decoder.decode(output, 0);
-                }
+    private void onBatch(Replayer.Batch batch) {
+        for (DirectBuffer output : outputsOf(batch.bytes(), batch.bytes().capacity())) {
+            outputs.add(output);
+            if (everOutput.add(output)) {
+                decoder.decode(output, 0);
             }
         }
     }

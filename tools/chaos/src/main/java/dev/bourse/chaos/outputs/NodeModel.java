@@ -8,8 +8,8 @@ import dev.bourse.chaos.seed.World;
 import dev.bourse.exchange.client.AnswerListener;
 import dev.bourse.exchange.client.ExchangeAnswer;
 import dev.bourse.exchange.client.ExchangeClient;
+import dev.bourse.exchange.journal.TermEvent;
 import dev.bourse.exchange.message.CommandWriter;
-import dev.bourse.exchange.output.ClusterLogReader;
 import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.exchange.sequencer.OutputSink;
 import dev.bourse.exchange.sequencer.SequencerCounts;
@@ -116,7 +116,7 @@ final class NodeModel {
     }
 
     int appVersion(int timeline) {
-        return ClusterLogReader.termField(timeline, DataVersion.ofBuild());
+        return TermEvent.field(timeline, DataVersion.ofBuild());
     }
 
     /** Deletes the outputs before some point up to the newest snapshot. */

@@ -87,7 +87,6 @@ final class Packages {
             "reporting.storage",
             "marketdata",
             "marketdata.multicast",
-            "marketdata.outputs",
             "marketdata.reader",
             "marketdata.rest",
             "marketdata.socket",

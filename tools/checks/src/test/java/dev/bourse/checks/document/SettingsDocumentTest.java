@@ -123,7 +123,7 @@ class SettingsDocumentTest {
                 new WebGroup(),
                 new ExchangeGroup(),
                 BinanceGroup.including(new GatewayGroup()),
-                new MarketDataGroup((settings, options) -> {
+                new MarketDataGroup(settings -> {
                     throw new IllegalStateException("this test starts no groups");
                 }),
                 new HistoryGroup(),

@@ -41,7 +41,7 @@ final class RestoredGroup implements Group {
     RestoredGroup(Restored restored, Runnable atEnd) {
         this.restored = restored;
         this.atEnd = atEnd;
-        marketData = MarketDataGroup.quiet((settings, options) -> restored.exchange(), session);
+        marketData = MarketDataGroup.quiet(settings -> restored.exchange(), session);
         reporting = ReportingGroup.liveOnly(restored.exchange(), session);
     }
 

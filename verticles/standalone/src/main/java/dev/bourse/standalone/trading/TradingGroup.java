@@ -61,7 +61,7 @@ public final class TradingGroup implements Group {
 
     private final ExchangeGroup exchange;
     private final GatewayGroup gateway = new GatewayGroup(this::connect);
-    private final MarketDataGroup marketData = MarketDataGroup.quiet((settings, options) -> outputs(), gateway::ended);
+    private final MarketDataGroup marketData = MarketDataGroup.quiet(settings -> outputs(), gateway::ended);
     private final Optional<LocalGateway> local = Optional.of(
             new LocalGateway(gateway::ended, () -> gateway.endpoint().flatMap(GatewayEndpoint::origin)));
     private final HistoryGroup history = new HistoryGroup(settings -> outputs(), local);

@@ -81,16 +81,6 @@ public final class Keyring {
         return nodes == 1 ? directory.resolve("secrets") : directory.resolveSibling("secrets");
     }
 
-    /** Returns new random secrets, for a process that shares them with no other. */
-    public static Keyring drawn() {
-        Map<ProcessRole, SecretKeySpec> keys = new EnumMap<>(ProcessRole.class);
-        SecureRandom random = new SecureRandom();
-        for (ProcessRole role : ProcessRole.values()) {
-            keys.put(role, new SecretKeySpec(randomBytes(random), ALGORITHM));
-        }
-        return new Keyring(keys);
-    }
-
     /** Returns a keyring without secrets. */
     public static Keyring none() {
         return new Keyring(Map.of());

@@ -1,6 +1,6 @@
 /**
- * Journals of commands in files. Commands flow in and a file flows out, or the other way round. Each record is verified
- * when it is read. A journal can be applied to a separate core.
+ * Replays the journal, which is the log of the cluster. A snapshot and the messages after it flow in, from files or
+ * from a node. The state of the exchange and its verified outputs flow out.
  */
 @NullMarked
 package dev.bourse.exchange.journal;

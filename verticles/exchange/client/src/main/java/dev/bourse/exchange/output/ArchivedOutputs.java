@@ -1,8 +1,8 @@
 package dev.bourse.exchange.output;
 
+import dev.bourse.exchange.journal.Replayer;
 import dev.bourse.exchange.output.JournalAnswer.Part;
 import dev.bourse.exchange.session.DivergenceException;
-import dev.bourse.exchange.session.SequencedExchange;
 import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.Timelines;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * and the memory and time of that core are its own. The nodes are asked one after the other. Not thread-safe.
  */
 public final class ArchivedOutputs implements FollowedOutputs {
-    private static final int EXPECTED_ORDERS = 1_000;
     private static final int PARTS_PER_POLL = 64;
 
     private final Iterator<JournalAnswer.Node> nodes;
@@ -34,14 +32,9 @@ public final class ArchivedOutputs implements FollowedOutputs {
     private final OutputSequence sequence;
     private final Deque<ByteBuffer> snapshot = new ArrayDeque<>();
     private final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
-
-    /** Batches wait until the journal has verified them, so that no record gets the outputs of a changed rule. */
-    private final Deque<Batch> unverified = new ArrayDeque<>();
-
     private final List<String> refusals = new ArrayList<>();
     private NumberedOutputConsumer consumer = (number, buffer, offset, length) -> {};
-    private SequencedExchange exchange = new SequencedExchange(EXPECTED_ORDERS, new Outputs());
-    private ClusterLogReader log = new ClusterLogReader(exchange);
+    private Replayer replayer = new Replayer(this::pass);
     private @Nullable JournalAnswer answer;
     private String node = "";
     private int messageLength;
@@ -49,8 +42,6 @@ public final class ArchivedOutputs implements FollowedOutputs {
     private boolean ended;
     private boolean lacking;
     private boolean busy;
-
-    private record Batch(long first, int outputs, DirectBuffer bytes) {}
 
     private ArchivedOutputs(List<JournalAnswer.Node> nodes, JournalQuery.Kind kind, long wanted) {
         this.nodes = nodes.iterator();
@@ -79,7 +70,7 @@ public final class ArchivedOutputs implements FollowedOutputs {
                     pause.run();
                 }
             }
-            return replay.exchange.view().exchangeState();
+            return replay.replayer.exchange().view().exchangeState();
         }
     }
 
@@ -193,10 +184,9 @@ public final class ArchivedOutputs implements FollowedOutputs {
                 applyMessage();
             }
             case END -> {
-                // The last second of a journal has no checksums yet.
-                pass(Long.MAX_VALUE);
+                replayer.flush();
                 lacking = true;
-                refuse("its journal ends at output " + exchange.outputNumber());
+                refuse("its journal ends at output " + replayer.exchange().outputNumber());
             }
             case LACKING, BUSY -> {
                 lacking |= part == Part.LACKING;
@@ -207,25 +197,20 @@ public final class ArchivedOutputs implements FollowedOutputs {
     }
 
     private void applyMessage() {
+        int length = messageLength;
+        messageLength = 0;
         try {
-            log.onMessage(message, 0, messageLength);
-            messageLength = 0;
-            pass(exchange.verified());
+            replayer.apply(message, 0, length);
         } catch (DivergenceException other) {
             lacking = true;
             refuse(String.valueOf(other.getMessage()));
         }
     }
 
-    private void pass(long upTo) {
-        while (!unverified.isEmpty()
-                && unverified.getFirst().first() + unverified.getFirst().outputs() - 1 <= upTo) {
-            Batch batch = unverified.getFirst();
-            if (sequence.take(batch.bytes(), 0, batch.bytes().capacity(), consumer) < 0) {
-                throw new IllegalStateException(
-                        node + " sent output " + batch.first() + " in place of " + sequence.next());
-            }
-            unverified.poll();
+    private void pass(Replayer.Batch batch) {
+        if (sequence.take(batch.bytes(), 0, batch.bytes().capacity(), consumer) < 0) {
+            throw new IllegalStateException(node + " sent outputs up to " + batch.lastOutput() + " without output "
+                    + sequence.next());
         }
     }
 
@@ -248,21 +233,17 @@ public final class ArchivedOutputs implements FollowedOutputs {
         ended = sequence.next() > wanted + 2;
         refusals.add(node + ": " + why);
         if (started) {
-            exchange = new SequencedExchange(EXPECTED_ORDERS, new Outputs());
-            log = new ClusterLogReader(exchange);
+            replayer = new Replayer(this::pass);
             started = false;
         }
         snapshot.clear();
-        unverified.clear();
         messageLength = 0;
         close();
     }
 
     private void start() {
         if (!snapshot.isEmpty()) {
-            SnapshotReader reader = new SnapshotReader(this::readSnapshot);
-            exchange.transfer(reader);
-            reader.finish();
+            replayer.load(new SnapshotReader(this::readSnapshot));
         }
         started = true;
     }
@@ -288,19 +269,5 @@ public final class ArchivedOutputs implements FollowedOutputs {
 
     private static String text(JournalAnswer answer) {
         return answer.content().getStringWithoutLengthUtf8(0, answer.content().capacity());
-    }
-
-    private final class Outputs implements SequencedExchange.Listener {
-        @Override
-        public void onAnswers(DirectBuffer buffer, int length, boolean refused) {
-            // A replay has no clients.
-        }
-
-        @Override
-        public void onOutputs(long first, int outputs, DirectBuffer buffer, int length) {
-            byte[] copy = new byte[length];
-            buffer.getBytes(0, copy);
-            unverified.add(new Batch(first, outputs, new UnsafeBuffer(copy)));
-        }
     }
 }

@@ -1,6 +1,6 @@
 package dev.bourse.exchange.output;
 
-import dev.bourse.exchange.session.SequencedExchange;
+import dev.bourse.exchange.journal.Replayer;
 import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.market.snapshot.SnapshotException;
@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +30,6 @@ public final class NodeSnapshots {
     private static final int STREAM = 106;
     private static final int JOURNAL_STREAM = 100;
     private static final int FRAGMENTS = 100;
-    private static final int EXPECTED_ORDERS = 1_000;
 
     private final Aeron aeron;
     private final List<OutputSource> sources;
@@ -123,16 +121,15 @@ public final class NodeSnapshots {
     }
 
     private ExchangeState replay(AeronArchive archive, OutputSource source, ArchiveRecording journal) {
-        SequencedExchange exchange = new SequencedExchange(EXPECTED_ORDERS, new IgnoringListener());
-        ClusterLogReader log = new ClusterLogReader(exchange);
+        Replayer replayer = new Replayer();
         FragmentAssembler handler =
-                Replay.assembling((buffer, offset, length, header) -> log.onMessage(buffer, offset, length));
+                Replay.assembling((buffer, offset, length, header) -> replayer.apply(buffer, offset, length));
         long end = archive.getMaxRecordedPosition(journal.id());
         try (Replay replay = Replay.open(archive, source, journal.id(), 0, end)) {
             long progressAt = System.nanoTime();
             while (replay.position() < end) {
                 int fragments = replay.poll(handler, FRAGMENTS);
-                log.requireApplied();
+                replayer.requireApplied();
                 if (fragments > 0) {
                     progressAt = System.nanoTime();
                 } else if (System.nanoTime() - progressAt > timeoutNanos) {
@@ -142,7 +139,7 @@ public final class NodeSnapshots {
                 replay.pause(fragments);
             }
         }
-        return exchange.view().exchangeState();
+        return replayer.exchange().view().exchangeState();
     }
 
     /** Returns the second number of a state, after the version of its format. */
@@ -152,22 +149,6 @@ public final class NodeSnapshots {
     }
 
     private static ExchangeState load(SnapshotReader reader) {
-        SequencedExchange exchange = new SequencedExchange(EXPECTED_ORDERS, new IgnoringListener());
-        exchange.transfer(reader);
-        reader.finish();
-        return exchange.view().exchangeState();
-    }
-
-    /** Ignores answers and outputs, because only the state of the copy counts. */
-    private static final class IgnoringListener implements SequencedExchange.Listener {
-        @Override
-        public void onAnswers(DirectBuffer buffer, int length, boolean refused) {
-            // The copy has no clients.
-        }
-
-        @Override
-        public void onOutputs(long first, int outputs, DirectBuffer buffer, int length) {
-            // The outputs are read from the recordings.
-        }
+        return Replayer.stateOf(reader).view().exchangeState();
     }
 }

@@ -244,6 +244,11 @@ public final class SequencedExchange {
         return hash.value();
     }
 
+    /** Returns a hash of the state of the core alone, as {@code SnapshotMarked} has it. */
+    public long coreHash() {
+        return core.stateHash();
+    }
+
     /** Returns the number of clients that have a record. */
     public int clients() {
         return clients.count();

@@ -2,13 +2,15 @@ package dev.bourse.exchange.archive;
 
 import dev.bourse.exchange.archive.ArchiveContents.Snapshot;
 import dev.bourse.exchange.core.CoreView;
+import dev.bourse.exchange.journal.Replayer;
 import dev.bourse.exchange.message.OutputConsumer;
-import dev.bourse.exchange.envelope.OutputBatchDecoder;
-import dev.bourse.exchange.output.ClusterLogReader;
-import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.exchange.session.DivergenceException;
 import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.session.SequencedExchange;
+import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.market.snapshot.VersionException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -17,33 +19,46 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Replays a journal as a node does, in order to prove it or to find a point in it. The replay compares its outputs with
- * the checksums that the nodes have written into the journal. Methods block.
+ * Reads a journal from its files into a {@link Replayer}. The static methods prove a journal in this way, or find a
+ * point in it. Methods block. Not thread-safe.
  */
 public final class ArchiveReplay implements AutoCloseable {
-    private static final int EXPECTED_ORDERS = 1 << 16;
-
-    private final SequencedExchange exchange;
-    private final ClusterLogReader log;
-    private final RecordedMessages messages;
+    private final Replayer replayer;
+    private RecordedMessages messages;
     private long time;
+    private @Nullable IOException damage;
 
     /** A stretch of a journal that was replayed. */
     public record Stretch(JournalPoint first, JournalPoint last) {}
 
-    private ArchiveReplay(ArchiveContents stretch, List<Snapshot> starts, SequencedExchange.Listener listener)
-            throws IOException {
-        exchange = new SequencedExchange(EXPECTED_ORDERS, listener);
-        log = new ClusterLogReader(exchange);
+    /**
+     * Opens a journal for a new replayer.
+     *
+     * @param starts the replay begins with the last of these snapshots, or without one at the journal's beginning
+     */
+    ArchiveReplay(ArchiveContents contents, List<Snapshot> starts, Replayer replayer) throws IOException {
+        this.replayer = replayer;
         if (!starts.isEmpty()) {
-            ArchivedJournal.load(starts.getLast().files(), exchange::transfer);
+            SnapshotFiles.read(starts.getLast().files(), replayer::load);
             time = starts.getLast().time();
         }
         messages = new RecordedMessages(
-                stretch.journal(), starts.isEmpty() ? 0 : starts.getLast().position());
+                contents.journal(), starts.isEmpty() ? 0 : starts.getLast().position());
+    }
+
+    /**
+     * Returns the state with which a replay of an archive begins.
+     *
+     * @param from time in microseconds. The state is that of the last snapshot up to then, or else the archive's first
+     */
+    static ExchangeState firstState(Path archive, long from) throws IOException {
+        ArchiveContents contents = ArchiveContents.read(archive);
+        try (ArchiveReplay replay = new ArchiveReplay(contents, contents.starts(from), new Replayer())) {
+            return replay.exchange().view().exchangeState();
+        }
     }
 
     /** Returns the end of a journal. It replays only what follows the last snapshot. */
@@ -72,18 +87,9 @@ public final class ArchiveReplay implements AutoCloseable {
      */
     public static JournalPoint before(ArchiveContents contents, long output) throws IOException {
         for (ArchiveContents stretch : stretches(contents).reversed()) {
-            List<Snapshot> snapshots = stretch.snapshots();
-            int earlier = 0;
-            for (int later = snapshots.size(); earlier < later; ) {
-                int middle = (earlier + later) / 2;
-                if (load(snapshots.get(middle)).outputNumber() < output) {
-                    earlier = middle + 1;
-                } else {
-                    later = middle;
-                }
-            }
-            if (earlier > 0 || stretch.hasBeginning()) {
-                return last(stretch, snapshots.subList(0, earlier), point -> point.output() < output);
+            List<Snapshot> earlier = SnapshotFiles.before(stretch, state -> state.outputNumber() < output);
+            if (!earlier.isEmpty() || stretch.hasBeginning()) {
+                return last(stretch, earlier, point -> point.output() < output);
             }
         }
         throw beginsLater(contents);
@@ -91,7 +97,7 @@ public final class ArchiveReplay implements AutoCloseable {
 
     private static JournalPoint last(ArchiveContents stretch, List<Snapshot> starts, Predicate<JournalPoint> wanted)
             throws IOException {
-        try (ArchiveReplay replay = new ArchiveReplay(stretch, starts, new Outputs((buffer, offset, length) -> {}))) {
+        try (ArchiveReplay replay = new ArchiveReplay(stretch, starts, new Replayer())) {
             JournalPoint last = replay.point();
             while (replay.next() && wanted.test(replay.point())) {
                 last = replay.point();
@@ -118,14 +124,14 @@ public final class ArchiveReplay implements AutoCloseable {
         List<Snapshot> starts = stretch.snapshots().stream()
                 .filter(snapshot -> snapshot.position() <= point.position())
                 .toList();
-        Outputs later = new Outputs((buffer, offset, length) -> {
+        Replayer later = new Replayer(batch -> batch.forEach((buffer, offset, length) -> {
             if (Messages.numberOfOutput(buffer, offset) > point.output()) {
                 outputs.onOutput(buffer, offset, length);
             }
-        });
+        }));
         try (ArchiveReplay replay = new ArchiveReplay(stretch, starts, later)) {
             replay.upTo(point.position());
-            state.accept(replay.exchange.view());
+            state.accept(replay.exchange().view());
             replay.upTo(Long.MAX_VALUE);
             return replay.point();
         }
@@ -150,34 +156,23 @@ public final class ArchiveReplay implements AutoCloseable {
     }
 
     private static Stretch prove(ArchiveContents stretch) throws IOException {
-        Outputs none = new Outputs((buffer, offset, length) -> {});
-        try (ArchiveReplay replay = new ArchiveReplay(stretch, stretch.starts(Long.MIN_VALUE), none)) {
+        try (ArchiveReplay replay = new ArchiveReplay(stretch, stretch.starts(Long.MIN_VALUE), new Replayer())) {
             JournalPoint first = replay.point();
             for (Snapshot snapshot : stretch.snapshots()) {
                 replay.upTo(snapshot.position());
-                SequencedExchange stored = load(snapshot);
-                if (!replay.agreesWith(stored)) {
+                SequencedExchange stored = SnapshotFiles.load(snapshot);
+                if (stored.stateHash() != replay.exchange().stateHash()) {
                     throw new IOException("the state after output " + stored.outputNumber() + " differs from that in "
                             + snapshot.files().getFirst().file());
                 }
             }
             replay.upTo(Long.MAX_VALUE);
-            Optional<String> violation = replay.exchange.view().violation();
+            Optional<String> violation = replay.exchange().view().violation();
             if (violation.isPresent()) {
                 throw new IOException(violation.get());
             }
             return new Stretch(first, replay.point());
         }
-    }
-
-    private boolean agreesWith(SequencedExchange stored) {
-        return stored.stateHash() == exchange.stateHash();
-    }
-
-    private static SequencedExchange load(Snapshot snapshot) throws IOException {
-        SequencedExchange loaded = new SequencedExchange(EXPECTED_ORDERS, new Outputs((buffer, offset, length) -> {}));
-        ArchivedJournal.load(snapshot.files(), loaded::transfer);
-        return loaded;
     }
 
     private static List<ArchiveContents> stretches(ArchiveContents contents) throws IOException {
@@ -196,13 +191,44 @@ public final class ArchiveReplay implements AutoCloseable {
                         .collect(Collectors.joining()));
     }
 
-    private boolean next() throws IOException {
-        if (!messages.next()) {
-            return false;
+    /**
+     * Applies the next message, or returns false at the end. No checksums follow the end or a damaged message, so the
+     * replayer then passes on all its outputs.
+     *
+     * @throws IOException if the files are incomplete or damaged
+     * @throws DivergenceException if this build gives other outputs than the journal has recorded
+     * @throws VersionException if the journal goes on in a version that this build does not know
+     */
+    boolean next() throws IOException {
+        replayer.requireApplied();
+        try {
+            if (damage == null && messages.next()) {
+                replayer.apply(messages.message(), 0, messages.length());
+                time = time();
+                return true;
+            }
+        } catch (IOException damaged) {
+            damage = damaged;
         }
-        log.onMessage(messages.message(), 0, messages.length());
-        time = Math.max(time, exchange.time());
-        return true;
+        replayer.flush();
+        if (damage != null) {
+            throw damage;
+        }
+        return false;
+    }
+
+    /** Continues with the files that an archive has now, after all messages that were read. */
+    void reopen(ArchiveContents grown) throws IOException {
+        messages = new RecordedMessages(grown.journal(), messages.position());
+    }
+
+    SequencedExchange exchange() {
+        return replayer.exchange();
+    }
+
+    /** Returns the time up to which the log was read, in microseconds. It also advances without commands. */
+    long time() {
+        return Math.max(time, exchange().time());
     }
 
     private void upTo(long position) throws IOException {
@@ -212,6 +238,7 @@ public final class ArchiveReplay implements AutoCloseable {
     }
 
     private JournalPoint point() {
+        SequencedExchange exchange = exchange();
         return new JournalPoint(
                 messages.position(),
                 exchange.commandNumber(),
@@ -223,23 +250,5 @@ public final class ArchiveReplay implements AutoCloseable {
     @Override
     public void close() {
         messages.close();
-    }
-
-    /** Takes batches of outputs apart. */
-    private record Outputs(OutputConsumer consumer) implements SequencedExchange.Listener {
-        @Override
-        public void onAnswers(DirectBuffer buffer, int length, boolean refused) {
-            // A replay has no clients.
-        }
-
-        @Override
-        public void onOutputs(long first, int outputs, DirectBuffer buffer, int length) {
-            int at = MessageHeaderDecoder.ENCODED_LENGTH + OutputBatchDecoder.BLOCK_LENGTH;
-            for (int i = 0; i < outputs; i++) {
-                int outputLength = Messages.lengthAt(buffer, at, length);
-                consumer.onOutput(buffer, at, outputLength);
-                at += outputLength;
-            }
-        }
     }
 }

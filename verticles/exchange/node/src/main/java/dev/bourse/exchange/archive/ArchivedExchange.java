@@ -1,28 +1,37 @@
 package dev.bourse.exchange.archive;
 
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.journal.Replayer;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.output.FollowedOutputs;
-import dev.bourse.exchange.output.OutputReplay;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.exchange.session.DivergenceException;
 import dev.bourse.exchange.session.Messages;
+import dev.bourse.exchange.session.SequencedExchange;
 import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.market.snapshot.VersionException;
+import dev.bourse.platform.file.FileFailures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import org.agrona.DirectBuffer;
 
 /**
  * The exchange of an archive as it was at a moment. Readers receive its outputs up to that moment, like those of a
- * running exchange. Each subscription replays the archive with a core of its own. Thread-safe.
+ * running exchange. Each subscription replays the archive on its own. Thread-safe.
  *
  * <p>The history of a restored exchange is the time before the moment for which readers receive outputs. They receive
  * fewer if the archive begins later.
  */
 public final class ArchivedExchange implements FollowedOutputs.Source {
-    private static final int EXPECTED_ORDERS = 1 << 16;
+    private static final OutputConsumer NOBODY = (buffer, offset, length) -> {};
 
     private final Path archive;
     private final long begin;
@@ -30,10 +39,10 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
     private final long outputNumber;
     private final long time;
 
-    private ArchivedExchange(Path archive, ExchangeCore core, long time, Duration history) {
+    private ArchivedExchange(Path archive, BoundedReplay.End end, long time, Duration history) {
         this.archive = archive;
-        commandNumber = core.commandNumber();
-        outputNumber = core.outputNumber();
+        commandNumber = end.command();
+        outputNumber = end.output();
         this.time = time;
         begin = time - 1 - history.toMillis() * 1_000;
     }
@@ -45,20 +54,15 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
      */
     public static ArchivedExchange at(Path archive, Instant time, Duration history) throws IOException {
         long micros = ChronoUnit.MICROS.between(Instant.EPOCH, time);
-        ExchangeCore core = new ExchangeCore(EXPECTED_ORDERS);
-        try (ArchivedJournal journal = new ArchivedJournal(archive, micros, micros + 1, Long.MAX_VALUE, core)) {
-            if (journal.logTime() <= micros) {
-                journal.replay((buffer, offset, length) -> {});
-            }
-            if (core.commandNumber() == 0 || core.timestamp() > micros) {
-                throw new IOException(
-                        archive + " begins at " + instant(journal.logTime()) + ", which is after " + time);
-            }
-            if (journal.logTime() <= micros) {
-                throw new IOException(archive + " ends at " + instant(journal.logTime()) + ", which is before " + time);
-            }
+        BoundedReplay.End end =
+                BoundedReplay.run(archive, new BoundedReplay.Range(micros, micros + 1, Long.MAX_VALUE), NOBODY);
+        if (end.command() == 0 || end.commandTime() > micros) {
+            throw new IOException(archive + " begins at " + instant(end.logTime()) + ", which is after " + time);
         }
-        return new ArchivedExchange(archive, core, micros, history);
+        if (end.logTime() <= micros) {
+            throw new IOException(archive + " ends at " + instant(end.logTime()) + ", which is before " + time);
+        }
+        return new ArchivedExchange(archive, end, micros, history);
     }
 
     /**
@@ -68,9 +72,8 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
      * @throws IOException if the archive does not contain this output, or is incomplete or damaged
      */
     public static ArchivedExchange atOutput(Path archive, long number, Duration history) throws IOException {
-        ArchiveSearch search = new ArchiveSearch(archive);
-        long from = search.snapshotBefore(core -> core.outputNumber() < number);
-        long command = search.command(from, (buffer, offset) -> Messages.numberOfOutput(buffer, offset) == number)
+        long from = snapshotBefore(archive, state -> state.outputNumber() < number);
+        long command = commandOf(archive, from, (buffer, offset) -> Messages.numberOfOutput(buffer, offset) == number)
                 .orElseThrow(() -> new IOException(archive + " has no output " + number));
         return after(archive, from, command, history);
     }
@@ -81,11 +84,11 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
      * @throws IOException if the order did not trade in the archive, or the archive is incomplete or damaged
      */
     public static ArchivedExchange beforeTradeOf(Path archive, long orderId, Duration history) throws IOException {
-        ArchiveSearch search = new ArchiveSearch(archive);
-        long from = search.snapshotBefore(core -> !core.view().wasAccepted(orderId));
+        long from = snapshotBefore(archive, state -> !state.view().wasAccepted(orderId));
         MessageHeaderDecoder header = new MessageHeaderDecoder();
         ExecutedDecoder executed = new ExecutedDecoder();
-        long command = search.command(
+        long command = commandOf(
+                        archive,
                         from,
                         (buffer, offset) -> Messages.templateId(buffer, offset) == ExecutedDecoder.TEMPLATE_ID
                                 && executed.wrapAndApplyHeader(buffer, offset, header)
@@ -95,10 +98,38 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
         return after(archive, from, command - 1, history);
     }
 
+    /** Returns the time of the last snapshot before an event, or 0 if there is none. */
+    private static long snapshotBefore(Path archive, Predicate<SequencedExchange> isBefore) throws IOException {
+        List<ArchiveContents.Snapshot> earlier = SnapshotFiles.before(ArchiveContents.read(archive), isBefore);
+        return earlier.isEmpty() ? 0 : earlier.getLast().time();
+    }
+
+    /** Returns the number of the command with the first wanted output after the snapshot of a time. */
+    private static OptionalLong commandOf(Path archive, long from, BiPredicate<DirectBuffer, Integer> wanted)
+            throws IOException {
+        long[] found = {0};
+        Replayer replayer = new Replayer(batch -> batch.forEach((buffer, offset, length) -> {
+            if (found[0] == 0 && wanted.test(buffer, offset)) {
+                found[0] = Messages.commandOfOutput(buffer, offset);
+            }
+        }));
+        ArchiveContents contents = ArchiveContents.read(archive);
+        try (ArchiveReplay replay = new ArchiveReplay(contents, contents.starts(from), replayer)) {
+            while (found[0] == 0 && replay.next()) {
+                // Each call applies one message.
+            }
+        } catch (IOException | DivergenceException | VersionException failed) {
+            if (found[0] == 0) {
+                throw new IOException("cannot replay " + archive + ": " + FileFailures.message(failed), failed);
+            }
+        }
+        return found[0] == 0 ? OptionalLong.empty() : OptionalLong.of(found[0]);
+    }
+
     private static ArchivedExchange after(Path archive, long from, long command, Duration history) throws IOException {
-        ExchangeCore core = new ExchangeCore(EXPECTED_ORDERS);
-        ArchivedJournal.replay(archive, from, Long.MAX_VALUE, command, core, (buffer, offset, length) -> {});
-        return new ArchivedExchange(archive, core, core.timestamp(), history);
+        BoundedReplay.End end =
+                BoundedReplay.run(archive, new BoundedReplay.Range(from, Long.MAX_VALUE, command), NOBODY);
+        return new ArchivedExchange(archive, end, end.commandTime(), history);
     }
 
     /** Returns the number of the last command. */
@@ -118,7 +149,7 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
 
     @Override
     public FollowedOutputs open(long first) {
-        return new OutputReplay(replay(new ExchangeCore(EXPECTED_ORDERS)), first, outputNumber);
+        return new ArchiveSubscription(archive, begin, first, outputNumber);
     }
 
     /** A replay needs no other connection after a failure, because the same failure would follow. */
@@ -129,14 +160,8 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
 
     @Override
     public ExchangeState exchangeState() {
-        ExchangeCore state = new ExchangeCore(EXPECTED_ORDERS);
-        replay(state).close();
-        return state.view().exchangeState();
-    }
-
-    private ArchivedJournal replay(ExchangeCore empty) {
         try {
-            return new ArchivedJournal(archive, begin, Long.MAX_VALUE, commandNumber, empty);
+            return ArchiveReplay.firstState(archive, begin);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

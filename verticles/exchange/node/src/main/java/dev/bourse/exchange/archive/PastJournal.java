@@ -133,14 +133,14 @@ public final class PastJournal implements AutoCloseable {
             for (Segment file : snapshot.files()) {
                 file.check();
             }
-            ArchivedJournal.load(snapshot.files(), reader -> last[0] = NodeSnapshots.numberOf(reader));
+            SnapshotFiles.read(snapshot.files(), reader -> last[0] = NodeSnapshots.numberOf(reader));
         });
         return last[0];
     }
 
     private void send(Snapshot snapshot, Receiver to) throws IOException {
         use(snapshot.files(), () -> {
-            try (RecordedMessages messages = ArchivedJournal.openState(snapshot.files())) {
+            try (RecordedMessages messages = SnapshotFiles.openState(snapshot.files())) {
                 while (messages.next()) {
                     send(messages, Part.SNAPSHOT, Part.SNAPSHOT, to);
                 }

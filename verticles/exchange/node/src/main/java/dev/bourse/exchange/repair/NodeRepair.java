@@ -7,7 +7,6 @@ import dev.bourse.platform.config.StartFailure;
 import io.aeron.cluster.ElectionState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -70,20 +69,8 @@ public final class NodeRepair implements AutoCloseable {
     }
 
     /**
-     * Checks the directory of a node that does not run, and makes the repairs that need no other node. Blocks.
-     *
-     * @throws StartFailure if the journal cannot be replayed
-     */
-    public static void check(Path directory) throws IOException {
-        Damage damage =
-                new FolderCheck(new NodeFolder(directory), LOG::warn).run().damage();
-        if (damage != null) {
-            throw new StartFailure(damage.getMessage() + ". " + RESTORE);
-        }
-    }
-
-    /**
-     * Launches the components if the node can start with what it has. Otherwise that happens later, on the repair thread.
+     * Launches the components if the node can start with what it has. Otherwise that happens later, on the repair
+     * thread.
      *
      * @throws StartFailure if the only node is damaged, or a secret differs from that of the other nodes
      */

@@ -1,20 +1,20 @@
 package dev.bourse.exchange.replay;
 
-import dev.bourse.exchange.archive.ArchivedJournal;
-import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.journal.JournalException;
-import dev.bourse.exchange.journal.JournalReplay;
-import dev.bourse.platform.file.FileFailures;
+import dev.bourse.exchange.archive.BoundedReplay;
+import dev.bourse.exchange.message.OutputConsumer;
+import dev.bourse.exchange.session.Messages;
+import dev.bourse.exchange.session.SequencedExchange;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,14 +26,12 @@ import picocli.CommandLine.Spec;
 /** {@code replay JOURNAL}: replays a journal up to a command, and prints the state of the exchange. */
 @Command(
         name = "replay",
-        description = "Replays a journal or a day of its archive, and prints the state of the exchange.")
+        description = "Replays a journal or a day of it, and prints the state of the exchange.")
 public final class ReplayTool implements Callable<Integer> {
-    private static final int EXPECTED_ORDERS = 1 << 16;
-
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "JOURNAL", description = "The journal file, or the folder of a journal's archive.")
+    @Parameters(paramLabel = "JOURNAL", description = "An archive of the journal, or the directory of a node.")
     private Path journal = Path.of("");
 
     @Option(
@@ -45,7 +43,7 @@ public final class ReplayTool implements Callable<Integer> {
     @Option(
             names = "--day",
             paramLabel = "YYYY-MM-DD",
-            description = "Replay only this day of an archive, in UTC (default: all days).")
+            description = "Replay only this day, in UTC (default: all days).")
     private @Nullable LocalDate day;
 
     @Option(
@@ -70,49 +68,51 @@ public final class ReplayTool implements Callable<Integer> {
             throw new ParameterException(command.commandLine(), "--until must be 1 or more, but is " + until);
         }
         PrintWriter out = command.commandLine().getOut();
-
-        ExchangeCore core = new ExchangeCore(EXPECTED_ORDERS);
-        StatePrinter printer = new StatePrinter(core.view(), out);
         OutputPrinter history = new OutputPrinter(out, outputs, order);
-        try {
-            replay(core, history);
-        } catch (NoSuchFileException missing) {
-            throw missing;
-        } catch (IOException | JournalException damaged) {
-            printer.summary(core);
-            throw new IOException(FileFailures.message(damaged), damaged);
-        }
-        printer.summary(core);
+        // The state is known before the last outputs are verified, but is printed after them.
+        StringWriter state = new StringWriter();
+        long commands = replay(history, exchange -> print(exchange, new PrintWriter(state)));
+        out.print(state);
+        out.flush();
         if (order != 0 && history.printed() == 0) {
-            throw new IllegalArgumentException("no order " + order + " in commands 1 to " + core.commandNumber());
-        }
-        for (String symbol : books) {
-            if (!printer.book(symbol)) {
-                throw new IllegalArgumentException("no instrument " + symbol + " after command " + core.commandNumber()
-                        + ", expected one of " + printer.instruments());
-            }
-        }
-        if (accounts) {
-            printer.accounts();
+            throw new IllegalArgumentException("no order " + order + " in commands 1 to " + commands);
         }
         return 0;
     }
 
-    /** For a day, the replay starts from the last snapshot before it, but only outputs of that day are printed. */
-    private void replay(ExchangeCore core, OutputPrinter history) throws IOException, JournalException {
-        LocalDate wanted = day;
+    /**
+     * Returns the number of the last command. For a day, the replay starts from the last snapshot before it, but only
+     * outputs of that day are printed.
+     */
+    private long replay(OutputPrinter history, Consumer<SequencedExchange> atEnd) throws IOException {
         if (!Files.isDirectory(journal)) {
-            JournalReplay.replay(journal, until, core, history);
-        } else if (wanted == null) {
-            ArchivedJournal.replay(journal, 0, Long.MAX_VALUE, until, core, history);
-        } else {
-            long begin = micros(wanted);
-            ArchivedJournal.replay(
-                    journal, begin, micros(wanted.plusDays(1)), until, core, (buffer, offset, length) -> {
-                        if (core.timestamp() >= begin) {
-                            history.onOutput(buffer, offset, length);
-                        }
-                    });
+            SequencedExchange exchange = ExportedJournal.replay(journal, until, history);
+            atEnd.accept(exchange);
+            return exchange.commandNumber();
+        }
+        LocalDate wanted = day;
+        BoundedReplay.Range range = wanted == null
+                ? new BoundedReplay.Range(0, Long.MAX_VALUE, until)
+                : new BoundedReplay.Range(micros(wanted), micros(wanted.plusDays(1)), until);
+        OutputConsumer inRange = (buffer, offset, length) -> {
+            if (Messages.timeOfOutput(buffer, offset) >= range.from()) {
+                history.onOutput(buffer, offset, length);
+            }
+        };
+        return BoundedReplay.run(journal, range, inRange, atEnd).command();
+    }
+
+    private void print(SequencedExchange exchange, PrintWriter out) {
+        StatePrinter printer = new StatePrinter(exchange, out);
+        printer.summary();
+        for (String symbol : books) {
+            if (!printer.book(symbol)) {
+                throw new IllegalArgumentException("no instrument " + symbol + " after command "
+                        + exchange.commandNumber() + ", --book must be one of " + printer.instruments());
+            }
+        }
+        if (accounts) {
+            printer.accounts();
         }
     }
 

@@ -1,36 +1,38 @@
 package dev.bourse.exchange.replay;
 
 import dev.bourse.exchange.core.CoreView;
-import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderVisitor;
 import dev.bourse.exchange.matching.Side;
+import dev.bourse.exchange.session.SequencedExchange;
 import dev.bourse.market.csv.Csv;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prints the state of a core as CSV lines below a heading. Prices are in ticks, quantities in lots. */
+/** Prints the state of an exchange as CSV lines below a heading. Prices are in ticks, quantities in lots. */
 final class StatePrinter {
+    private final SequencedExchange exchange;
     private final CoreView view;
     private final PrintWriter out;
 
-    StatePrinter(CoreView view, PrintWriter out) {
-        this.view = view;
+    StatePrinter(SequencedExchange exchange, PrintWriter out) {
+        this.exchange = exchange;
+        view = exchange.view();
         this.out = out;
     }
 
     /** Prints a line with the core's numbers. */
-    void summary(ExchangeCore core) {
+    void summary() {
         out.printf(
                 "commands=%d outputs=%d timestamp=%d instruments=%d openOrders=%d stateHash=%016x%n",
-                core.commandNumber(),
-                core.outputNumber(),
-                core.timestamp(),
+                exchange.commandNumber(),
+                exchange.outputNumber(),
+                view.time(),
                 view.instrumentCount(),
                 view.openOrders(),
-                core.stateHash());
+                exchange.coreHash());
         out.flush();
     }
 

@@ -1,6 +1,6 @@
 /**
- * Tools that create and replay journals. Journal files and archives flow in. The outputs and the state of the core flow
- * out as text.
+ * The command {@code replay}. A journal flows in, from an archive or from the directory of a node. Its outputs and the
+ * state of the exchange after any command flow out, as text.
  */
 @NullMarked
 package dev.bourse.exchange.replay;

@@ -11,7 +11,7 @@ import dev.bourse.exchange.client.AeronContexts;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.client.Relay;
 import dev.bourse.exchange.client.RunningTime;
-import dev.bourse.exchange.output.ClusterLogReader;
+import dev.bourse.exchange.journal.TermEvent;
 import dev.bourse.market.snapshot.DataVersion;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
@@ -162,7 +162,7 @@ final class NodeContexts {
                         multiple(Math.max(options.timeouts().startup().toNanos(), 2 * heartbeat), heartbeat))
                 .sessionTimeoutNs(options.sessions().timeout().toNanos())
                 .maxConcurrentSessions(options.sessions().max())
-                .appVersion(VERSION | ClusterLogReader.termField(timeline, DataVersion.ofBuild()))
+                .appVersion(VERSION | TermEvent.field(timeline, DataVersion.ofBuild()))
                 .idleStrategySupplier(pauses::ofConsensus)
                 .errorHandler(errors);
     }

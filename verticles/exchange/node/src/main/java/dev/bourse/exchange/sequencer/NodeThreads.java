@@ -50,10 +50,9 @@ final class NodeThreads implements AutoCloseable {
     /** Used by the thread of the consensus only. */
     private long committed;
 
-    /** @param hasConsensus false if only the transport runs, to read the files of a stopped node */
-    NodeThreads(NodeOptions options, boolean hasConsensus) {
+    NodeThreads(NodeOptions options) {
         maxPauseNanos = TimeUnit.MICROSECONDS.toNanos(options.resources().maxParkMicros());
-        shares = hasConsensus && options.isAlone() && maxPauseNanos > 0;
+        shares = options.isAlone() && maxPauseNanos > 0;
         forces = shares && options.journal().syncLevel() > 0;
         wakeups = new Wakeups(this::wakeCarriers, /* runsClients= */ true);
         transport = wakeups.sleeper(polling(), () -> forces ? WATCH_NANOS : SLEEP_NANOS);

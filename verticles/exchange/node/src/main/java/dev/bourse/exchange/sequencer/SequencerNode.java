@@ -370,7 +370,7 @@ public final class SequencerNode implements AutoCloseable {
         AtomicBoolean ofThisLaunch = new AtomicBoolean();
         stopped = ofThisLaunch;
         ThreadFactory threads = work -> watched(work, ofThisLaunch);
-        NodeThreads launchedPauses = new NodeThreads(options, /* hasConsensus= */ true);
+        NodeThreads launchedPauses = new NodeThreads(options);
         pauses = launchedPauses;
         NodeContexts contexts = new NodeContexts(options, keys, errors, launchedPauses).withThreads(threads);
         MediaDriver launchedDriver = MediaDriver.launch(contexts.driver(signedTransport));

@@ -1,6 +1,6 @@
 package dev.bourse.exchange.sequencer;
 
-import dev.bourse.exchange.output.ClusterLogReader;
+import dev.bourse.exchange.journal.TermEvent;
 import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.session.DivergenceException;
 import dev.bourse.exchange.session.SequencedExchange;
@@ -257,7 +257,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         Timelines before = exchange.view().timelines();
         sameBuild = null;
         trust();
-        applying(() -> ClusterLogReader.beginTerm(exchange, appVersion, logSessionId, timestamp));
+        applying(() -> TermEvent.apply(exchange, appVersion, logSessionId, timestamp));
         Timelines now = exchange.view().timelines();
         if (!now.equals(before)) {
             LOG.info("{} begins after output {}", now.describe(), now.current().fork());

@@ -71,9 +71,9 @@ class AccessRightsTest {
     @DisplayName("A process without a secret cannot open a session over the network")
     void processesWithoutASecretHaveNoSession() {
         try (MediaDriver driver = driver("stranger", null)) {
-            assertThatThrownBy(() -> session(driver, Keyring.drawn()).close()).isInstanceOf(AeronException.class);
+            assertThatThrownBy(() -> session(driver, stranger()).close()).isInstanceOf(AeronException.class);
             assertThatThrownBy(() ->
-                            archive(driver, Keyring.drawn(), SHORT_TIMEOUT).close())
+                            archive(driver, stranger(), SHORT_TIMEOUT).close())
                     .isInstanceOf(AeronException.class);
         }
         assertThat(node().refused()).isPositive();
@@ -175,7 +175,11 @@ class AccessRightsTest {
     }
 
     private static CredentialsSupplier wrong() {
-        return Keyring.drawn().credentials();
+        return stranger().credentials();
+    }
+
+    private static Keyring stranger() {
+        return Keyring.make(directory.resolve("other-secrets"));
     }
 
     private static Keyring reader() {

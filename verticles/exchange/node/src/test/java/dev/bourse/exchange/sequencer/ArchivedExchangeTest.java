@@ -8,8 +8,12 @@ import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.OutputsPurgedException;
+import dev.bourse.exchange.replay.ReplayTool;
+import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.platform.process.FreePorts;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -96,6 +100,26 @@ class ArchivedExchangeTest {
                 .hasMessageEndingWith(" has no output " + (live.size() + 1_000));
         assertThatThrownBy(() -> ArchivedExchange.beforeTradeOf(archive, Long.MAX_VALUE, ALL))
                 .hasMessageStartingWith("order " + Long.MAX_VALUE + " has no trade in ");
+    }
+
+    @Test
+    @DisplayName("A replay stops after any command, and prints the outputs and the state up to there")
+    void replaysUpToACommand() {
+        for (int part = 1; part <= 5; part++) {
+            long command = number(live.get(live.size() * part / 5 - 1), "commandNumber");
+            List<String> expected = live.stream()
+                    .filter(output -> number(output, "commandNumber") <= command)
+                    .toList();
+            StringWriter printed = new StringWriter();
+
+            CommandLines.of(new ReplayTool())
+                    .setOut(new PrintWriter(printed))
+                    .execute(archive.toString(), "--until=" + command, "--outputs");
+
+            List<String> lines = printed.toString().lines().toList();
+            assertThat(lines.subList(0, lines.size() - 1)).isEqualTo(expected);
+            assertThat(lines.getLast()).startsWith("commands=" + command + " outputs=" + expected.size() + " ");
+        }
     }
 
     @Test

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.exchange.archive.ArchiveContents;
 import dev.bourse.exchange.archive.ArchiveReplay;
-import dev.bourse.exchange.archive.ArchivedJournal;
+import dev.bourse.exchange.archive.BoundedReplay;
 import dev.bourse.exchange.archive.JournalArchive;
 import dev.bourse.exchange.archive.JournalPoint;
 import dev.bourse.exchange.archive.RestoredNode;
 import dev.bourse.exchange.client.ClientOptions;
-import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.repair.TestFolder;
 import dev.bourse.exchange.replay.ReplayTool;
@@ -219,12 +218,9 @@ class ArchivedJournalIT {
     private static List<String> replay(Path archive, long from) throws IOException {
         List<String> outputs = new ArrayList<>();
         MessageText text = new MessageText();
-        ArchivedJournal.replay(
+        BoundedReplay.run(
                 archive,
-                from,
-                Long.MAX_VALUE,
-                Long.MAX_VALUE,
-                new ExchangeCore(100),
+                new BoundedReplay.Range(from, Long.MAX_VALUE, Long.MAX_VALUE),
                 (buffer, offset, length) -> outputs.add(text.text(buffer, offset)));
         return outputs;
     }

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.exchange.account.Assets;
+import dev.bourse.exchange.archive.ArchiveContents;
+import dev.bourse.exchange.archive.ArchiveReplay;
+import dev.bourse.exchange.archive.BoundedReplay;
 import dev.bourse.exchange.client.ClientOptions;
-import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.journal.JournalReplay;
 import dev.bourse.exchange.output.OutputSource;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.state.Timeline;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A single node with a journal: trading, restarts, snapshots, export and failures. */
+/** A single node with a journal: trading, restarts, snapshots, replay and failures. */
 class OneNodeTest {
     @TempDir
     Path directory;
@@ -268,15 +269,7 @@ class OneNodeTest {
             }
         }
 
-        Path file = directory.resolve("exported.journal");
-        JournalExport.export(options.directory(), file);
-        List<String> replayed = new ArrayList<>();
-        JournalReplay.replay(
-                file,
-                Long.MAX_VALUE,
-                new ExchangeCore(100),
-                (buffer, offset, length) -> replayed.add(TestClient.hex(buffer, offset, length)));
-        assertThat(replayed).isEqualTo(recorded);
+        assertThat(replayed()).isEqualTo(recorded);
 
         Files.writeString(options.directory().resolve(NextTimeline.FILE), "timeline 4");
         assertThatThrownBy(this::start).isInstanceOf(StartFailure.class).hasMessageContaining("restore the node again");
@@ -316,9 +309,8 @@ class OneNodeTest {
     }
 
     @Test
-    @DisplayName("A replay of a node's exported journal gives the outputs that the node recorded, byte for" + " byte")
-    void exportsTheJournal() throws Exception {
-        Path file = directory.resolve("exported.journal");
+    @DisplayName("A replay of a node's directory gives the outputs that the node recorded, byte for byte")
+    void replaysTheDirectory() throws Exception {
         List<String> recorded;
         try (SequencerNode node = start();
                 TestClient client = client(node)) {
@@ -328,20 +320,20 @@ class OneNodeTest {
             send(client, List.of(market.markSnapshot(1)));
             client.awaitAnswers();
             recorded = client.bytes(List.of(OutputSource.local(node.keys())), 1, client.lastOutput());
-            assertThatThrownBy(() -> JournalExport.export(options.directory(), file))
-                    .hasMessageContaining(
-                            " is in use by process " + ProcessHandle.current().pid());
         }
 
-        assertThat(JournalExport.export(options.directory(), file)).isEqualTo(1 + sent.size());
+        assertThat(replayed()).isEqualTo(recorded);
+        assertThat(ArchiveReplay.end(ArchiveContents.read(options.directory())).command())
+                .isEqualTo(1 + sent.size());
+    }
 
+    private List<String> replayed() throws IOException {
         List<String> replayed = new ArrayList<>();
-        JournalReplay.replay(
-                file,
-                Long.MAX_VALUE,
-                new ExchangeCore(100),
+        BoundedReplay.run(
+                options.directory(),
+                BoundedReplay.Range.ALL,
                 (buffer, offset, length) -> replayed.add(TestClient.hex(buffer, offset, length)));
-        assertThat(replayed).isEqualTo(recorded);
+        return replayed;
     }
 
     @Test

@@ -2,10 +2,9 @@ package dev.bourse.exchange.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.exchange.archive.BoundedReplay;
 import dev.bourse.exchange.client.ClientOptions;
 import dev.bourse.exchange.client.NodePorts;
-import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.journal.JournalReplay;
 import dev.bourse.exchange.output.OutputSource;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.market.calendar.TradingCalendar;
@@ -164,10 +163,8 @@ class TradingDaysIT {
         for (NodeProcess node : nodes) {
             node.kill();
         }
-        Path file = directory.resolve("journal");
-        JournalExport.export(options(0).directory(), file);
         List<String> replayed = new ArrayList<>();
-        JournalReplay.replay(file, Long.MAX_VALUE, new ExchangeCore(100), (buffer, offset, length) -> {
+        BoundedReplay.run(options(0).directory(), BoundedReplay.Range.ALL, (buffer, offset, length) -> {
             if (replayed.size() < max) {
                 replayed.add(TestClient.hex(buffer, offset, length));
             }

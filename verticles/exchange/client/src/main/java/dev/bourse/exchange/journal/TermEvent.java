@@ -1,0 +1,24 @@
+package dev.bourse.exchange.journal;
+
+import dev.bourse.exchange.session.SequencedExchange;
+
+/**
+ * The first event of a leader's term. It has one field which the application chooses, and Aeron compares only its bits
+ * above the low 16. The low 9 carry the timeline, the next 7 the leader's version.
+ */
+public final class TermEvent {
+    private static final int TIMELINE_BITS = 9;
+
+    private TermEvent() {}
+
+    /** Returns what a leader writes into that field. */
+    public static int field(int timeline, int version) {
+        return (version << TIMELINE_BITS) | timeline;
+    }
+
+    /** Applies the event to an exchange. */
+    public static void apply(SequencedExchange exchange, int appVersion, long random, long timestampMicros) {
+        int field = appVersion & 0xFFFF;
+        exchange.beginTerm(field & ((1 << TIMELINE_BITS) - 1), field >>> TIMELINE_BITS, random, timestampMicros);
+    }
+}
