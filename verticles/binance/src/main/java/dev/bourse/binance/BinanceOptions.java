@@ -15,7 +15,7 @@ import java.util.Map;
  * @param depth {@code binance.whole-book}: whether everybody may read all levels of a book
  * @param weightLimit {@code binance.weight-limit}: weight of the requests of a user or an address in a minute
  * @param orderLimit {@code binance.order-limit}: new orders of a user in ten seconds
- * @param sockets those of the gateway, and {@code binance.max-unread}
+ * @param sockets those of the gateway, with more room for unread messages
  */
 public record BinanceOptions(
         boolean enabled,
@@ -24,20 +24,17 @@ public record BinanceOptions(
         int weightLimit,
         int orderLimit,
         SocketServer.Limits sockets) {
+    /** A client cannot resume these streams, so all events of an order with 1,000 fills must fit. */
+    private static final int MAX_UNREAD = 2_000_000;
+
     /** For tests, which are faster than any trader: a free port, whole books, and far higher limits. */
-    public static final BinanceOptions LOOPBACK = from(Settings.of(Map.of(
-            "binance.enabled",
-            "true",
-            "binance.port",
-            "0",
-            "binance.whole-book",
-            "true",
-            "binance.weight-limit",
-            "600000",
-            "binance.order-limit",
-            "10000",
-            "binance.max-unread",
-            "20000000")));
+    public static final BinanceOptions LOOPBACK = new BinanceOptions(
+            true,
+            new HostPort("127.0.0.1", 0),
+            PublishedDepth.WHOLE_BOOK,
+            600_000,
+            10_000,
+            sockets(Settings.of(Map.of()), 10 * MAX_UNREAD));
 
     /** Reads the options. A value that is not allowed becomes a fault of the settings. */
     public static BinanceOptions from(Settings settings) {
@@ -46,15 +43,17 @@ public record BinanceOptions(
         if (enabled) {
             GatewayOptions.requireTls(settings, "binance.host", address.host());
         }
-        SocketServer.Limits ofGateway = SocketServer.Limits.from(settings, "gateway");
-        // A client cannot resume these streams, so all events of an order with 1,000 fills must fit.
-        int unread = settings.integer("binance.max-unread", 2_000_000, 4_096, 100_000_000);
         return new BinanceOptions(
                 enabled,
                 address,
                 settings.flag("binance.whole-book", false) ? PublishedDepth.WHOLE_BOOK : PublishedDepth.BEST_LEVELS,
                 settings.integer("binance.weight-limit", 6_000, 250, 1_000_000_000),
                 settings.integer("binance.order-limit", 100, 2, 1_000_000_000),
-                new SocketServer.Limits(ofGateway.clients(), ofGateway.share(), unread, ofGateway.readTimeout()));
+                sockets(settings, MAX_UNREAD));
+    }
+
+    private static SocketServer.Limits sockets(Settings settings, int unread) {
+        SocketServer.Limits ofGateway = SocketServer.Limits.from(settings, "gateway");
+        return new SocketServer.Limits(ofGateway.clients(), ofGateway.share(), unread, ofGateway.readTimeout());
     }
 }

@@ -18,7 +18,6 @@ import java.util.Optional;
  * @param engines ids of the engines, in the order in which they run
  * @param layout the columns that the state group computes
  * @param payloads locations and checksums of the engines' payloads
- * @param instrumentGrace how long states wait for an instrument that this process does not know yet
  * @param closeWait how long the close of a bar waits for the partitions of other instruments
  * @param recent signals that each partition keeps for queries
  * @param log the log of results
@@ -27,7 +26,6 @@ public record ClassificationOptions(
         List<String> engines,
         StateLayout layout,
         ConfiguredPayloads payloads,
-        Duration instrumentGrace,
         Duration closeWait,
         int recent,
         ResultLogOptions log) {
@@ -37,11 +35,9 @@ public record ClassificationOptions(
      *
      * @param results the results that are logged
      * @param file the file of the log
-     * @param bytes size at which a new file starts
      * @param kept number of full files that are kept
-     * @param queue results that may wait for the thread of the log
      */
-    public record ResultLogOptions(Logged results, Path file, long bytes, int kept, int queue) {}
+    public record ResultLogOptions(Logged results, Path file, int kept) {}
 
     /** The results that are logged. */
     public enum Logged {
@@ -70,19 +66,12 @@ public record ClassificationOptions(
                 engines,
                 LayoutOptions.from(settings).layout(),
                 new ConfiguredPayloads(locations, checksums),
-                settings.duration(
-                        "classification.instrument-grace",
-                        Duration.ofSeconds(5),
-                        Duration.ofMillis(100),
-                        Duration.ofMinutes(5)),
                 settings.duration("classification.close-wait", "10s", "0s", "5m"),
                 settings.integer("classification.recent", 1_000, 1, 1_000_000),
                 new ResultLogOptions(
                         settings.choice("classification.log", Logged.OFF),
                         settings.path("classification.log-file", Path.of("logs", "classification.log")),
-                        settings.number("classification.log-bytes", 64L << 20, 1_024, 1L << 40),
-                        settings.integer("classification.log-kept", 5, 0, 1_000),
-                        settings.integer("classification.log-queue", 65_536, 1, 1 << 24)));
+                        settings.integer("classification.log-kept", 5, 0, 1_000)));
     }
 
     private static Optional<String> checksum(Settings settings, String key) {

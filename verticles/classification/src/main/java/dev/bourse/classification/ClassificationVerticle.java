@@ -18,6 +18,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ import org.slf4j.LoggerFactory;
  */
 final class ClassificationVerticle extends VerticleBase {
     private static final Logger LOG = LoggerFactory.getLogger(ClassificationVerticle.class);
+
+    /** How long states wait for an instrument that this process does not know yet. */
+    private static final Duration INSTRUMENT_GRACE = Duration.ofSeconds(5);
 
     private final Node node;
     private final Engines engines;
@@ -87,7 +91,7 @@ final class ClassificationVerticle extends VerticleBase {
         gate = new InstrumentGate(
                 vertx,
                 node.partitions(),
-                options.instrumentGrace(),
+                INSTRUMENT_GRACE,
                 id -> node.instruments().universe().byId(id).isPresent(),
                 this::drain);
         publisher = new BatchPublisher<>(

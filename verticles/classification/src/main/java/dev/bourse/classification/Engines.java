@@ -51,6 +51,12 @@ final class Engines implements AutoCloseable {
 
     private static final int CPUS = Runtime.getRuntime().availableProcessors();
 
+    /** Size at which a new file of results begins. */
+    private static final long LOG_FILE_BYTES = 64L << 20;
+
+    /** Results that may wait for the log. Further ones are dropped and counted. */
+    private static final int LOG_QUEUE = 65_536;
+
     /**
      * Loads the engines and opens the log. Blocks, so it must not run on an event loop.
      *
@@ -80,7 +86,7 @@ final class Engines implements AutoCloseable {
             return null;
         }
         try {
-            return new RotatingLog("classification-log", log.file(), log.bytes(), log.kept(), log.queue());
+            return new RotatingLog("classification-log", log.file(), LOG_FILE_BYTES, log.kept(), LOG_QUEUE);
         } catch (IOException unwritable) {
             throw new StartFailure(
                     log.file() + " cannot be written, name another file with --classification.log-file", unwritable);

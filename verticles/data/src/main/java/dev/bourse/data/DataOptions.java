@@ -27,6 +27,7 @@ public record DataOptions(
         OverflowPolicy whenFull,
         Duration lateness,
         RejectionOptions rejects) {
+    private static final int BATCH_TICKS = 1_024;
 
     /**
      * The instruments to add.
@@ -59,7 +60,7 @@ public record DataOptions(
                 ConfiguredFeeds.from(settings, own),
                 instruments(settings),
                 new BatchOptions(
-                        settings.integer("data.batch", 1_024, 1, 65_536),
+                        BATCH_TICKS,
                         settings.integer("data.logged-batch", 2_048, 1, 65_536),
                         settings.integer("data.window", 64, 1, 4_096)),
                 settings.choice("data.when-full", OverflowPolicy.BLOCK),

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * for all threads.
  */
 final class RejectionFile implements AutoCloseable {
+    private static final long FILE_BYTES = 64L << 20;
+    private static final int KEPT_FILES = 5;
+
     private final @Nullable RotatingLog log;
     private final Clock clock;
 
@@ -37,7 +40,7 @@ final class RejectionFile implements AutoCloseable {
             return new RejectionFile(null, clock);
         }
         try {
-            RotatingLog log = new RotatingLog("rejects", file.get(), options.bytes(), options.kept(), options.queue());
+            RotatingLog log = new RotatingLog("rejects", file.get(), FILE_BYTES, KEPT_FILES, options.queue());
             telemetry.gauge(
                     "data.rejects.unwritten",
                     "Rejected records missing from the file because too many waited or writing failed",

@@ -80,15 +80,21 @@ final class DataGroupIT {
         Path file = Files.writeString(folder.resolve("ticks.csv"), lines.append("1200001002,ABC,1.6,10\n"));
         Path rejects = folder.resolve("logs").resolve("rejects.csv");
 
-        TickCollector collector = run(Map.of(
-                "data.feed",
-                file.toString(),
-                "data.file.speed",
-                "max",
-                "data.rejects.file",
-                rejects.toString(),
-                "data.rejects.queue",
-                "1"));
+        DataOptions usual = DataOptions.from(Settings.of(Map.of(
+                "data.feed", file.toString(), "data.file.speed", "max", "data.rejects.file", rejects.toString())));
+        DataOptions withShortQueue = new DataOptions(
+                usual.configured(),
+                usual.instruments(),
+                usual.batches(),
+                usual.whenFull(),
+                usual.lateness(),
+                new RejectionOptions(usual.rejects().file(), 1));
+
+        TickCollector collector = new TickCollector(test.node());
+        test.node()
+                .vertx()
+                .deployVerticle(new DataVerticle(test.node(), withShortQueue))
+                .await();
 
         await().until(collector::count, equalTo(2));
         await().until(() -> written(rejects).size(), equalTo(expected.size()));

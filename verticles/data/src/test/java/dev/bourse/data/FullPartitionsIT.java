@@ -47,23 +47,35 @@ final class FullPartitionsIT {
 
     /** Deploys the group with a TCP feed. Returns the port of the feed. */
     private int run(Node node, Map<String, String> values) {
+        return run(node, options(values));
+    }
+
+    private static int run(Node node, DataOptions options) {
+        node.vertx().deployVerticle(new DataVerticle(node, options)).await();
+        return ((TcpFeed) options.feeds().getFirst()).port();
+    }
+
+    private static DataOptions options(Map<String, String> values) {
         Map<String, String> all = new HashMap<>(values);
         all.put("data.feed", "tcp");
         all.put("data.tcp.address", "127.0.0.1:0");
         Settings settings = Settings.of(all);
         DataOptions options = DataOptions.from(settings);
         assertThat(settings.faults()).isEmpty();
-        node.vertx().deployVerticle(new DataVerticle(node, options)).await();
-        return ((TcpFeed) options.feeds().getFirst()).port();
+        return options;
     }
 
     private int runWith(String whenFull) {
+        DataOptions usual = options(Map.of("data.when-full", whenFull));
         return run(
                 test.node(),
-                Map.of(
-                        "data.when-full", whenFull,
-                        "data.batch", String.valueOf(BATCH),
-                        "data.window", String.valueOf(WINDOW)));
+                new DataOptions(
+                        usual.configured(),
+                        usual.instruments(),
+                        new DataOptions.BatchOptions(BATCH, usual.batches().loggedTicks(), WINDOW),
+                        usual.whenFull(),
+                        usual.lateness(),
+                        usual.rejects()));
     }
 
     /** Sends ticks of size 1 with growing prices until all are acknowledged. */

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.TickCollector.Tick;
+import dev.bourse.data.feed.Feed;
 import dev.bourse.data.feed.HttpFeed;
 import dev.bourse.data.feed.TcpFeed;
 import dev.bourse.platform.cluster.TestNode;
@@ -22,9 +23,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,9 +39,9 @@ final class VendorFailoverIT {
     private final TestCluster cluster = TestNode.cluster().with("cluster.partitions", "16");
 
     private static DataOptions run(TestNode node, String feed) {
-        Settings settings = Settings.of(
-                Map.of("data.http.room-timeout", "1m", "data.feed", feed, "data." + feed + ".address", "127.0.0.1:0"));
-        DataOptions options = DataOptions.from(settings);
+        Settings settings = Settings.of(Map.of("data.feed", feed, "data." + feed + ".address", "127.0.0.1:0"));
+        Feed patient = new HttpFeed(new HttpFeed.Limits(64, 1 << 20, Duration.ofSeconds(15), Duration.ofMinutes(1)));
+        DataOptions options = DataOptions.from(settings, Optional.of(patient));
         assertThat(settings.faults()).isEmpty();
         node.node()
                 .vertx()

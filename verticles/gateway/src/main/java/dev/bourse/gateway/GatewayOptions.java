@@ -27,7 +27,7 @@ import java.util.Optional;
  * @param storage options of what the gateway stores
  * @param identity options of users, sessions and keys
  * @param network limits of connections and requests
- * @param sockets {@code gateway.max-sockets}, {@code gateway.max-unread}, {@code gateway.read-timeout}
+ * @param sockets {@code gateway.max-sockets}, {@code gateway.max-connections-of-address}
  * @param exchange {@code gateway.exchange}: the kind of exchange
  * @param model options of the commands and the model
  * @param routing options of other venues and of parent orders
@@ -67,7 +67,7 @@ public record GatewayOptions(
      * @param limits {@code gateway.max-commands}, {@code gateway.command-timeout}, {@code gateway.kept-orders},
      *     {@code gateway.kept-events}
      * @param queue {@code gateway.output-queue}: outputs that may wait for the model
-     * @param snapshots {@code gateway.snapshot-folder}, {@code -interval}, {@code -outputs}: snapshots of the model
+     * @param snapshots {@code gateway.snapshot-folder}, {@code -interval}: snapshots of the model
      */
     public record ModelOptions(ExchangeService.Limits limits, int queue, SnapshotOptions snapshots) {}
 

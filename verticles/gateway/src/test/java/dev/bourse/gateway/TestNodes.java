@@ -62,7 +62,7 @@ final class TestNodes implements AutoCloseable {
                 node,
                 new NodePorts(Collections.nCopies(nodes, "127.0.0.1"), port),
                 directory.resolve("secrets"),
-                new NodeTimeouts(Duration.ofSeconds(1), Duration.ofMillis(200), Duration.ofSeconds(2)),
+                new NodeTimeouts(Duration.ofSeconds(1), Duration.ofMillis(200)),
                 new JournalOptions(0, 1 << 20, Duration.ZERO, 2, 1L << 30, 1L << 20, "", Duration.ZERO),
                 new NodeResources(1 << 20, 1 << 20, 1_000, 1_000),
                 new SessionOptions(Duration.ofMillis(200), Duration.ofSeconds(30), 20));

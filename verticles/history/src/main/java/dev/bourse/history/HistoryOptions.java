@@ -18,8 +18,8 @@ import java.time.Duration;
  * @param folder {@code history.folder}: folder of the files
  * @param flush {@code history.flush}: interval at which new rows are converted to Parquet
  * @param retention {@code history.retention}: time after which a day is deleted
- * @param snapshots {@code history.snapshot-folder}, {@code -interval}, {@code -outputs}: snapshots of the order books
- * @param query {@code history.query-timeout}, {@code -memory}, {@code -rows}: limits of a query by REST
+ * @param snapshots {@code history.snapshot-folder}, {@code -interval}: snapshots of the order books
+ * @param query {@code history.query-timeout}, {@code -memory}: limits of a query by REST
  * @param processes {@code history.query-processes}: queries by REST that run at a time
  * @param requests {@code history.max-requests}: calls per second of a user
  * @param acceptedGap {@code history.accept-gap}: the first output of a gap that the history may have, 0 for none
@@ -36,6 +36,7 @@ record HistoryOptions(
         int processes,
         int requests,
         long acceptedGap) {
+    private static final int MAX_QUERY_ROWS = 10_000;
 
     /** Reads the options. Reports invalid values as faults of the settings. */
     static HistoryOptions from(Settings settings) {
@@ -53,7 +54,7 @@ record HistoryOptions(
                         settings.duration("history.query-timeout", "10s", "1s", "10m"),
                         settings.integer("history.query-memory", 256, 64, 65_536),
                         1,
-                        settings.integer("history.query-rows", 10_000, 1, 1_000_000)),
+                        MAX_QUERY_ROWS),
                 settings.integer("history.query-processes", 3, 2, 64),
                 ReadAdmission.maxRequests(settings, HistoryServer.GROUP),
                 settings.number("history.accept-gap", 0, 0, Long.MAX_VALUE));

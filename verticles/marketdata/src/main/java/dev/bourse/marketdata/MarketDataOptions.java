@@ -20,7 +20,7 @@ import java.util.Optional;
  *
  * @param address {@code marketdata.host}, {@code marketdata.port}: address of REST and WebSocket
  * @param calendar {@code calendar}: trading calendar of daily, weekly and monthly candles
- * @param snapshots {@code marketdata.snapshot-folder}, {@code -interval}, {@code -outputs}: snapshots of the market
+ * @param snapshots {@code marketdata.snapshot-folder}, {@code -interval}: snapshots of the market
  * @param pastLevels {@code marketdata.past-levels}: levels on each side of a past book
  * @param maxInstruments {@code marketdata.max-instruments}: instruments to publish, further ones are left out
  * @param clients limits for clients
@@ -49,13 +49,10 @@ public record MarketDataOptions(
      *
      * @param interval {@code marketdata.interval}: shortest time between two messages about one book to a WebSocket
      *     client
-     * @param sockets {@code marketdata.max-sockets}, {@code -max-unread}, {@code -read-timeout}
-     * @param subscriptions {@code marketdata.max-subscriptions}: subscriptions of one client
-     * @param messages {@code marketdata.max-messages}: messages a second from one client
+     * @param sockets {@code marketdata.max-sockets}, {@code marketdata.max-connections-of-address}
      * @param requests {@code marketdata.max-requests}: requests a second from one address
      */
-    public record ClientLimits(
-            Duration interval, SocketServer.Limits sockets, int subscriptions, int messages, int requests) {}
+    public record ClientLimits(Duration interval, SocketServer.Limits sockets, int requests) {}
 
     public MarketDataOptions {
         depthKeys = List.copyOf(depthKeys);
@@ -87,8 +84,6 @@ public record MarketDataOptions(
                 settings.duration(
                         "marketdata.interval", Duration.ofMillis(50), Duration.ofMillis(5), Duration.ofSeconds(5)),
                 SocketServer.Limits.from(settings, "marketdata"),
-                settings.integer("marketdata.max-subscriptions", 200, 1, 10_000),
-                settings.integer("marketdata.max-messages", 50, 1, 10_000),
                 requests(settings));
     }
 

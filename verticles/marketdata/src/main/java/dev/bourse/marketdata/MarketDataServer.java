@@ -136,8 +136,7 @@ final class MarketDataServer {
         MarketDataOptions.ClientLimits clients = options.clients();
         sessions = new ClientSessions(clock.micros() * 1_000);
         rateLimits = new TokenBuckets<>(clients.requests(), 2.0 * clients.requests(), MAX_ADDRESSES);
-        streamEndpoint =
-                new StreamEndpoint(sessions, lookup, entitlements, clock, clients.subscriptions(), clients.messages());
+        streamEndpoint = new StreamEndpoint(sessions, lookup, entitlements, clock);
         telemetry.gauge("marketdata.requests.refused", "requests rejected by the rate limit", rateLimits::refused);
         telemetry.gauge(
                 "marketdata.conflated", "updates of books and candles skipped for slow clients", sessions::conflations);

@@ -26,6 +26,7 @@ import dev.bourse.reporting.storage.ReportWriter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +45,9 @@ public final class ReportingGroup extends ServiceGroup {
     private static final String NAME = "reporting";
     /** Queries that may wait for the live reports. Each of them may read all accounts. */
     private static final int MAX_QUERIES = 64;
+
+    /** Time between two reconciliations with the exchange. */
+    private static final Duration RECONCILE_INTERVAL = Duration.ofMinutes(15);
 
     private final Function<Settings, FollowedOutputs.Source> sources;
     private final Optional<LocalGateway> gateway;
@@ -127,7 +131,7 @@ public final class ReportingGroup extends ServiceGroup {
         Reports reports = new Reports(database.pool(), options.calendar());
         Reconciliation reconciliation = new Reconciliation(vertx, outputs, reports);
         RegularReconciliation regular = new RegularReconciliation(
-                reconciliation::compareInBackground, writer::isOpen, options.reconcileInterval(), System::nanoTime);
+                reconciliation::compareInBackground, writer::isOpen, RECONCILE_INTERVAL, System::nanoTime);
         needed = writer::output;
         onStop(writer::stop);
         closeOnStop(node, reader);

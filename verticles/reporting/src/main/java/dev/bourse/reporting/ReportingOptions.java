@@ -23,10 +23,9 @@ import java.util.Optional;
  *     reports only
  * @param retention {@code reporting.retention}, {@code reporting.max-daily-rows}: what is kept of past days
  * @param calendar {@code calendar}: the trading days, for settlement
- * @param snapshots {@code reporting.snapshot-folder}, {@code -interval}, {@code -outputs}: those of the live reports
+ * @param snapshots {@code reporting.snapshot-folder}, {@code -interval}: those of the live reports
  * @param requests {@code reporting.max-requests}: calls per second of a user
  * @param acceptedGap {@code reporting.accept-gap}: the first output of a gap that the reports may have, 0 for none
- * @param reconcileInterval {@code reporting.reconcile-interval}: time between two reconciliations
  */
 record ReportingOptions(
         HostPort address,
@@ -36,8 +35,7 @@ record ReportingOptions(
         TradingCalendar calendar,
         SnapshotOptions snapshots,
         int requests,
-        long acceptedGap,
-        Duration reconcileInterval) {
+        long acceptedGap) {
     private static final int DEFAULT_PORT = 8_093;
     private static final Duration SEVEN_YEARS = Duration.ofDays(2_557);
     private static final Duration SHORTEST = Duration.ofDays(30);
@@ -56,8 +54,7 @@ record ReportingOptions(
                         "reporting",
                         settings.path("reporting.snapshot-folder", Path.of("data", "reporting", "snapshots"))),
                 ReadAdmission.maxRequests(settings, "reporting"),
-                settings.number("reporting.accept-gap", 0, 0, Long.MAX_VALUE),
-                settings.duration("reporting.reconcile-interval", "15m", "1s", "1d"));
+                settings.number("reporting.accept-gap", 0, 0, Long.MAX_VALUE));
     }
 
     private static ReportRetention retention(Settings settings) {

@@ -19,17 +19,10 @@ import java.util.List;
  * @param windowBatches most batches of states in flight to classification, for each partition. If the window is full,
  *     ticks wait.
  * @param topics the derived topics at the start
- * @param instrumentGrace how long ticks wait for an instrument that this process does not know yet
  * @param checkpointInterval time between two checkpoints of a partition, if there is a cluster that stores them
  */
-public record StateOptions(
-        StateRules rules,
-        int windowBatches,
-        DerivedTopics topics,
-        Duration instrumentGrace,
-        Duration checkpointInterval) {
+public record StateOptions(StateRules rules, int windowBatches, DerivedTopics topics, Duration checkpointInterval) {
     private static final int DEFAULT_WINDOW = 32;
-    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(5);
 
     /** Reads the options. Reports invalid values as faults of the settings. */
     public static StateOptions from(Settings settings) {
@@ -37,8 +30,6 @@ public record StateOptions(
                 rules(settings),
                 settings.integer("state.window", DEFAULT_WINDOW, 1, 65_536),
                 topics(settings),
-                settings.duration(
-                        "state.instrument-grace", DEFAULT_GRACE, Duration.ofMillis(100), Duration.ofMinutes(5)),
                 settings.duration(
                         "state.checkpoint", Duration.ofSeconds(5), Duration.ofMillis(10), Duration.ofMinutes(10)));
     }
@@ -59,11 +50,17 @@ public record StateOptions(
         Duration lateness = LatenessOptions.from(settings).lateness();
         int shortTicks = settings.integer("state.exponential-short", standard.shortTicks(), 1, 1_000_000);
         int longTicks = settings.integer("state.exponential-long", standard.longTicks(), 2, 1_000_001);
-        int buckets = settings.integer("state.window-buckets", standard.windowBuckets(), 6, 600);
         TradingCalendar calendar = CalendarOptions.from(settings).calendar();
         try {
             return new StateRules(
-                    ticks, layout.lookbacks(), lateness.toMillis(), shortTicks, longTicks, buckets, calendar, bars);
+                    ticks,
+                    layout.lookbacks(),
+                    lateness.toMillis(),
+                    shortTicks,
+                    longTicks,
+                    standard.windowBuckets(),
+                    calendar,
+                    bars);
         } catch (IllegalArgumentException invalid) {
             settings.fault("state", String.valueOf(invalid.getMessage()));
             return standard;

@@ -17,6 +17,7 @@ import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.partition.StatePartition;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
@@ -34,6 +35,9 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     private static final int TURN_TICKS = 16_384;
     /** If classification takes no batch for so long, it probably waits at the close of a bar. */
     private static final long STALLED_MILLIS = 200;
+
+    /** How long ticks wait for an instrument that this process does not know yet. */
+    private static final Duration INSTRUMENT_GRACE = Duration.ofSeconds(5);
 
     private final Node node;
     private final StateOptions options;
@@ -92,7 +96,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         requested = partition.requested();
         reporter = metrics.reporter(partition.counts());
 
-        gate = new InstrumentGate(vertx, node.partitions(), options.instrumentGrace(), this::knows, this::drain);
+        gate = new InstrumentGate(vertx, node.partitions(), INSTRUMENT_GRACE, this::knows, this::drain);
         node.instruments().universe().instruments().forEach(this::add);
         removeUnlistedLater();
         sender = new BatchSender<>(
@@ -227,7 +231,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
      */
     private void removeUnlistedLater() {
         vertx.setTimer(
-                options.instrumentGrace().toMillis(),
+                INSTRUMENT_GRACE.toMillis(),
                 timer -> partition.forEach(state -> {
                     if (node.instruments()
                             .universe()

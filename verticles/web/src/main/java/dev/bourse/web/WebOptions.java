@@ -22,15 +22,13 @@ import java.util.Optional;
  * @param upstreams {@code web.gateway}, {@code web.marketdata}, {@code web.reporting}, {@code web.history}: addresses
  *     of the groups to which API calls are forwarded, such as {@code http://127.0.0.1:8090}
  * @param maxConnections {@code web.max-connections}: HTTP connections of all clients
- * @param sockets {@code web.max-sockets}, {@code web.max-connections-of-address}, {@code web.max-messages}: limits for
- *     browsers
- * @param maxCharts {@code web.max-charts}: different charts of all browsers
+ * @param sockets {@code web.max-sockets}, {@code web.max-connections-of-address}: limits for browsers
  * @param frameInterval {@code web.frame-interval}: shortest time between two frames
  * @param sortInterval {@code web.order-interval}: shortest time between two sorts of rows by a changing value
  * @param chartInterval {@code web.chart-interval}: shortest time between two queries for one chart
  * @param clientTimeout {@code web.silence}: time after which a browser that does not acknowledge a frame is
  *     disconnected
- * @param queries {@code web.query-timeout}, {@code web.max-queries}: limits of queries to owners of states and signals
+ * @param queries {@code web.query-timeout}: limits of queries to owners of states and signals
  * @param simulated {@code market.simulated}: whether the page offers what only a simulated market has
  */
 public record WebOptions(
@@ -39,13 +37,17 @@ public record WebOptions(
         Map<Upstream, Origin> upstreams,
         int maxConnections,
         Bridge.Limits sockets,
-        int maxCharts,
         Duration frameInterval,
         Duration sortInterval,
         Duration chartInterval,
         Duration clientTimeout,
         OwnerQueries.Limits queries,
         boolean simulated) {
+    /** Messages a second of one browser. */
+    private static final int MAX_MESSAGES = 50;
+
+    /** Queries to other groups at a time for calls, and as many for charts. */
+    private static final int MAX_QUERIES = 256;
 
     public WebOptions {
 
@@ -62,15 +64,12 @@ public record WebOptions(
                 new Bridge.Limits(
                         settings.integer("web.max-sockets", 5_000, 1, 100_000),
                         settings.integer("web.max-connections-of-address", ConnectionGuard.Limits.SHARE, 1, 1_000_000),
-                        settings.integer("web.max-messages", 50, 10, 10_000)),
-                settings.integer("web.max-charts", 1_000, 1, 100_000),
+                        MAX_MESSAGES),
                 millis(settings, "web.frame-interval", 100, 20, 5_000),
                 millis(settings, "web.order-interval", 1_000, 100, 60_000),
                 millis(settings, "web.chart-interval", 1_000, 100, 60_000),
                 millis(settings, "web.silence", 30_000, 1_000, 600_000),
-                new OwnerQueries.Limits(
-                        millis(settings, "web.query-timeout", 2_000, 100, 60_000),
-                        settings.integer("web.max-queries", 256, 1, 100_000)),
+                new OwnerQueries.Limits(millis(settings, "web.query-timeout", 2_000, 100, 60_000), MAX_QUERIES),
                 MarketOptions.from(settings).simulated());
     }
 

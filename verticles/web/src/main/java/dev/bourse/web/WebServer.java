@@ -66,6 +66,9 @@ public final class WebServer extends VerticleBase {
     /** Charts that ask the history at a time. It has few places, and calls need the others. */
     private static final int MAX_WARM_UPS = 3;
 
+    /** Charts of all browsers that differ in instrument, period or indicators. */
+    private static final int MAX_CHARTS = 1_000;
+
     private final Node node;
     private final WebOptions options;
     private final Upstreams upstreams;
@@ -111,13 +114,13 @@ public final class WebServer extends VerticleBase {
         this.warmUps = new FairPool(
                 "charts",
                 FairPool.Shares.inParts(MAX_WARM_UPS, 1),
-                FairPool.Shares.inParts(Math.max(MAX_WARM_UPS, options.maxCharts()), 1));
+                FairPool.Shares.inParts(MAX_CHARTS, 1));
         BrowserClients.Timing timing = new BrowserClients.Timing(
                 options.frameInterval().toMillis(),
                 HEARTBEAT_MILLIS,
                 options.clientTimeout().toMillis(),
                 upstreams.sandbox().isPresent() ? Long.MAX_VALUE : STALE_MILLIS);
-        this.clients = new BrowserClients(market, signals, sortedRowsCache, charts, options.maxCharts(), timing);
+        this.clients = new BrowserClients(market, signals, sortedRowsCache, charts, MAX_CHARTS, timing);
         Counter cut = node.telemetry().counter("web.cut", "sockets closed by the server", "reason", "evicted");
         this.guard = new ConnectionGuard(
                 ConnectionGuard.Limits.of(

@@ -5,7 +5,6 @@ import dev.bourse.platform.cluster.replay.LogOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.partition.Partitions;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +14,6 @@ import java.util.Optional;
  * @param join false for a process without a cluster: a single member that neither searches for others nor accepts them
  * @param node the name of the process. If it is empty, the name consists of the group and the process id
  * @param partitions the partitions of the instruments. All members need the same number
- * @param release maximum time for a partition to drain before it is handed over
  * @param logs the options of the replay logs
  * @param quorum the members that are needed to work
  * @param backups the copies of all data in the cluster
@@ -26,7 +24,6 @@ public record ClusterOptions(
         boolean join,
         Optional<String> node,
         Partitions partitions,
-        Duration release,
         LogOptions logs,
         QuorumOptions quorum,
         Backups backups,
@@ -88,11 +85,6 @@ public record ClusterOptions(
                 joins,
                 settings.text("node.name"),
                 new Partitions(settings.integer("cluster.partitions", Partitions.DEFAULT.count(), 1, 4096)),
-                settings.duration(
-                        "cluster.release-timeout",
-                        Duration.ofSeconds(5),
-                        Duration.ofMillis(100),
-                        Duration.ofMinutes(5)),
                 LogOptions.from(settings, joins),
                 quorum(settings, joins),
                 new Backups(

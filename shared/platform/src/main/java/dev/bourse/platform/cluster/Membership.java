@@ -69,6 +69,9 @@ public final class Membership {
     private static final long PING_MILLIS = 2_000;
     private static final long PING_REPLY_MILLIS = 10_000;
 
+    /** Time that a partition may take to drain before it is handed over. */
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
+
     private final Node node;
     private final HazelcastOwnership ownership;
     private final Quorum quorum;
@@ -268,7 +271,7 @@ public final class Membership {
         vertx.eventBus().serializableChecker(name -> false).clusterSerializableChecker(name -> false);
         HazelcastInstruments instruments = new HazelcastInstruments(vertx, hazelcast);
         HazelcastOwnership ownership = new HazelcastOwnership(
-                vertx, hazelcast, identity.node(), options.partitions(), options.release(), quorum, telemetry, clock);
+                vertx, hazelcast, identity.node(), options.partitions(), RELEASE_TIMEOUT, quorum, telemetry, clock);
         Set<Path> behind = ConcurrentHashMap.newKeySet();
         Node node = new Node(
                 identity.name(),

@@ -1,6 +1,7 @@
 package dev.bourse.platform.config;
 
 import java.util.Map;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -28,11 +29,14 @@ public final class CommandSettings implements IModelTransformer {
 
     /**
      * Call it after all settings were read. Only the command line must not have unknown ones, because a command shares
-     * the environment and the settings file with other processes.
+     * the environment and the settings file with other processes. Logs the warnings.
      *
      * @throws StartFailure with all faults
      */
     public static void requireValid(Settings settings) {
+        // No field, so that commands without a warning need not start the logging.
+        settings.warnings()
+                .forEach(warning -> LoggerFactory.getLogger(CommandSettings.class).warn("{}", warning));
         StartFailure.unlessEmpty(settings.faults().stream()
                 .filter(fault -> fault.startsWith("--") || !fault.contains(" is not known"))
                 .toList());

@@ -101,13 +101,14 @@ public final class SettingSources {
 
     /**
      * The same sources with another shared configuration. Keys that must be local are left out, see
-     * {@link SharedSettings}. Unknown keys are ignored, because they may belong to other processes or releases.
+     * {@link SharedSettings}. Unknown keys are ignored, because they may belong to other processes or releases. Removed
+     * settings are kept for their warning.
      */
     public SettingSources withShared(Map<String, String> configuration) {
         SettingSources sources = copy();
         sources.shared.clear();
         configuration.forEach((key, value) -> {
-            if (SharedSettings.refusal(key, value).isEmpty()) {
+            if (SharedSettings.refusal(key, value).isEmpty() || RemovedSettings.KEYS.contains(key)) {
                 sources.shared.put(key, value);
             }
         });
@@ -176,11 +177,19 @@ public final class SettingSources {
         provided.put(key, text);
     }
 
-    /** A fault for each given key that was not declared. */
+    /** A warning for each given key that only an earlier release had. */
+    List<String> removed() {
+        return RemovedSettings.KEYS.stream()
+                .flatMap(key -> find(key).stream()
+                        .map(given -> key + " (" + given.source() + ") is no longer a setting and has no effect"))
+                .toList();
+    }
+
+    /** A fault for each given key that was not declared, unless an earlier release had it. */
     List<String> undeclared(Set<String> declared) {
         List<String> unknown = new ArrayList<>();
         for (String key : arguments.keySet()) {
-            if (!declared.contains(key)) {
+            if (!declared.contains(key) && !RemovedSettings.KEYS.contains(key)) {
                 unknown.add("--" + key + " is not known"
                         + Spelling.nearest(key, declared)
                                 .map(nearest -> ", did you mean --" + nearest + "?")
@@ -189,14 +198,16 @@ public final class SettingSources {
         }
         Set<String> sections = sections(declared);
         for (String key : file.keySet()) {
-            if (!declared.contains(key) && isForThisProcess(key, sections)) {
+            if (!declared.contains(key) && !RemovedSettings.KEYS.contains(key) && isForThisProcess(key, sections)) {
                 unknown.add(key + " in " + fileName + " is not known" + suggestion(key, declared));
             }
         }
         List<String> variables = declared.stream().map(SettingSources::variable).toList();
+        List<String> removed =
+                RemovedSettings.KEYS.stream().map(SettingSources::variable).toList();
         for (String name : environment.keySet()) {
             String section = name.substring(PREFIX.length()).split("_", 2)[0].toLowerCase(Locale.ROOT);
-            if (!variables.contains(name) && isForThisProcess(section, sections)) {
+            if (!variables.contains(name) && !removed.contains(name) && isForThisProcess(section, sections)) {
                 unknown.add("environment variable " + name + " is not known" + suggestion(name, variables));
             }
         }
@@ -227,7 +238,7 @@ public final class SettingSources {
         return value.startsWith("tcp://")
                 || name.endsWith("_SERVICE_HOST")
                 || name.contains("_SERVICE_PORT")
-                || name.contains("_TCP_");
+                || name.matches(".*_PORT_\\d+_TCP_.*");
     }
 
     private void readArguments(List<String> given) {

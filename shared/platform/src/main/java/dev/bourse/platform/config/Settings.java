@@ -228,6 +228,11 @@ public final class Settings {
         return List.copyOf(all);
     }
 
+    /** A sentence for each given setting that is ignored, because only an earlier release had it. */
+    public List<String> warnings() {
+        return sources.removed();
+    }
+
     /** Checks the given settings of a part that is not used now, but can be used later. */
     public void checkUnused(Consumer<Settings> reader) {
         // A copy, because the reader may provide values.

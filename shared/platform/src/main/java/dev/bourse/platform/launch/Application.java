@@ -191,6 +191,12 @@ public final class Application {
         log.info(
                 "settings:{}",
                 settings.effective().stream().map(line -> "\n  " + line).collect(Collectors.joining()));
+        for (String warning : settings.warnings()) {
+            log.warn("{}", warning);
+            if (!options.logging().console()) {
+                err.println("bourse: warning: " + warning);
+            }
+        }
         configuration.ifPresent(shared -> log.info("configuration: {}", shared.source()));
         RunningProcess process = new RunningProcess(options, settings, groups);
         Watchdog.watchThreads(process.health());

@@ -130,6 +130,29 @@ class SettingsTest {
     }
 
     @Test
+    void aRemovedSettingGetsAWarningAndIsNoFaultInAnySource(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("bourse.properties"), "data.rejects.kept = 2\n");
+
+        Settings settings = Settings.of(SettingSources.read(
+                        List.of("--config=" + file, "--data.batch=7"), Map.of("BOURSE_DATA_TCP_CONNECTIONS", "3"))
+                .withShared(Map.of("data.venue-timeout", "1m")));
+        settings.integer("data.rate", 1, 1, 9);
+
+        assertThat(settings.faults()).isEmpty();
+        assertThat(settings.warnings())
+                .containsExactly(
+                        "data.batch (--data.batch) is no longer a setting and has no effect",
+                        "data.rejects.kept (" + file + ") is no longer a setting and has no effect",
+                        "data.tcp.connections (BOURSE_DATA_TCP_CONNECTIONS) is no longer a setting and has no effect",
+                        "data.venue-timeout (configuration in Redis) is no longer a setting and has no effect");
+    }
+
+    @Test
+    void noRemovedSettingIsAlsoAPresentOne() {
+        assertThat(RemovedSettings.KEYS).isSorted().doesNotContainAnyElementsOf(Setting.keys());
+    }
+
+    @Test
     void aRepeatedSettingAndAnUnreadableFileAreFaults(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("bourse.properties"), "web.port = 1\nweb.port = 2\n");
 

@@ -101,6 +101,22 @@ class ApplicationTest {
         assertThat(lines(err)).containsExactly("bourse: 13 brings bad luck, choose another state.size");
     }
 
+    @Test
+    void aRemovedSettingIsReportedAndTheStartGoesOn() {
+        run(
+                Map.of("BOURSE_STATE_SIZE", "13", "BOURSE_STATE_WINDOW_BUCKETS", "6"),
+                "--cluster.join=false",
+                "--log.console=false",
+                "--log.level=off",
+                "--management.port=0");
+
+        assertThat(lines(err))
+                .containsExactly(
+                        "bourse: warning: state.window-buckets (BOURSE_STATE_WINDOW_BUCKETS) is no longer a setting and"
+                                + " has no effect",
+                        "bourse: 13 brings bad luck, choose another state.size");
+    }
+
     private int run(Map<String, String> environment, String... arguments) {
         return new Application(
                         new PrintStream(out, true, StandardCharsets.UTF_8),

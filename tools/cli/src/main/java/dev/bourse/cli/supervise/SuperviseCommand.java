@@ -147,6 +147,7 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
         SharedRedis sharedRedis = SharedRedis.from(settings);
         Optional<SharedDatabase> database = trading ? Optional.of(SharedDatabase.from(settings)) : Optional.empty();
         ClusterPlan plan = plan(sources, settings, System.getenv());
+        settings.warnings().forEach(warning -> System.err.println("bourse: warning: " + warning));
         PortCheck.requireFree(
                 plan, settings.text("management.host", "127.0.0.1"), settings.text("web.host", "127.0.0.1"));
 

@@ -53,7 +53,6 @@ final class TradingLayout {
         // The nodes share their processors with all other processes.
         values.put("exchange.heartbeat-timeout", "2s");
         values.put("exchange.election-timeout", "1s");
-        values.put("exchange.startup-timeout", "4s");
         values.replaceAll(settings::text);
         values.put("exchange.members", String.valueOf(NODES));
         return values;

@@ -23,15 +23,35 @@ public final class HttpFeed extends LiveFeed {
     private static final HostPort ADDRESS = new HostPort("127.0.0.1", 9402);
 
     private final PendingRequests pendingRequests = new PendingRequests();
+    private final Limits limits;
     private HostPort address = ADDRESS;
     private Tokens tokens = Tokens.parse("");
     private HttpOptions http = HttpOptions.from(Settings.of(Map.of()));
-    private int maxBytes;
-    private int maxConnections;
-    private long requestMillis;
-    private long roomMillis;
     private @Nullable HttpServer server;
     private long timer = -1;
+
+    /**
+     * The limits for vendors.
+     *
+     * @param connections connections at a time
+     * @param bodyBytes size of a body
+     * @param requestTimeout time for a request to arrive, and for its ticks to reach the log
+     * @param roomTimeout time that a request waits if a partition has no room
+     */
+    public record Limits(int connections, int bodyBytes, Duration requestTimeout, Duration roomTimeout) {
+        /** The limits of a running system. */
+        public static final Limits DEFAULT = new Limits(64, 1 << 20, Duration.ofSeconds(15), Duration.ofSeconds(2));
+    }
+
+    /** Creates a feed with the usual limits. */
+    public HttpFeed() {
+        this(Limits.DEFAULT);
+    }
+
+    /** Creates a feed with other limits. */
+    public HttpFeed(Limits limits) {
+        this.limits = limits;
+    }
 
     @Override
     public String name() {
@@ -43,34 +63,25 @@ public final class HttpFeed extends LiveFeed {
         address = settings.address("data.http.address", ADDRESS);
         tokens = NetworkFeeds.tokens(settings, "data.http.tokens", "data.http.address", address);
         http = HttpOptions.from(settings);
-        maxBytes = settings.integer("data.http.most-bytes", 1 << 20, 1 << 10, 1 << 26);
-        maxConnections = settings.integer("data.http.connections", 64, 1, 10_000);
-        requestMillis = settings.duration(
-                        "data.http.request-timeout",
-                        Duration.ofSeconds(15),
-                        Duration.ofMillis(50),
-                        Duration.ofMinutes(10))
-                .toMillis();
-        roomMillis = settings.duration(
-                        "data.http.room-timeout", Duration.ofSeconds(2), Duration.ofMillis(1), Duration.ofMinutes(10))
-                .toMillis();
     }
 
     @Override
     public Future<Void> start(FeedContext feedContext) {
         VendorRecordHandler records = open(feedContext);
-        // The setting of the request timeout ends idle connections.
+        // The request timeout ends idle connections.
         HttpServerOptions options = HttpListener.bounded(address).setIdleTimeout(0);
         Vertx vertx = feedContext.node().vertx();
         Clock clock = feedContext.node().clock();
         ConnectionGuard guard = new ConnectionGuard(
                 ConnectionGuard.Limits.of(
-                        http.proxies(), maxConnections, maxConnections, Duration.ofMillis(requestMillis)),
+                        http.proxies(), limits.connections(), limits.connections(), limits.requestTimeout()),
                 clock,
                 reason -> {});
+        long roomMillis = limits.roomTimeout().toMillis();
         Router router = Router.router(vertx);
         router.route()
-                .handler(request -> new HttpTickRequest(this, request, records, tokens, maxBytes, roomMillis).begin());
+                .handler(request ->
+                        new HttpTickRequest(this, request, records, tokens, limits.bodyBytes(), roomMillis).begin());
         return new HttpListener(vertx, "data.http", options, http)
                 .addressSetting("data.http.address")
                 .clock(clock)
@@ -78,7 +89,7 @@ public final class HttpFeed extends LiveFeed {
                 .start(router)
                 .onSuccess(listening -> {
                     server = listening;
-                    timer = vertx.setPeriodic(Math.max(10, requestMillis / 4), check -> guard.closeSlow());
+                    timer = vertx.setPeriodic(limits.requestTimeout().toMillis() / 4, check -> guard.closeSlow());
                 })
                 .mapEmpty();
     }
@@ -112,6 +123,7 @@ public final class HttpFeed extends LiveFeed {
 
     /** Completes when the ticks of a request are in the log, see {@link PendingRequests#await}. */
     Future<Boolean> awaitLogged(PendingRequests.Awaited awaited) {
-        return pendingRequests.await(context().node().vertx(), awaited, requestMillis);
+        return pendingRequests.await(
+                context().node().vertx(), awaited, limits.requestTimeout().toMillis());
     }
 }

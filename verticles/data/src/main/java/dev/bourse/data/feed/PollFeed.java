@@ -35,11 +35,10 @@ public final class PollFeed extends LiveFeed {
     /** The owner of this partition polls. */
     private static final int POLLING_PARTITION = 0;
 
+    private final Limits limits;
     private String url = "";
     private Duration interval = Duration.ZERO;
     private Backoff pauses = new Backoff(interval, interval, Jitter.random());
-    private Duration timeout = Duration.ZERO;
-    private int maxBytes;
     private boolean stopped;
     private boolean polling;
     /** Number of the newest polling loop. Earlier ones end. */
@@ -49,6 +48,26 @@ public final class PollFeed extends LiveFeed {
     private @Nullable HttpClient client;
     private @Nullable String entityTag;
     private @Nullable String lastModified;
+
+    /**
+     * The limits for the vendor.
+     *
+     * @param bodyBytes size of an answer
+     * @param timeout time that an answer may take
+     * @param longestPause longest pause after failed requests
+     */
+    record Limits(int bodyBytes, Duration timeout, Duration longestPause) {
+        static final Limits DEFAULT = new Limits(16 << 20, Duration.ofSeconds(10), Duration.ofMinutes(1));
+    }
+
+    /** Creates a feed with the usual limits. */
+    public PollFeed() {
+        this(Limits.DEFAULT);
+    }
+
+    PollFeed(Limits limits) {
+        this.limits = limits;
+    }
 
     @Override
     public String name() {
@@ -63,12 +82,7 @@ public final class PollFeed extends LiveFeed {
         }
         interval = settings.duration(
                 "data.poll.interval", Duration.ofSeconds(1), Duration.ofMillis(10), Duration.ofHours(24));
-        Duration longestPause = settings.duration(
-                "data.poll.longest-pause", Duration.ofMinutes(1), Duration.ofMillis(10), Duration.ofHours(24));
-        pauses = new Backoff(interval.multipliedBy(2), longestPause, Jitter.random());
-        timeout = settings.duration(
-                "data.poll.timeout", Duration.ofSeconds(10), Duration.ofMillis(10), Duration.ofMinutes(10));
-        maxBytes = settings.integer("data.poll.most-bytes", 1 << 24, 1 << 10, 1 << 28);
+        pauses = new Backoff(interval.multipliedBy(2), limits.longestPause(), Jitter.random());
     }
 
     @Override
@@ -145,8 +159,8 @@ public final class PollFeed extends LiveFeed {
                 .setMethod(HttpMethod.GET)
                 .setAbsoluteURI(url)
                 .setFollowRedirects(false)
-                .setConnectTimeout(timeout.toMillis())
-                .setIdleTimeout(timeout.toMillis());
+                .setConnectTimeout(limits.timeout().toMillis())
+                .setIdleTimeout(limits.timeout().toMillis());
         httpClient
                 .request(options)
                 .compose(this::fetch)
@@ -176,7 +190,7 @@ public final class PollFeed extends LiveFeed {
         }
         return request.send()
                 .compose(this::answered)
-                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .timeout(limits.timeout().toMillis(), TimeUnit.MILLISECONDS)
                 .onFailure(late -> {
                     if (late instanceof TimeoutException || late instanceof LimitedBody.TooLarge) {
                         request.reset();
@@ -191,7 +205,7 @@ public final class PollFeed extends LiveFeed {
         if (response.statusCode() != 200) {
             return Future.failedFuture("the vendor answered with status " + response.statusCode());
         }
-        return LimitedBody.of(response, maxBytes).onSuccess(body -> {
+        return LimitedBody.of(response, limits.bodyBytes()).onSuccess(body -> {
             entityTag = response.getHeader("etag");
             lastModified = response.getHeader("last-modified");
         });

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * directions.
  */
 final class TcpConnection implements TcpAnswers {
+    private static final int MAX_LINE_BYTES = 256;
+
     private final TcpFeed feed;
     private final NetSocket socket;
     private final TcpSession session;
@@ -26,7 +28,7 @@ final class TcpConnection implements TcpAnswers {
     TcpConnection(TcpFeed feed, NetSocket socket, VendorRecordHandler records) {
         this.feed = feed;
         this.socket = socket;
-        this.session = new TcpSession(records, feed.vendors(), feed.tokens(), this, feed.longestLine());
+        this.session = new TcpSession(records, feed.vendors(), feed.tokens(), this, MAX_LINE_BYTES);
         this.receivedMillis = now();
         this.lineMillis = receivedMillis;
         socket.handler(this::received);

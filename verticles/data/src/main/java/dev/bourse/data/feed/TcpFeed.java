@@ -24,18 +24,35 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TcpFeed extends LiveFeed {
     private static final HostPort ADDRESS = new HostPort("127.0.0.1", 9401);
+    private static final long IDLE_MILLIS = 60_000;
 
     private final Set<TcpConnection> connections = new LinkedHashSet<>();
     private final Map<String, TcpConnection> byVendor = new HashMap<>();
+    private final Limits limits;
     private HostPort address = ADDRESS;
     private Tokens tokens = Tokens.parse("");
-    private int maxConnections;
-    private int longestLine;
-    private long idleMillis;
-    private long lineMillis;
     private long timer = -1;
     private @Nullable NetServer server;
     private @Nullable VendorRecordHandler records;
+
+    /**
+     * The limits for vendors.
+     *
+     * @param connections connections at a time
+     * @param lineTimeout time for a line to arrive completely
+     */
+    record Limits(int connections, Duration lineTimeout) {
+        static final Limits DEFAULT = new Limits(64, Duration.ofSeconds(5));
+    }
+
+    /** Creates a feed with the usual limits. */
+    public TcpFeed() {
+        this(Limits.DEFAULT);
+    }
+
+    TcpFeed(Limits limits) {
+        this.limits = limits;
+    }
 
     @Override
     public String name() {
@@ -46,19 +63,13 @@ public final class TcpFeed extends LiveFeed {
     public void configure(Settings settings) {
         address = settings.address("data.tcp.address", ADDRESS);
         tokens = NetworkFeeds.tokens(settings, "data.tcp.tokens", "data.tcp.address", address);
-        maxConnections = settings.integer("data.tcp.connections", 64, 1, 10_000);
-        longestLine = settings.integer("data.tcp.longest-line", 256, 64, 65_536);
-        idleMillis = timeout(settings, "data.tcp.idle-timeout", Duration.ofSeconds(60));
-        lineMillis = timeout(settings, "data.tcp.line-timeout", Duration.ofSeconds(5));
     }
 
     @Override
     public Future<Void> start(FeedContext feedContext) {
         records = open(feedContext);
-        timer = feedContext
-                .node()
-                .vertx()
-                .setPeriodic(Math.max(10, Math.min(idleMillis, lineMillis) / 4), check -> closeSlow());
+        long checkMillis = Math.min(IDLE_MILLIS, limits.lineTimeout().toMillis()) / 4;
+        timer = feedContext.node().vertx().setPeriodic(checkMillis, check -> closeSlow());
         NetServer listening = feedContext
                 .node()
                 .vertx()
@@ -87,10 +98,6 @@ public final class TcpFeed extends LiveFeed {
         }
         context().node().vertx().cancelTimer(timer);
         return listening.close();
-    }
-
-    int longestLine() {
-        return longestLine;
     }
 
     Tokens tokens() {
@@ -128,15 +135,15 @@ public final class TcpFeed extends LiveFeed {
 
     private void connected(NetSocket socket) {
         VendorRecordHandler handler = records;
-        if (connections.size() >= maxConnections) {
+        if (connections.size() >= limits.connections()) {
             // Unauthenticated clients must not keep vendors out.
             connections.stream()
                     .filter(open -> !byVendor.containsValue(open))
                     .findFirst()
                     .ifPresent(oldest -> oldest.end("ERROR connections a newer connection needs the place"));
         }
-        if (handler == null || connections.size() >= maxConnections) {
-            socket.end(Buffer.buffer("ERROR connections the limit of " + maxConnections + " is reached\n"));
+        if (handler == null || connections.size() >= limits.connections()) {
+            socket.end(Buffer.buffer("ERROR connections the limit of " + limits.connections() + " is reached\n"));
             return;
         }
         connections.add(new TcpConnection(this, socket, handler));
@@ -144,11 +151,7 @@ public final class TcpFeed extends LiveFeed {
 
     private void closeSlow() {
         long now = context().node().clock().monotonicMillis();
-        Set.copyOf(connections).forEach(connection -> connection.closeIfSlow(now, idleMillis, lineMillis));
-    }
-
-    private static long timeout(Settings settings, String key, Duration fallback) {
-        return settings.duration(key, fallback, Duration.ofMillis(50), Duration.ofHours(24))
-                .toMillis();
+        long lineMillis = limits.lineTimeout().toMillis();
+        Set.copyOf(connections).forEach(connection -> connection.closeIfSlow(now, IDLE_MILLIS, lineMillis));
     }
 }

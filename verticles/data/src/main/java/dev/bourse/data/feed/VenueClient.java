@@ -28,6 +28,9 @@ import java.util.function.Consumer;
  * Sends requests and opens WebSockets to one venue, within its rate limit. Runs on the context of the data verticle.
  */
 final class VenueClient {
+    /** Time without an answer after which a request or a connection has failed. */
+    static final long TIMEOUT_MILLIS = 15_000;
+
     /** The whole book of a large market has some megabytes. */
     private static final int MAX_BYTES = 32 << 20;
 
@@ -48,17 +51,15 @@ final class VenueClient {
      * Where and how a venue is reached.
      *
      * @param pace average time between two requests
-     * @param timeout time without an answer after which a request or a connection has failed
      */
-    record Options(String socket, String rest, Duration pace, Duration timeout) {
+    record Options(String socket, String rest, Duration pace) {
         /** Reads {@code data.VENUE.*}. */
         static Options from(Settings settings, Venue.Profile venue) {
             String prefix = "data." + venue.name();
             return new Options(
                     url(settings, prefix + ".socket", venue.socket(), "ws"),
                     url(settings, prefix + ".rest", venue.rest(), "http"),
-                    settings.duration(prefix + ".pace", venue.pace(), Duration.ofMillis(1), Duration.ofMinutes(1)),
-                    settings.duration("data.venue-timeout", "15s", "100ms", "10m"));
+                    settings.duration(prefix + ".pace", venue.pace(), Duration.ofMillis(1), Duration.ofMinutes(1)));
         }
 
         private static String url(Settings settings, String key, String fallback, String scheme) {
@@ -90,10 +91,6 @@ final class VenueClient {
                 : failure.getMessage();
     }
 
-    long timeoutMillis() {
-        return options.timeout().toMillis();
-    }
-
     /** Pauses between failed attempts. */
     Backoff backoff() {
         return new Backoff(options.pace(), options.pace().multipliedBy(60), Jitter.random());
@@ -103,11 +100,11 @@ final class VenueClient {
         RequestOptions get = new RequestOptions()
                 .setAbsoluteURI(options.rest() + request.path())
                 .putHeader("user-agent", AGENT)
-                .setTimeout(timeoutMillis());
+                .setTimeout(TIMEOUT_MILLIS);
         return turn().compose(due -> http.request(get))
                 .compose(open -> open.send()
                         .compose(this::body)
-                        .timeout(timeoutMillis(), TimeUnit.MILLISECONDS)
+                        .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                         .onFailure(failed -> open.reset()))
                 .map(body -> request.reader().apply(JsonValue.of(ExactJson.parse(body))));
     }
@@ -117,7 +114,7 @@ final class VenueClient {
         WebSocketConnectOptions connect = new WebSocketConnectOptions().setAllowOriginHeader(false);
         connect.setAbsoluteURI(options.socket() + path)
                 .putHeader("user-agent", AGENT)
-                .setTimeout(timeoutMillis());
+                .setTimeout(TIMEOUT_MILLIS);
         return turn().compose(due -> {
             ClientWebSocket socket = sockets.webSocket();
             handlers.accept(socket);

@@ -107,7 +107,7 @@ final class VenueConnection {
         socket = open;
         checks = 0;
         silentChecks = 0;
-        timer = vertx.setPeriodic(client.timeoutMillis() / CHECKS, due -> check(open));
+        timer = vertx.setPeriodic(VenueClient.TIMEOUT_MILLIS / CHECKS, due -> check(open));
         ping(open);
         subscription.messages().forEach(open::writeTextMessage);
         listener.connected();
@@ -119,7 +119,7 @@ final class VenueConnection {
             pauses.reset();
         }
         if (++silentChecks > CHECKS) {
-            reconnect("no message for " + client.timeoutMillis() + " ms");
+            reconnect("no message for " + VenueClient.TIMEOUT_MILLIS + " ms");
         } else {
             ping(open);
         }
@@ -133,7 +133,7 @@ final class VenueConnection {
         silentChecks = 0;
         if (pong.length() == Long.BYTES) {
             roundTrip.record(
-                    Math.clamp((System.nanoTime() - pong.getLong(0)) / 1_000, 0, client.timeoutMillis() * 1_000L));
+                    Math.clamp((System.nanoTime() - pong.getLong(0)) / 1_000, 0, VenueClient.TIMEOUT_MILLIS * 1_000L));
         }
     }
 

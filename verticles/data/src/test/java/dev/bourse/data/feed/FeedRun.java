@@ -79,18 +79,26 @@ final class FeedRun {
 
     /** Starts a TCP feed with these settings. Returns its port. */
     int tcp(Map<String, String> values, boolean adding) {
+        return tcp(TcpFeed.Limits.DEFAULT, values, adding);
+    }
+
+    int tcp(TcpFeed.Limits limits, Map<String, String> values, boolean adding) {
         Map<String, String> all = new HashMap<>(values);
         all.put("data.tcp.address", "127.0.0.1:0");
-        TcpFeed tcp = new TcpFeed();
+        TcpFeed tcp = new TcpFeed(limits);
         start(tcp, all, adding);
         return tcp.port();
     }
 
     /** Starts an HTTP feed with these settings. Returns its port. */
     int http(Map<String, String> values) {
+        return http(HttpFeed.Limits.DEFAULT, values);
+    }
+
+    int http(HttpFeed.Limits limits, Map<String, String> values) {
         Map<String, String> all = new HashMap<>(values);
         all.put("data.http.address", "127.0.0.1:0");
-        HttpFeed http = new HttpFeed();
+        HttpFeed http = new HttpFeed(limits);
         start(http, all, false);
         return http.port();
     }

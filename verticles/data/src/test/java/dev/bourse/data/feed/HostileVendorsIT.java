@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,7 @@ final class HostileVendorsIT {
 
     @Test
     void aTcpLineAboveTheLimitIsRejectedWhileOthersAreServed() throws Exception {
-        int port = run.tcp(Map.of("data.tcp.line-timeout", "10m"), false);
+        int port = run.tcp(new TcpFeed.Limits(64, Duration.ofMinutes(10)), Map.of(), false);
         byte[] part = part();
         try (Client huge = Client.of(port);
                 Client other = Client.of(port)) {
@@ -147,7 +148,8 @@ final class HostileVendorsIT {
 
     @Test
     void anHttpBodyAboveTheLimitIsNotReadToItsEnd() throws Exception {
-        int port = run.http(Map.of("data.http.most-bytes", "65536"));
+        int port = run.http(
+                new HttpFeed.Limits(64, 65_536, Duration.ofSeconds(15), Duration.ofSeconds(2)), Map.of());
         String head = "POST /v1/ticks HTTP/1.1\r\nHost: localhost\r\n";
         try (Client declared = Client.of(port)) {
             declared.send(head + "Content-Length: " + HUGE + "\r\n\r\n");
@@ -226,7 +228,7 @@ final class HostileVendorsIT {
 
     @Test
     void strangersWithAllTcpConnectionsKeepNoVendorOut() {
-        int port = run.tcp(Map.of("data.tcp.connections", "4", "data.tcp.line-timeout", "10m"), false);
+        int port = run.tcp(new TcpFeed.Limits(4, Duration.ofMinutes(10)), Map.of(), false);
         try (Strangers clients = new Strangers(port)) {
             clients.open(8, "");
             assertThat(Strangers.untilClosed(clients.open("HELLO late\nT 1 1000 ABC 1.5 10\nBYE\n")))
@@ -236,7 +238,8 @@ final class HostileVendorsIT {
 
     @Test
     void strangersWithAllHttpConnectionsKeepNoVendorOut() throws Exception {
-        int port = run.http(Map.of("data.http.connections", "4", "data.http.request-timeout", "10m"));
+        int port = run.http(
+                new HttpFeed.Limits(4, 1 << 20, Duration.ofMinutes(10), Duration.ofSeconds(2)), Map.of());
         try (Strangers clients = new Strangers(port)) {
             clients.open(8, "");
             assertThat(post(port, "{\"timestamp\":1000,\"symbol\":\"ABC\",\"price\":1.5,\"size\":10}\n")

@@ -22,6 +22,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -105,7 +106,7 @@ final class LiveFeedsIT {
 
     @Test
     void aTcpClientThatIsTooSlowIsDisconnected() throws Exception {
-        int port = run.tcp(Map.of("data.tcp.line-timeout", "5s"), false);
+        int port = run.tcp(Map.of(), false);
         try (Socket slow = new Socket(InetAddress.getLoopbackAddress(), port);
                 Socket silent = new Socket(InetAddress.getLoopbackAddress(), port);
                 ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor()) {
@@ -164,7 +165,7 @@ final class LiveFeedsIT {
 
     @Test
     void tcpConnectionsAreLimitedAndNewSymbolsAreAdded() throws Exception {
-        int port = run.tcp(Map.of("data.tcp.connections", "1"), true);
+        int port = run.tcp(new TcpFeed.Limits(1, Duration.ofSeconds(5)), Map.of(), true);
         try (Socket first = new Socket(InetAddress.getLoopbackAddress(), port)) {
             write(first, "HELLO acme\n");
             assertThat(new String(first.getInputStream().readNBytes(10), StandardCharsets.US_ASCII))
@@ -206,7 +207,8 @@ final class LiveFeedsIT {
 
     @Test
     void anHttpBodyAboveTheLimitIsRejected() throws Exception {
-        int port = run.http(Map.of("data.http.most-bytes", "1024"));
+        int port = run.http(
+                new HttpFeed.Limits(64, 1_024, Duration.ofSeconds(15), Duration.ofSeconds(2)), Map.of());
         String line = "{\"timestamp\":1000,\"symbol\":\"ABC\",\"price\":1.5,\"size\":10}\n";
 
         assertThat(post(port, line.repeat(100)).statusCode()).isEqualTo(413);
@@ -224,7 +226,9 @@ final class LiveFeedsIT {
 
     @Test
     void httpRequestsFailWithoutRoomOrWithoutAToken() throws Exception {
-        int port = run.http(Map.of("data.http.room-timeout", "50ms", "data.http.tokens", "acme=secret"));
+        int port = run.http(
+                new HttpFeed.Limits(64, 1 << 20, Duration.ofSeconds(15), Duration.ofMillis(50)),
+                Map.of("data.http.tokens", "acme=secret"));
         String line = "{\"timestamp\":1000,\"symbol\":\"ABC\",\"price\":1.5,\"size\":10}\n";
         room.set(false);
         HttpResponse<String> full = post(port, line, "Bourse-Vendor", "acme", "Authorization", "Bearer secret");
@@ -237,7 +241,8 @@ final class LiveFeedsIT {
 
     @Test
     void anHttpClientThatIsTooSlowIsDisconnected() throws Exception {
-        int port = run.http(Map.of("data.http.request-timeout", "200ms"));
+        int port = run.http(
+                new HttpFeed.Limits(64, 1 << 20, Duration.ofMillis(200), Duration.ofSeconds(2)), Map.of());
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             OutputStream output = socket.getOutputStream();
             output.write("POST /v1/ti".getBytes(StandardCharsets.US_ASCII));
@@ -255,14 +260,12 @@ final class LiveFeedsIT {
                 .listen(0, "127.0.0.1")
                 .await();
         run.start(
-                new PollFeed(),
+                new PollFeed(new PollFeed.Limits(1 << 20, Duration.ofSeconds(10), Duration.ofMillis(40))),
                 Map.of(
                         "data.poll.url",
                         "http://127.0.0.1:" + vendor.actualPort() + "/ticks",
                         "data.poll.interval",
-                        "10ms",
-                        "data.poll.longest-pause",
-                        "40ms"),
+                        "10ms"),
                 false);
 
         await().until(() -> calls.get() > 6);

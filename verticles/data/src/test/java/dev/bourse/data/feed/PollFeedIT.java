@@ -10,6 +10,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -66,13 +67,10 @@ final class PollFeedIT {
                 .listen(0, "127.0.0.1")
                 .await();
         run.start(
-                new PollFeed(),
+                new PollFeed(new PollFeed.Limits(1_024, Duration.ofSeconds(1), Duration.ofMillis(20))),
                 Map.of(
                         "data.poll.url", "http://127.0.0.1:" + vendor.actualPort() + "/ticks",
-                        "data.poll.interval", "10ms",
-                        "data.poll.longest-pause", "20ms",
-                        "data.poll.timeout", "1s",
-                        "data.poll.most-bytes", "1024"),
+                        "data.poll.interval", "10ms"),
                 false);
         await().until(() -> unchanged.get() > 0);
         await().until(ended::get, equalTo(2));

@@ -6,7 +6,6 @@ import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.exchange.sequencer.NodeOptions.JournalOptions;
 import dev.bourse.exchange.sequencer.NodeOptions.NodeResources;
 import dev.bourse.exchange.sequencer.NodeOptions.NodeTimeouts;
-import dev.bourse.exchange.sequencer.NodeOptions.SessionOptions;
 import dev.bourse.platform.config.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +34,6 @@ public final class ExchangeOptions {
         NodeOptions defaults =
                 NodeOptions.local(Path.of("data", "exchange", "node-" + node), node, members, NodePorts.DEFAULT_BASE);
         NodeResources resources = defaults.resources();
-        SessionOptions sessions = defaults.sessions();
         Path directory = settings.path("exchange.directory", defaults.directory());
         return new NodeOptions(
                 directory,
@@ -49,18 +47,13 @@ public final class ExchangeOptions {
                         powerOfTwo(settings, "exchange.output-term-bytes", resources.outputTermBytes()),
                         settings.integer("exchange.expected-orders", resources.expectedOrders(), 1_000, 8_000_000),
                         settings.integer("exchange.park-micros", resources.maxParkMicros(), 0, 1_000_000)),
-                new SessionOptions(
-                        settings.duration(
-                                "exchange.answer-timeout", sessions.answerTimeout(), Duration.ofMillis(1), MAX),
-                        settings.duration("exchange.session-timeout", sessions.timeout(), MIN, Duration.ofHours(1)),
-                        settings.integer("exchange.sessions", sessions.max(), 1, 100_000)));
+                defaults.sessions());
     }
 
     private static NodeTimeouts timeouts(Settings settings, NodeTimeouts defaults) {
         return new NodeTimeouts(
                 settings.duration("exchange.heartbeat-timeout", defaults.heartbeat(), MIN, MAX),
-                settings.duration("exchange.election-timeout", defaults.election(), MIN, MAX),
-                settings.duration("exchange.startup-timeout", defaults.startup(), MIN, Duration.ofHours(1)));
+                settings.duration("exchange.election-timeout", defaults.election(), MIN, MAX));
     }
 
     private static JournalOptions journal(Settings settings, JournalOptions defaults) {

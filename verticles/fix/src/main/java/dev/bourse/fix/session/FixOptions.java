@@ -14,8 +14,6 @@ import java.util.Optional;
  *
  * @param address {@code fix.host}, {@code fix.port}: address to listen on
  * @param compId {@code fix.comp-id}: the TargetCompID of clients. Drop copy sessions add {@code -DROP}
- * @param maxSessionsOfUser {@code fix.max-sessions-of-user}: sessions that a user can create
- * @param maxUnread {@code fix.max-unread}: a client is disconnected if more bytes wait for it
  * @param requestLifetime {@code fix.request-lifetime}: older orders are no longer sent to the exchange
  * @param cancelTimeout {@code fix.cancel-timeout}: cancel on disconnect takes this long if the process dies
  * @param retention {@code fix.retention}: how long messages can be sent again
@@ -25,8 +23,6 @@ import java.util.Optional;
 public record FixOptions(
         HostPort address,
         String compId,
-        int maxSessionsOfUser,
-        int maxUnread,
         Duration requestLifetime,
         Duration cancelTimeout,
         Duration retention,
@@ -43,8 +39,6 @@ public record FixOptions(
         return new FixOptions(
                 address,
                 compId,
-                settings.integer("fix.max-sessions-of-user", 100, 1, 10_000),
-                settings.integer("fix.max-unread", 16_000_000, 1_000_000, 1_000_000_000),
                 settings.duration("fix.request-lifetime", "30s", "1s", "1h"),
                 settings.duration("fix.cancel-timeout", "10s", "3s", "10m"),
                 settings.duration("fix.retention", "7d", "1h", "366d"),

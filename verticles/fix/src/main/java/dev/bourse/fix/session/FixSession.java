@@ -27,6 +27,9 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
     private static final long CHECKPOINT_MILLIS = 30_000;
     private static final long LINGER_MILLIS = 30_000;
 
+    /** A client is disconnected if more than this waits for it. */
+    private static final int MAX_UNREAD_BYTES = 16_000_000;
+
     final DurableSession durable;
 
     private final SessionHost host;
@@ -202,7 +205,7 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
             logOut("The key has expired or was revoked");
         } else if (!durable.isInLog() && host.store().isInLog()) {
             logOut("The exchange was upgraded. Log on again");
-        } else if (outbox.bytes() > host.options().maxUnread()) {
+        } else if (outbox.bytes() > MAX_UNREAD_BYTES) {
             host.counts().slow().increment();
             connection.abort();
         } else if (nowMillis - checkpointMillis >= CHECKPOINT_MILLIS) {

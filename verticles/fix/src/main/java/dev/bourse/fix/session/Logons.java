@@ -29,6 +29,7 @@ import quickfix.field.Text;
 /** Authenticates clients, and takes their sessions. Runs on the gateway's context. */
 final class Logons {
     private static final Logger LOG = LoggerFactory.getLogger(Logons.class);
+    private static final int MAX_SESSIONS_OF_USER = 100;
 
     private final SessionHost host;
     private final Counter refused;
@@ -107,11 +108,7 @@ final class Logons {
                 .compose(ready -> previous == null ? Future.succeededFuture() : previous.durable.released())
                 .compose(free -> connection.closed().isComplete()
                         ? Future.failedFuture("the client has left")
-                        : host.store()
-                                .claim(
-                                        principal.user(),
-                                        logon.name(principal),
-                                        host.options().maxSessionsOfUser()))
+                        : host.store().claim(principal.user(), logon.name(principal), MAX_SESSIONS_OF_USER))
                 .compose(claim -> reach(claim.position(), claim.orders())
                         .map(reached -> new FixSession(host, connection, logon, principal, claim)))
                 .compose(session -> session.prepare().map(session))

@@ -4,32 +4,27 @@ import dev.bourse.marketdata.feed.FeedPublisher;
 import dev.bourse.marketdata.feed.FeedSectors;
 import dev.bourse.platform.config.Settings;
 import java.util.List;
-import org.agrona.BitUtil;
 
 /**
  * The options of a sender.
  *
  * @param channels {@code marketdata.multicast-line}, {@code -group}, {@code -requests}, {@code -interface}
  * @param sectors {@code marketdata.multicast-sectors}
- * @param retransmission {@code marketdata.multicast-kept}, {@code -retransmit-rate}
- * @param snapshotMessages {@code marketdata.multicast-snapshot-rate}: snapshot messages a second of each sector
+ * @param retransmission the events that can be sent again, and how fast
+ * @param snapshotMessages snapshot messages a second of each sector
  */
 public record MulticastOptions(
         MulticastChannels channels,
         FeedSectors sectors,
         FeedPublisher.Retransmission retransmission,
         int snapshotMessages) {
+    private static final FeedPublisher.Retransmission RETRANSMISSION = new FeedPublisher.Retransmission(65_536, 20_000);
+    private static final int SNAPSHOT_MESSAGES = 5_000;
 
     /** Reads the options. Invalid values are reported as faults of the settings. */
     public static MulticastOptions from(Settings settings) {
         FeedSectors sectors = sectors(settings);
-        int kept = settings.integer("marketdata.multicast-kept", 65_536, 1_024, 4_194_304);
-        int rate = settings.integer("marketdata.multicast-retransmit-rate", 20_000, 100, 10_000_000);
-        return new MulticastOptions(
-                channels(settings, sectors),
-                sectors,
-                new FeedPublisher.Retransmission(BitUtil.findNextPositivePowerOfTwo(kept), rate),
-                settings.integer("marketdata.multicast-snapshot-rate", 5_000, 100, 1_000_000));
+        return new MulticastOptions(channels(settings, sectors), sectors, RETRANSMISSION, SNAPSHOT_MESSAGES);
     }
 
     private static FeedSectors sectors(Settings settings) {

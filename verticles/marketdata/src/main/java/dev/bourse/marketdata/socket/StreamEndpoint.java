@@ -28,12 +28,13 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
     /** "Service Restart" in IANA's registry of close codes. */
     private static final short RESTART = 1012;
 
+    private static final SubscriptionLimit SUBSCRIPTIONS = new SubscriptionLimit(200);
+    private static final int MESSAGES_PER_SECOND = 50;
+
     private final ClientSessions sessions;
     private final InstrumentLookup lookup;
     private final Entitlements entitlements;
     private final Clock clock;
-    private final SubscriptionLimit subscriptions;
-    private final int maxMessages;
 
     /** A client with its subscriptions and its rights. */
     public static final class Client {
@@ -58,25 +59,11 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
         }
     }
 
-    /**
-     * Creates the endpoint.
-     *
-     * @param maxSubscriptions subscriptions of one client
-     * @param maxMessages messages a second from one client
-     */
-    public StreamEndpoint(
-            ClientSessions sessions,
-            InstrumentLookup lookup,
-            Entitlements entitlements,
-            Clock clock,
-            int maxSubscriptions,
-            int maxMessages) {
+    public StreamEndpoint(ClientSessions sessions, InstrumentLookup lookup, Entitlements entitlements, Clock clock) {
         this.sessions = sessions;
         this.lookup = lookup;
         this.entitlements = entitlements;
         this.clock = clock;
-        this.subscriptions = new SubscriptionLimit(maxSubscriptions);
-        this.maxMessages = maxMessages;
     }
 
     /**
@@ -86,7 +73,7 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
      */
     public Client open(WebSocketConnection connection, @Nullable String authorization) {
         ClientSession session = sessions.open(connection);
-        TokenBucket messages = new TokenBucket(maxMessages, maxMessages, clock.monotonicNanos());
+        TokenBucket messages = new TokenBucket(MESSAGES_PER_SECOND, MESSAGES_PER_SECOND, clock.monotonicNanos());
         return new Client(connection, session, messages, lookup.generation(), () -> entitlements.of(authorization));
     }
 
@@ -150,7 +137,7 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
         if (subscription instanceof Subscription.Book book) {
             client.grant.get().check(book.depth());
         }
-        subscriptions.check(client.session.subscriptions(), pattern);
+        SUBSCRIPTIONS.check(client.session.subscriptions(), pattern);
         client.session.subscribe(pattern, subscription);
     }
 

@@ -78,7 +78,7 @@ final class Chat {
             throw Problem.of(ErrorCode.CHAT_LIMIT, "A user owns " + MAX_OWN_ROOMS + " rooms at most. Leave one first");
         }
         if (queues.size() > maxRooms) {
-            throw Problem.of(ErrorCode.CHAT_LIMIT, "The chat has " + maxRooms + " rooms at most (chat.max-rooms)");
+            throw Problem.of(ErrorCode.CHAT_LIMIT, "The chat has " + maxRooms + " rooms at most");
         }
         Room room = new Room(id, name, List.of(owner));
         return append(id, queue -> next(queue, room, new Content(owner, Kind.ADDED, "", owner)), ATTEMPTS);

@@ -49,6 +49,9 @@ public final class ChatService {
     /** Each window of a user has a call that waits for changes. */
     private static final int CALLS_OF_USER = 32;
 
+    /** Private rooms that all users together can create. */
+    private static final int MAX_ROOMS = 100;
+
     private final Vertx vertx;
     private final Clock clock;
     private final Chat chat;
@@ -73,14 +76,12 @@ public final class ChatService {
     /**
      * The options of the chat.
      *
-     * @param maxRooms number of rooms that users can create
      * @param gatewayKey the only key that may sign access tokens. If it is empty, the gateway names its key
      */
-    public record Options(int maxRooms, Optional<VerifyingKey> gatewayKey) {
-        /** Reads {@code chat.max-rooms} and {@code sessions.gateway-key}. */
+    public record Options(Optional<VerifyingKey> gatewayKey) {
+        /** Reads {@code sessions.gateway-key}. */
         public static Options from(Settings settings) {
-            return new Options(
-                    settings.integer("chat.max-rooms", 100, 0, 1_000), SessionSource.Options.keyOf(settings));
+            return new Options(SessionSource.Options.keyOf(settings));
         }
     }
 
@@ -89,7 +90,7 @@ public final class ChatService {
     public ChatService(Node node, Context context, Options options, SessionSource gateway) {
         this.vertx = context.owner();
         this.clock = node.clock();
-        this.chat = new Chat(node.chat().on(context), clock, options.maxRooms());
+        this.chat = new Chat(node.chat().on(context), clock, MAX_ROOMS);
         this.gateway = gateway;
         this.sessions = new SessionReader(options.gatewayKey());
         this.sent = node.telemetry().counter("chat.messages", "Texts of users that this process has confirmed");

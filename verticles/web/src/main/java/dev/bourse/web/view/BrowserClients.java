@@ -80,8 +80,7 @@ public final class BrowserClients {
         this.sortedRowsCache = sortedRowsCache;
         this.charts = charts;
         this.timing = timing;
-        chartPlaces =
-                new FairPool("different charts (web.max-charts)", FairPool.Shares.inParts(maxCharts, PARTS_OF_CHARTS));
+        chartPlaces = new FairPool("different charts", FairPool.Shares.inParts(maxCharts, PARTS_OF_CHARTS));
         this.writer = new FrameWriter(market, signals);
     }
 

@@ -89,7 +89,7 @@ class ChatTest {
             done(first.create("r" + i, "Desk", i < 5 ? "ann" : "bob"));
         }
         assertThatThrownBy(() -> first.create("more", "Desk", "ann")).hasMessageContaining("owns 5 rooms");
-        assertThatThrownBy(() -> first.create("more", "Desk", "bob")).hasMessageContaining("chat.max-rooms");
+        assertThatThrownBy(() -> first.create("more", "Desk", "bob")).hasMessageContaining("rooms at most");
 
         done(first.remove("r5", "bob", "bob"));
         clean();

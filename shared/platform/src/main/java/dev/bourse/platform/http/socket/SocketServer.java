@@ -41,21 +41,20 @@ public final class SocketServer<C> {
      *
      * @param clients {@code GROUP.max-sockets}: maximum number of clients
      * @param share {@code GROUP.max-connections-of-address}: maximum number of clients of one party
-     * @param unread {@code GROUP.max-unread}: maximum number of characters that may wait for a client
-     * @param readTimeout {@code GROUP.read-timeout}: time that a client may read nothing while messages wait
+     * @param unread maximum number of characters that may wait for a client
+     * @param readTimeout time that a client may read nothing while messages wait
      */
     public record Limits(int clients, int share, int unread, Duration readTimeout) {
+        private static final int MAX_UNREAD = 262_144;
+        private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+
         /** Reads the limits of a group. Invalid values are reported as faults of the settings. */
         public static Limits from(Settings settings, String group) {
             return new Limits(
                     settings.integer(group + ".max-sockets", 10_000, 1, 1_000_000),
                     settings.integer(group + ".max-connections-of-address", ConnectionGuard.Limits.SHARE, 1, 1_000_000),
-                    settings.integer(group + ".max-unread", 262_144, 4_096, 100_000_000),
-                    settings.duration(
-                            group + ".read-timeout",
-                            Duration.ofSeconds(30),
-                            Duration.ofMillis(100),
-                            Duration.ofMinutes(10)));
+                    MAX_UNREAD,
+                    READ_TIMEOUT);
         }
     }
 

@@ -9,10 +9,10 @@ import java.time.Duration;
  *
  * @param folder {@code GROUP.snapshot-folder}: the folder of the snapshots, not shared with other processes
  * @param interval {@code GROUP.snapshot-interval}: time between two snapshots; 0 takes none
- * @param outputs {@code GROUP.snapshot-outputs}: a snapshot is taken earlier after this number of outputs
+ * @param outputs a snapshot is taken earlier after this number of outputs
  */
 public record SnapshotOptions(Path folder, Duration interval, long outputs) {
-    private static final long DEFAULT_OUTPUTS = 5_000_000;
+    private static final long OUTPUTS = 5_000_000;
 
     /**
      * Reads the options of a group. Invalid values are reported as faults of the settings.
@@ -24,7 +24,7 @@ public record SnapshotOptions(Path folder, Duration interval, long outputs) {
                 folder,
                 settings.duration(
                         group + ".snapshot-interval", Duration.ofMinutes(5), Duration.ZERO, Duration.ofDays(7)),
-                settings.number(group + ".snapshot-outputs", DEFAULT_OUTPUTS, 1, Long.MAX_VALUE));
+                OUTPUTS);
     }
 
     /** Returns options with which snapshots are neither taken nor read. */

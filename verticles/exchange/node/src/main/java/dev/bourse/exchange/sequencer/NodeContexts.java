@@ -38,6 +38,9 @@ final class NodeContexts {
     private static final int CLIENT_TERM = 4 << 20;
     private static final int LOG_MTU = 32 << 10;
 
+    /** A starting node waits this long for the others, or for two heartbeat timeouts if that is longer. */
+    private static final long STARTUP_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     /**
      * A follower that stalls while it catches up asks again at once, but the leader cannot answer until its driver has
      * removed the last replay. That takes three rounds of this timer, and with Aeron's default of 1 s each retry ran
@@ -158,8 +161,7 @@ final class NodeContexts {
                 .electionTimeoutNs(options.timeouts().election().toNanos())
                 .electionStatusIntervalNs(options.timeouts().election().toNanos() / 10)
                 .clusterTimeConsumerSupplier(ElectionBackoff::of)
-                .startupCanvassTimeoutNs(
-                        multiple(Math.max(options.timeouts().startup().toNanos(), 2 * heartbeat), heartbeat))
+                .startupCanvassTimeoutNs(multiple(Math.max(STARTUP_NANOS, 2 * heartbeat), heartbeat))
                 .sessionTimeoutNs(options.sessions().timeout().toNanos())
                 .maxConcurrentSessions(options.sessions().max())
                 .appVersion(VERSION | TermEvent.field(timeline, DataVersion.ofBuild()))

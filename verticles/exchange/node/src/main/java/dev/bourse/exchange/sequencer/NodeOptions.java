@@ -40,9 +40,8 @@ public record NodeOptions(
      * @param heartbeat silence of the leader after which the followers elect another one. The leader sends ten
      *     heartbeats in this time
      * @param election how long a candidate waits for votes before it tries again
-     * @param startup how long a starting node waits for the others
      */
-    public record NodeTimeouts(Duration heartbeat, Duration election, Duration startup) {}
+    public record NodeTimeouts(Duration heartbeat, Duration election) {}
 
     /**
      * The options of the files.
@@ -135,7 +134,7 @@ public record NodeOptions(
                 node,
                 new NodePorts(Collections.nCopies(nodes, "127.0.0.1"), port),
                 Keyring.folderOf(directory, nodes),
-                new NodeTimeouts(Duration.ofMillis(400), Duration.ofMillis(100), Duration.ofSeconds(2)),
+                new NodeTimeouts(Duration.ofMillis(400), Duration.ofMillis(100)),
                 new JournalOptions(
                         1, 64 << 20, Duration.ofMinutes(15), 3, 8L << 30, 256L << 20, "", Duration.ofMinutes(1)),
                 new NodeResources(16 << 20, 8 << 20, 100_000, 1_000),

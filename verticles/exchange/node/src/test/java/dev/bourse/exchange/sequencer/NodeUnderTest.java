@@ -43,7 +43,7 @@ final class NodeUnderTest {
                 node,
                 new NodePorts(Collections.nCopies(nodes, "127.0.0.1"), port),
                 directory.resolve("secrets"),
-                new NodeTimeouts(Duration.ofSeconds(1), Duration.ofMillis(200), Duration.ofSeconds(2)),
+                new NodeTimeouts(Duration.ofSeconds(1), Duration.ofMillis(200)),
                 new JournalOptions(
                         0, 1 << 20, Duration.ZERO, 2, outputBytes, 1L << 20, archive, Duration.ofMillis(100)),
                 new NodeResources(1 << 20, 1 << 20, 1_000, 1_000),

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SlowElectionIT {
     private static final int NODES = 2;
     private static final NodeTimeouts TIMEOUTS =
-            new NodeTimeouts(Duration.ofSeconds(1), Duration.ofNanos(10), Duration.ofSeconds(2));
+            new NodeTimeouts(Duration.ofSeconds(1), Duration.ofNanos(10));
 
     @TempDir
     Path directory;
