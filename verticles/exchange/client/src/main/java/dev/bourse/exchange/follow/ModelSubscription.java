@@ -44,6 +44,41 @@ public final class ModelSubscription implements AutoCloseable {
     /** While the exchange lacks outputs of the model, it is asked this often whether it was restored. */
     private static final long INQUIRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** How far the model is. Each start begins with {@link Empty}. */
+    private sealed interface Stage {}
+
+    /** The follower has no model yet. */
+    private record Empty() implements Stage {}
+
+    /** The last output of a snapshot is read again and compared, before the model is loaded from it. */
+    private record Verifying(SnapshotFile snapshot) implements Stage {}
+
+    /** The snapshot has failed its check. Outputs are left out until it is discarded, at the end of the poll. */
+    private record Rejected(SnapshotFile snapshot, String why) implements Stage {}
+
+    /** The model gets the outputs. */
+    private record Following() implements Stage {}
+
+    /** The model gets the outputs, but may have missed a restore: a connection began without an output to compare. */
+    private record Unconfirmed() implements Stage {}
+
+    /** The state of the connection to the exchange. */
+    private enum Link {
+        /** The next poll that is due opens it. */
+        CLOSED,
+        /** Closed, and opens only after the exchange has told its timelines. */
+        DOUBTED,
+        /** Open, but no node has told where the outputs end. */
+        CONNECTING,
+        /** A node delivers outputs. */
+        CONNECTED,
+        /** Outputs are left out, because they may belong to another timeline. It closes at the end of the poll. */
+        WITHHOLDING
+    }
+
+    /** The first and the last time at which the exchange lacked outputs that the snapshot or the model has. */
+    private record Shortfall(long since, long at) {}
+
     private final FollowedOutputs.Source source;
     private final ModelSnapshots snapshots;
     private final OutputFollower follower;
@@ -52,15 +87,12 @@ public final class ModelSubscription implements AutoCloseable {
     private final Backoff backoff;
     private final AtomicLong missed = new AtomicLong();
     private final AtomicLong worlds = new AtomicLong();
+    private Stage stage = new Empty();
+    private Link link = Link.CLOSED;
     private @Nullable FollowedOutputs outputs;
-    /** A snapshot that is not verified yet. Its last output is read again and compared. */
-    private @Nullable SnapshotFile snapshotToVerify;
-
-    private @Nullable String rejection;
+    private @Nullable Shortfall shortfall;
     /** Why the outputs that the model needs are not available. */
     private @Nullable String purged;
-    /** Whether the exchange must be asked for its timelines before more outputs are read. */
-    private boolean doubted;
     /** The failure that stops the model, unless a restore explains it. */
     private @Nullable ExchangeReplacedException contradiction;
     /** The timelines up to the model's last output. */
@@ -75,25 +107,12 @@ public final class ModelSubscription implements AutoCloseable {
     /** The first output of the current subscription. */
     private long openedAt;
 
-    private boolean connected;
-    /** Whether a connection began without an output to compare, so that it may have missed a restore. */
-    private boolean unconfirmed;
-    /** Whether outputs of this subscription were left out, because they may belong to another timeline. */
-    private boolean withheld;
-
     private long inquiredAt;
     private volatile long awaited;
     private volatile Optional<String> refusal = Optional.empty();
-    private boolean begun;
     private long next = 1;
     /** Number of the last output in the model or in a snapshot of it. */
     private long known;
-
-    /** First and last time at which the exchange lacked outputs that the snapshot or the model has. */
-    private long behindSince;
-
-    private long behindAt;
-    private boolean behind;
 
     private long retryAt;
     private long time;
@@ -134,12 +153,14 @@ public final class ModelSubscription implements AutoCloseable {
                 return 0;
             }
             outputs = current;
+            link = Link.CONNECTING;
         }
-        unconfirmed |= !connected && snapshotToVerify == null && current.skipsComparison();
+        if (link == Link.CONNECTING && stage instanceof Following && current.skipsComparison()) {
+            stage = new Unconfirmed();
+        }
         try {
             int read = current.poll(this::take);
-            withheld = withheld || !isOnHistory(current);
-            if (withheld) {
+            if (link == Link.WITHHOLDING || !isOnHistory(current)) {
                 doubt();
                 return 0;
             }
@@ -187,13 +208,13 @@ public final class ModelSubscription implements AutoCloseable {
 
     /** Returns whether the model was started. */
     public boolean hasBegun() {
-        return begun;
+        return stage instanceof Following || stage instanceof Unconfirmed;
     }
 
     /** Returns whether the exchange is connected and has no outputs yet. An empty model is then up to date. */
     public boolean isAtBeginning() {
         FollowedOutputs current = outputs;
-        return begun && next == 1 && current != null && current.end() == 1;
+        return hasBegun() && next == 1 && current != null && current.end() == 1;
     }
 
     /** See {@link FollowedOutputs#hasAll}. */
@@ -226,17 +247,14 @@ public final class ModelSubscription implements AutoCloseable {
 
     /** Closes the connection. The next poll begins like the first one. */
     void restart() {
-        begun = false;
+        stage = new Empty();
         purged = null;
-        doubted = false;
-        unconfirmed = false;
+        link = Link.CLOSED;
         contradiction = null;
         awaited = 0;
         known = 0;
         timelines = Timelines.NONE;
         snapshots.forget();
-        snapshotToVerify = null;
-        rejection = null;
         next = 1;
         time = 0;
         retryAt = runtime.nanoTime();
@@ -247,7 +265,9 @@ public final class ModelSubscription implements AutoCloseable {
     public void close() {
         FollowedOutputs current = outputs;
         outputs = null;
-        withheld = false;
+        if (link != Link.DOUBTED) {
+            link = Link.CLOSED;
+        }
         if (current != null) {
             current.close();
         }
@@ -255,18 +275,17 @@ public final class ModelSubscription implements AutoCloseable {
 
     private @Nullable FollowedOutputs open() {
         try {
-            if (doubted) {
+            if (link == Link.DOUBTED) {
                 resolveDoubt();
             }
             if (purged != null && !bridge(purged)) {
                 retryAt = runtime.nanoTime() + backoff.nextNanos();
                 return null;
             }
-            if (!begun) {
+            if (!hasBegun()) {
                 start();
             }
-            behind = false;
-            connected = false;
+            shortfall = null;
             openedAt = next;
             return follower.keepsRecords() ? source.complete(next) : source.lasting(next);
         } catch (ExchangeReplacedException other) {
@@ -292,12 +311,22 @@ public final class ModelSubscription implements AutoCloseable {
             snapshots.ignore(snapshot.path(), "it is ahead of the records, which end at output " + recorded);
             snapshot = snapshots.newest().orElse(null);
         }
-        snapshotToVerify = snapshot;
         if (snapshot == null) {
+            stage = new Empty();
             begin(follower.first(), ofExchange);
         } else {
+            stage = new Verifying(snapshot);
             next = snapshot.head().number();
         }
+    }
+
+    /** Returns the snapshot that is being checked. */
+    private @Nullable SnapshotFile candidate() {
+        return switch (stage) {
+            case Verifying verifying -> verifying.snapshot();
+            case Rejected rejected -> rejected.snapshot();
+            case Empty _, Following _, Unconfirmed _ -> null;
+        };
     }
 
     private long resume() {
@@ -331,13 +360,13 @@ public final class ModelSubscription implements AutoCloseable {
 
     /** Closes the connection, and resumes reading only after the exchange has reported its timelines. */
     private void doubt() {
-        doubted = !furthestTimelines().all().isEmpty();
+        link = furthestTimelines().all().isEmpty() ? Link.CLOSED : Link.DOUBTED;
         close();
     }
 
     private void resolveDoubt() {
         Timelines now = source.timelines();
-        doubted = false;
+        link = Link.CLOSED;
         if (!restartIfAbandoned(now) && contradiction != null) {
             throw contradiction;
         }
@@ -428,7 +457,9 @@ public final class ModelSubscription implements AutoCloseable {
         next = start.number() + 1;
         known = start.number();
         awaited = 0;
-        begun = true;
+        if (!hasBegun()) {
+            stage = new Following();
+        }
     }
 
     private void follow(Timelines history) {
@@ -458,54 +489,51 @@ public final class ModelSubscription implements AutoCloseable {
     }
 
     private void take(long number, DirectBuffer buffer, int offset, int length) {
-        SnapshotFile snapshot = snapshotToVerify;
-        withheld = withheld || (outputs != null && !isOnHistory(outputs));
-        if (rejection != null || withheld) {
-            return;
-        }
-        if (snapshot == null) {
+        if (link == Link.WITHHOLDING || (outputs != null && !isOnHistory(outputs))) {
+            link = Link.WITHHOLDING;
+        } else if (stage instanceof Verifying verifying) {
+            verify(verifying.snapshot(), number, buffer, offset, length);
+        } else if (!(stage instanceof Rejected)) {
             pass(number, buffer, offset, length);
-        } else if (number != snapshot.head().number()) {
-            rejection = "received output " + number + " instead of its last output "
-                    + snapshot.head().number();
+        }
+    }
+
+    /** Begins the model with a snapshot if this is its last output. */
+    private void verify(SnapshotFile snapshot, long number, DirectBuffer buffer, int offset, int length) {
+        long last = snapshot.head().number();
+        if (number != last) {
+            stage = new Rejected(snapshot, "received output " + number + " instead of its last output " + last);
         } else if (!snapshot.follows(buffer, offset, length)) {
-            rejection = "output " + number + " of this exchange is different, the snapshot belongs to another exchange";
+            stage = new Rejected(
+                    snapshot,
+                    "output " + number + " of this exchange is different, the snapshot belongs to another exchange");
         } else {
             try {
                 begin(
                         new ModelStart(ModelStart.Kind.SNAPSHOT, number, 0, snapshot::load),
                         snapshot.head().timelines());
                 snapshots.used(snapshot);
-                snapshotToVerify = null;
             } catch (RuntimeException damaged) {
                 // The snapshot's reader can fail in many ways. The model then starts in another way.
                 LOG.debug("invalid snapshot", damaged);
-                rejection = damaged.toString();
+                stage = new Rejected(snapshot, damaged.toString());
             }
         }
     }
 
     /** Checks whether the tested snapshot, or the model, can still belong to the exchange. */
     private void check(FollowedOutputs current) {
-        SnapshotFile snapshot = snapshotToVerify;
+        SnapshotFile snapshot = candidate();
         long had = snapshot == null ? known : snapshot.head().number();
         long timeout = snapshot == null ? AHEAD_TIMES * aheadNanos : aheadNanos;
         long now = runtime.nanoTime();
-        if (current.end() > had) {
-            behind = false;
-        } else if (current.end() > 0) {
-            // Observations of an earlier connection do not count if they are too old. Each connection first reports old
-            // outputs.
-            behindSince = behind && now - behindAt < LONGEST_GAP_NANOS ? behindSince : now;
-            behindAt = now;
-            behind = true;
-        }
-        boolean lacking = behind && behindAt == now && now - behindSince > INQUIRY_NANOS;
-        if ((lacking || (unconfirmed && current.end() > 0)) && inquire(current, now)) {
+        long lackingNanos = trackShortfall(current.end(), had, now);
+        boolean unconfirmed = stage instanceof Unconfirmed && current.end() > 0;
+        if ((lackingNanos > INQUIRY_NANOS || unconfirmed) && inquire(current, now)) {
             return;
         }
         // A new connection is compared by the last output, but there is none yet.
-        if (connected
+        if (link == Link.CONNECTED
                 && current.end() == 0
                 && current.skipsComparison()
                 && snapshot == null
@@ -513,23 +541,35 @@ public final class ModelSubscription implements AutoCloseable {
             doubt();
             return;
         }
-        connected = current.end() > 0;
-        if (behind && behindAt == now && now - behindSince > timeout) {
+        link = current.end() > 0 ? Link.CONNECTED : Link.CONNECTING;
+        if (lackingNanos > timeout) {
             String foreign = "has output " + had + ", but the last output of the exchange is " + (current.end() - 1)
                     + ". It belongs to another exchange";
             if (snapshot == null) {
                 throw new ExchangeReplacedException("the model " + foreign);
             }
-            rejection = "it " + foreign;
+            discard(snapshot, "it " + foreign);
+        } else if (stage instanceof Rejected rejected) {
+            discard(rejected.snapshot(), rejected.why());
         }
-        if (snapshot != null && rejection != null) {
-            reject(snapshot, rejection);
+    }
+
+    /** Returns for how long the exchange has lacked the output {@code had}, or 0 if it is not seen to lack it now. */
+    private long trackShortfall(long end, long had, long now) {
+        if (end > had) {
+            shortfall = null;
+        } else if (end > 0) {
+            // Observations of an earlier connection do not count if they are too old. Each connection first reports old
+            // outputs.
+            long since = shortfall != null && now - shortfall.at() < LONGEST_GAP_NANOS ? shortfall.since() : now;
+            shortfall = new Shortfall(since, now);
         }
+        return shortfall != null && shortfall.at() == now ? now - shortfall.since() : 0;
     }
 
     /** Asks the exchange whether a restore has abandoned outputs that were read. Returns true if so. */
     private boolean inquire(FollowedOutputs current, long now) {
-        SnapshotFile snapshot = snapshotToVerify;
+        SnapshotFile snapshot = candidate();
         Timelines own = snapshot == null ? timelines : snapshot.head().timelines();
         if (own.all().isEmpty() || (inquiredAt != 0 && now - inquiredAt < INQUIRY_NANOS)) {
             return false;
@@ -543,21 +583,23 @@ public final class ModelSubscription implements AutoCloseable {
         } finally {
             inquiredAt = runtime.nanoTime();
         }
-        unconfirmed = false;
+        if (stage instanceof Unconfirmed) {
+            stage = new Following();
+        }
         if (snapshot == null) {
             return restartIfAbandoned(answer);
         }
         Timelines.Place place = answer.locate(own, snapshot.head().number());
         if (place instanceof Timelines.Abandoned || place instanceof Timelines.Foreign) {
-            reject(snapshot, "it belongs to " + own.describe() + ", and the nodes have " + answer.describe());
+            discard(snapshot, "it belongs to " + own.describe() + ", and the nodes have " + answer.describe());
+            return true;
         }
-        return snapshotToVerify == null;
+        return false;
     }
 
-    private void reject(SnapshotFile snapshot, String why) {
+    private void discard(SnapshotFile snapshot, String why) {
         snapshots.ignore(snapshot.path(), why);
-        snapshotToVerify = null;
-        rejection = null;
+        stage = new Empty();
         close();
     }
 
@@ -566,14 +608,14 @@ public final class ModelSubscription implements AutoCloseable {
             LOG.warn("{}", why);
         }
         state = why;
-        SnapshotFile snapshot = snapshotToVerify;
+        SnapshotFile snapshot = candidate();
         if (follower.keepsRecords() && snapshot != null) {
-            reject(snapshot, why);
+            discard(snapshot, why);
             return;
         }
         if (snapshot != null) {
             known = snapshot.head().number();
-            snapshotToVerify = null;
+            stage = new Empty();
         }
         // The missing output may be the last one read, which was only requested for a comparison.
         purged = follower.keepsRecords() && next > openedAt ? null : why;
