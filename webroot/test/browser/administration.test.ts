@@ -179,8 +179,8 @@ describe('an operator', () => {
 
   it('changes a setting, and reverts it from the history @live @long', async () => {
     const { page, panel } = await openPanel('configuration');
-    const row = panel.getByRole('row', { name: 'gateway.max-limited' }).first();
-    await panel.getByRole('searchbox').fill('gateway.max-limited');
+    const row = panel.getByRole('row', { name: 'gateway.max-users' }).first();
+    await panel.getByRole('searchbox').fill('gateway.max-users');
 
     await button(row, 'Edit').press('Enter');
     await send(page, { values: 'many' });

@@ -174,7 +174,7 @@ public final class TestVenue implements AutoCloseable {
     void limitKeysTo(int rate) {
         GatewayParts parts = gateway.parts();
         parts.context()
-                .runOnContext(called -> parts.admission().rates().change(new RateLimiter.Limits(1_000, rate, 100_000)));
+                .runOnContext(called -> parts.admission().rates().change(new RateLimiter.Limits(1_000, rate)));
     }
 
     /** A further instrument of ACME with an empty book. */

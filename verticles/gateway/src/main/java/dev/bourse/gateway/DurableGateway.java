@@ -66,7 +66,7 @@ final class DurableGateway {
                 storage.database(),
                 storage.secret(),
                 RandomIds.next(new SecureRandom()),
-                options.identity().signatures().maxNonces(),
+                options.identity().maxNonces(),
                 options.storage().auditRetention(),
                 clock);
         database.measure(telemetry);

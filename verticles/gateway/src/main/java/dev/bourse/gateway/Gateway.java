@@ -28,6 +28,7 @@ final class Gateway {
     static final String NAME = "gateway";
 
     private static final long SNAPSHOT_CHECK_MILLIS = 1_000;
+    private static final int MAX_WAITING_OUTPUTS = 65_536;
 
     private final GatewayOptions options;
     private final GatewayStores stores;
@@ -53,7 +54,7 @@ final class Gateway {
         Vertx vertx = vertxContext.owner();
         exchange = new ExchangeService(
                 vertxContext, vertx, access.commands(), options.model().limits(), telemetry);
-        queue = new OutputQueue(options.model().queue(), vertxContext, exchange);
+        queue = new OutputQueue(MAX_WAITING_OUTPUTS, vertxContext, exchange);
         boolean simulated = options.market().simulated();
         Users known = new Users(!simulated);
         AccountAccess accounts = new AccountAccess(known, exchange);

@@ -50,6 +50,9 @@ public record GatewayOptions(
         WebhookTargets webhooks) {
     private static final List<String> LOOPBACK = List.of("127.0.0.1", "localhost", "::1", "[::1]");
 
+    /** Commands in flight, of which one user gets an eighth. Cancels have as many again. */
+    private static final int MAX_COMMANDS = 4_096;
+
     /** The kind of exchange to which a gateway connects. */
     public enum ExchangeKind {
         /** The sequencer. Its answers are committed. */
@@ -64,12 +67,10 @@ public record GatewayOptions(
     /**
      * The options of the commands and the model.
      *
-     * @param limits {@code gateway.max-commands}, {@code gateway.command-timeout}, {@code gateway.kept-orders},
-     *     {@code gateway.kept-events}
-     * @param queue {@code gateway.output-queue}: outputs that may wait for the model
+     * @param limits {@code gateway.command-timeout}, {@code gateway.kept-orders}, {@code gateway.kept-events}
      * @param snapshots {@code gateway.snapshot-folder}, {@code -interval}: snapshots of the model
      */
-    public record ModelOptions(ExchangeService.Limits limits, int queue, SnapshotOptions snapshots) {}
+    public record ModelOptions(ExchangeService.Limits limits, SnapshotOptions snapshots) {}
 
     /** Reads the options. A value that is not allowed becomes a fault of the settings. */
     public static GatewayOptions from(Settings settings) {
@@ -114,7 +115,7 @@ public record GatewayOptions(
                 network,
                 sockets,
                 exchange,
-                new ModelOptions(withoutEvents, model.queue(), snapshots),
+                new ModelOptions(withoutEvents, snapshots),
                 routing,
                 services,
                 webhooks);
@@ -123,12 +124,11 @@ public record GatewayOptions(
     private static ModelOptions model(Settings settings, Path folder) {
         return new ModelOptions(
                 new ExchangeService.Limits(
-                        settings.integer("gateway.max-commands", 4_096, 1, 1_000_000),
+                        MAX_COMMANDS,
                         settings.duration("gateway.command-timeout", "5s", "100ms", "1m"),
                         new ReadModel.Bounds(
                                 settings.integer("gateway.kept-orders", 200_000, 1, 100_000_000),
                                 settings.integer("gateway.kept-events", 1_000_000, 1, 100_000_000))),
-                settings.integer("gateway.output-queue", 65_536, 1, 10_000_000),
                 SnapshotOptions.from(
                         settings, "gateway", settings.path("gateway.snapshot-folder", folder.resolve("snapshots"))));
     }

@@ -33,6 +33,10 @@ import java.util.concurrent.TimeUnit;
 /** The listeners of a gateway for REST, WebSocket and the binary protocol. Runs on the gateway's context. */
 final class Listeners {
     private static final long CHECK_INTERVAL_MILLIS = 1_000;
+    private static final int MAX_HEADER_BYTES = 8_192;
+
+    /** Time for a client of a WebSocket or of the binary protocol to authenticate. */
+    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(10);
 
     private final FeatureContext gateway;
     private final GatewayOptions options;
@@ -67,8 +71,7 @@ final class Listeners {
         ExchangeService service = gateway.exchange();
         Contract contract = calls.contract();
         RateLimiter rateLimiter = admission.rates();
-        Duration loginTimeout = options.identity().loginTimeout();
-        Sockets sockets = new Sockets(calls, service, events, authentication, rateLimiter, clock, loginTimeout);
+        Sockets sockets = new Sockets(calls, service, events, authentication, rateLimiter, clock, LOGIN_TIMEOUT);
         socketServer = new SocketServer<>(GatewayApi.GROUP, contract, options.sockets(), clock, telemetry, sockets);
         GatewayApi rest = new GatewayApi(
                 calls, authentication, rateLimiter, clock, options.network().sizes(), telemetry);
@@ -85,7 +88,7 @@ final class Listeners {
                 rateLimiter,
                 admission.connections(),
                 clock,
-                loginTimeout);
+                LOGIN_TIMEOUT);
     }
 
     /** Begins to listen. */
@@ -107,7 +110,7 @@ final class Listeners {
     /** @param settings prefix of the settings that have the address */
     HttpListener listener(String settings, HostPort address) {
         HttpServerOptions http = HttpListener.bounded(address)
-                .setMaxHeaderSize(options.network().maxHeader())
+                .setMaxHeaderSize(MAX_HEADER_BYTES)
                 // ConnectionGuard closes idle connections.
                 .setIdleTimeout(0)
                 .setSslHandshakeTimeout(

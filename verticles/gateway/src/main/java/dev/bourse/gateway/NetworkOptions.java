@@ -20,10 +20,9 @@ import java.util.OptionalInt;
  *     {@code gateway.max-connections}, {@code gateway.max-connections-of-address}, {@code gateway.head-timeout},
  *     {@code gateway.request-timeout}
  * @param hosts {@code http.allowed-hosts}
- * @param rates {@code gateway.address-rate}, {@code gateway.caller-rate}, {@code gateway.max-limited}
+ * @param rates {@code gateway.address-rate}, {@code gateway.caller-rate}
  * @param origins {@code gateway.allowed-origins}: origins whose pages may use the gateway
- * @param sizes {@code gateway.max-body}, {@code gateway.max-document}: bytes of a body and of a KYC document
- * @param maxHeader {@code gateway.max-header}: bytes of all headers
+ * @param sizes bytes of a body, and {@code gateway.max-document}: those of a KYC document
  * @param binaryPort {@code gateway.binary-port}, empty without {@code gateway.binary}
  */
 public record NetworkOptions(
@@ -32,8 +31,8 @@ public record NetworkOptions(
         RateLimiter.Limits rates,
         List<Origin> origins,
         GatewayApi.Sizes sizes,
-        int maxHeader,
         OptionalInt binaryPort) {
+    private static final int MAX_BODY_BYTES = 16_384;
 
     public NetworkOptions {
         origins = List.copyOf(origins);
@@ -56,10 +55,8 @@ public record NetworkOptions(
                 rates(settings),
                 Origin.list(settings, "gateway.allowed-origins"),
                 new GatewayApi.Sizes(
-                        settings.integer("gateway.max-body", 16_384, 256, 1_048_576),
-                        settings.integer("gateway.max-document", 2_000_000, 1_000, 10_000_000),
+                        MAX_BODY_BYTES, settings.integer("gateway.max-document", 2_000_000, 1_000, 10_000_000),
                         PreferenceStore.MAX_LENGTH),
-                settings.integer("gateway.max-header", 8_192, 1_024, 65_536),
                 settings.flag("gateway.binary", false) ? OptionalInt.of(binaryPort) : OptionalInt.empty());
     }
 
@@ -67,7 +64,6 @@ public record NetworkOptions(
     static RateLimiter.Limits rates(Settings settings) {
         return new RateLimiter.Limits(
                 settings.integer("gateway.address-rate", 1_000, 1, 10_000_000),
-                settings.integer("gateway.caller-rate", 500, 1, 10_000_000),
-                settings.integer("gateway.max-limited", 100_000, 1, 10_000_000));
+                settings.integer("gateway.caller-rate", 500, 1, 10_000_000));
     }
 }

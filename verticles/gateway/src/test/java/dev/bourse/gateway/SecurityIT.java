@@ -52,8 +52,8 @@ class SecurityIT {
 
     @Test
     void largeAndMalformedRequestsAreRejectedAndOthersAreServed() throws Exception {
-        try (TestGateway gateway = TestGateway.inMemory(Map.of("gateway.max-body", "1024"))) {
-            Answer large = gateway.call("POST", "/v1/session", Map.of(), "x".repeat(2_000));
+        try (TestGateway gateway = TestGateway.inMemory(Map.of())) {
+            Answer large = gateway.call("POST", "/v1/session", Map.of(), "x".repeat(16_385));
             assertThat(large.status()).isEqualTo(413);
             assertThat(large.code()).isEqualTo("body-too-large");
             for (String malformed : List.of(

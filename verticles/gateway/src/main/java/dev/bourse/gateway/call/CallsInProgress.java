@@ -50,7 +50,7 @@ public final class CallsInProgress {
             new FairPool("calls of the database", FairPool.Shares.inParts(MAX_OF_DATABASE, PARTS));
     private final int share;
 
-    /** @param maxCommands {@code gateway.max-commands}: calls of all parties, and as many cancels */
+    /** @param maxCommands calls of all parties, and as many cancels */
     public CallsInProgress(Users users, int maxCommands) {
         this.users = users;
         FairPool.Shares shares = FairPool.Shares.inParts(maxCommands, PARTS);

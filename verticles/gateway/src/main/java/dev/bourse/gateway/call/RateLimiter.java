@@ -27,6 +27,9 @@ public final class RateLimiter {
     private static final int EXCESS_AT_ONCE = 5_000;
     private static final int EXCESS_A_SECOND = 50;
 
+    /** Addresses, and callers, in the tables. */
+    private static final int MAX_REMEMBERED = 100_000;
+
     private final Clock clock;
     private final Users users;
     private final TokenBuckets<Source> byAddress;
@@ -41,19 +44,18 @@ public final class RateLimiter {
      *
      * @param ofAddress calls per second of an address
      * @param ofCaller calls per second of a caller, and as many further cancels
-     * @param maxRemembered maximum number of addresses, and of callers, in the tables
      */
-    public record Limits(double ofAddress, double ofCaller, int maxRemembered) {}
+    public record Limits(double ofAddress, double ofCaller) {}
 
     private record Source(Address address, Party party) {}
 
     public RateLimiter(Clock clock, Limits limits, Users users, Telemetry telemetry) {
         this.clock = clock;
         this.users = users;
-        byAddress = new TokenBuckets<>(limits.ofAddress(), 2 * limits.ofAddress(), limits.maxRemembered());
-        byCaller = new TokenBuckets<>(limits.ofCaller(), 2 * limits.ofCaller(), limits.maxRemembered());
-        reserves = new TokenBuckets<>(limits.ofCaller(), 2 * limits.ofCaller(), limits.maxRemembered());
-        excess = new TokenBuckets<>(EXCESS_A_SECOND, EXCESS_AT_ONCE, limits.maxRemembered());
+        byAddress = new TokenBuckets<>(limits.ofAddress(), 2 * limits.ofAddress(), MAX_REMEMBERED);
+        byCaller = new TokenBuckets<>(limits.ofCaller(), 2 * limits.ofCaller(), MAX_REMEMBERED);
+        reserves = new TokenBuckets<>(limits.ofCaller(), 2 * limits.ofCaller(), MAX_REMEMBERED);
+        excess = new TokenBuckets<>(EXCESS_A_SECOND, EXCESS_AT_ONCE, MAX_REMEMBERED);
         limitedAddress = telemetry.counter("gateway.limited", "calls rejected by the rate limits", "by", "address");
         limitedCaller = telemetry.counter("gateway.limited", "calls rejected by the rate limits", "by", "caller");
         telemetry.gauge(
@@ -68,10 +70,9 @@ public final class RateLimiter {
 
     /** Changes the limits while the gateway runs. */
     public void change(Limits limits) {
-        byAddress.change(limits.ofAddress(), 2 * limits.ofAddress(), limits.maxRemembered());
-        byCaller.change(limits.ofCaller(), 2 * limits.ofCaller(), limits.maxRemembered());
-        reserves.change(limits.ofCaller(), 2 * limits.ofCaller(), limits.maxRemembered());
-        excess.change(EXCESS_A_SECOND, EXCESS_AT_ONCE, limits.maxRemembered());
+        byAddress.change(limits.ofAddress(), 2 * limits.ofAddress(), MAX_REMEMBERED);
+        byCaller.change(limits.ofCaller(), 2 * limits.ofCaller(), MAX_REMEMBERED);
+        reserves.change(limits.ofCaller(), 2 * limits.ofCaller(), MAX_REMEMBERED);
     }
 
     /** Whose share a caller uses. */

@@ -19,7 +19,7 @@ class RateLimiterTest {
 
     private long nanos;
     private final RateLimiter rates =
-            new RateLimiter(() -> nanos, new RateLimiter.Limits(10, 10, 100), new Users(false), telemetry);
+            new RateLimiter(() -> nanos, new RateLimiter.Limits(10, 10), new Users(false), telemetry);
 
     @Test
     void allKeysOfAUserShareOneBurstAndAnotherUserHasItsOwn() {

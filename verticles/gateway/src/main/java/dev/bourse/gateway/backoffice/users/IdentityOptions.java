@@ -8,39 +8,31 @@ import java.time.Duration;
 /**
  * The options of users, sessions and keys.
  *
- * @param sessions {@code gateway.access-lifetime}, {@code gateway.refresh-lifetime}, {@code gateway.max-sessions}
- * @param signatures options of signed requests
+ * @param sessions {@code gateway.access-lifetime}, {@code gateway.refresh-lifetime}
+ * @param maxNonces {@code gateway.max-nonces}: nonces of signed requests to remember
  * @param passwords options of passwords
  * @param registration options of the registration
  * @param maxUsers {@code gateway.max-users}: without registered users that are not verified yet
- * @param loginTimeout {@code gateway.login-timeout}: time for a WebSocket client to authenticate
  * @param firstPassword {@code gateway.operator-password}
  */
 public record IdentityOptions(
         Sessions.Terms sessions,
-        SignatureOptions signatures,
+        int maxNonces,
         PasswordOptions passwords,
         Registration registration,
         int maxUsers,
-        Duration loginTimeout,
         FirstPassword firstPassword) {
 
-    /**
-     * The options of signed requests.
-     *
-     * @param window {@code gateway.signature-window}: largest difference between a request's time and the clock
-     * @param maxNonces {@code gateway.max-nonces}: nonces to remember
-     */
-    public record SignatureOptions(Duration window, int maxNonces) {}
+    /** Sessions at a time, unless there can be more users. */
+    private static final int SESSIONS = 100_000;
 
     /**
      * The options of passwords.
      *
      * @param cost {@code gateway.password-memory} in KiB, {@code gateway.password-passes}
-     * @param maxWaiting {@code gateway.max-passwords}: passwords that are hashed or wait to be hashed
      * @param attemptsPerSecond {@code gateway.attempts-per-minute}: passwords that an address may try, per second
      */
-    public record PasswordOptions(Password.Cost cost, int maxWaiting, double attemptsPerSecond) {}
+    public record PasswordOptions(Password.Cost cost, double attemptsPerSecond) {}
 
     /**
      * The options of the registration.
@@ -63,21 +55,17 @@ public record IdentityOptions(
         Password.Cost cost = new Password.Cost(
                 settings.integer("gateway.password-memory", Password.Cost.DEFAULT.memoryKib(), 64, 1_048_576),
                 settings.integer("gateway.password-passes", Password.Cost.DEFAULT.passes(), 1, 20));
+        int maxUsers = settings.integer("gateway.max-users", 100_000, 1, 10_000_000);
         return new IdentityOptions(
                 new Sessions.Terms(
                         settings.duration("gateway.access-lifetime", "5m", "1s", "1h"),
                         settings.duration("gateway.refresh-lifetime", "12h", "1m", "30d"),
-                        settings.integer("gateway.max-sessions", 100_000, 1, 10_000_000)),
-                new SignatureOptions(
-                        settings.duration("gateway.signature-window", "10s", "1s", "5m"),
-                        settings.integer("gateway.max-nonces", 1_000_000, 100, 100_000_000)),
+                        Math.max(SESSIONS, maxUsers)),
+                settings.integer("gateway.max-nonces", 1_000_000, 100, 100_000_000),
                 new PasswordOptions(
-                        cost,
-                        settings.integer("gateway.max-passwords", 64, 1, 10_000),
-                        settings.integer("gateway.attempts-per-minute", 60, 1, 1_000_000) / 60.0),
+                        cost, settings.integer("gateway.attempts-per-minute", 60, 1, 1_000_000) / 60.0),
                 registration(settings),
-                settings.integer("gateway.max-users", 100_000, 1, 10_000_000),
-                settings.duration("gateway.login-timeout", "10s", "100ms", "5m"),
+                maxUsers,
                 FirstPassword.from(settings, cost));
     }
 

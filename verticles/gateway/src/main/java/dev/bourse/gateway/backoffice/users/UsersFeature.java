@@ -25,6 +25,7 @@ import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +37,12 @@ public final class UsersFeature implements Feature {
     private static final long EXPIRY_INTERVAL_MILLIS = 1_000;
     private static final long CLEANUP_INTERVAL_MILLIS = 60_000;
     private static final int PASSWORD_THREADS = 2;
+
+    /** Passwords that are hashed or wait to be hashed. */
+    private static final int MAX_PASSWORDS = 64;
+
+    /** Largest difference between the time of a signed request and the clock. */
+    private static final Duration SIGNATURE_WINDOW = Duration.ofSeconds(10);
 
     private final FeatureContext gateway;
     private final IdentityOptions options;
@@ -67,15 +74,15 @@ public final class UsersFeature implements Feature {
                 users,
                 secret,
                 stores.givenSecrets(),
-                options.signatures().window(),
-                options.signatures().maxNonces(),
+                SIGNATURE_WINDOW,
+                options.maxNonces(),
                 stores.signatures());
         Telemetry telemetry = gateway.telemetry();
         passwords = new Passwords(
                 gateway.vertx().createSharedWorkerExecutor("gateway-passwords", PASSWORD_THREADS),
                 random,
                 options.passwords().cost(),
-                options.passwords().maxWaiting(),
+                MAX_PASSWORDS,
                 telemetry);
         codes = new SecondFactorCodes(secret, length -> {
             byte[] bytes = new byte[length];
