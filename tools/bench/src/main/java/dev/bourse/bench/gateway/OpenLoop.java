@@ -24,27 +24,14 @@ final class OpenLoop implements Connection.AnswerListener, AutoCloseable {
     private final Histogram latencies = new Histogram(TimeUnit.MINUTES.toNanos(5), 3);
     private int next;
     private long accepted;
-    private long limited;
-    private long failed;
-    private int failedStatus;
 
     /**
      * Result of a run.
      *
      * @param sent number of requests
      * @param accepted answers with status 2xx
-     * @param limited answers with status 429
-     * @param failed other answers
-     * @param failedStatus status of the last failed answer
      */
-    record Result(
-            long sent,
-            long accepted,
-            long limited,
-            long failed,
-            int failedStatus,
-            double seconds,
-            Histogram latencies) {}
+    record Result(long sent, long accepted, double seconds, Histogram latencies) {}
 
     OpenLoop(List<? extends Connection> connections) throws IOException {
         this(connections, 0);
@@ -113,11 +100,6 @@ final class OpenLoop implements Connection.AnswerListener, AutoCloseable {
         latencies.recordValue(Math.max(1, System.nanoTime() - dueNanos));
         if (status < 300) {
             accepted++;
-        } else if (status == 429) {
-            limited++;
-        } else {
-            failed++;
-            failedStatus = status;
         }
     }
 
@@ -132,13 +114,10 @@ final class OpenLoop implements Connection.AnswerListener, AutoCloseable {
     private void begin() {
         latencies.reset();
         accepted = 0;
-        limited = 0;
-        failed = 0;
     }
 
     private Result result(long sent, long start) {
-        return new Result(
-                sent, accepted, limited, failed, failedStatus, (System.nanoTime() - start) / 1e9, latencies.copy());
+        return new Result(sent, accepted, (System.nanoTime() - start) / 1e9, latencies.copy());
     }
 
     private boolean sendOne(long dueNanos) throws IOException {
