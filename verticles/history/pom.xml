@@ -29,6 +29,13 @@
     <dependency>
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-files</artifactId>
+      <!-- The history needs only DuckDB. -->
+      <exclusions>
+        <exclusion><groupId>org.apache.arrow</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></exclusion>
+        <exclusion><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></exclusion>
+        <exclusion><groupId>org.tukaani</groupId><artifactId>xz</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

@@ -2,58 +2,53 @@ package dev.bourse.files;
 
 import dev.bourse.files.layout.Row;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import org.apache.arrow.flatbuf.Block;
-import org.apache.arrow.flatbuf.DictionaryBatch;
-import org.apache.arrow.flatbuf.Endianness;
-import org.apache.arrow.flatbuf.Field;
-import org.apache.arrow.flatbuf.Footer;
-import org.apache.arrow.flatbuf.Message;
-import org.apache.arrow.flatbuf.RecordBatch;
-import org.apache.arrow.flatbuf.Schema;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.memory.OutOfMemoryException;
+import org.apache.arrow.memory.RootAllocator;
+import org.apache.arrow.vector.FieldVector;
+import org.apache.arrow.vector.VectorSchemaRoot;
+import org.apache.arrow.vector.compression.CompressionCodec;
+import org.apache.arrow.vector.ipc.ArrowFileReader;
 
-/**
- * The rows of a Feather file, which is the IPC file of Arrow: batches of columns, and a footer with the schema and the
- * places of the batches. DuckDB would have to download an extension for it.
- */
+/** The rows of a Feather file, which is the IPC file of Arrow. DuckDB would have to download an extension for it. */
 final class ArrowRows implements RowSource {
     static final String MAGIC = "ARROW1";
 
-    private static final int MAX_METADATA_BYTES = 32 << 20;
-    private static final int MAX_DICTIONARY_BYTES = 128 << 20;
-    private static final int MAX_ROW_BYTES = 4 << 20;
-    private static final int MAX_COLUMNS = 20_000;
+    /** A batch is in memory as a whole, outside the heap. */
+    private static final long MAX_MEMORY_BYTES = 2L << 30;
 
-    /** The memory overhead of a text, beyond its characters. */
-    private static final int TEXT_BYTES = 48;
+    private static final int MAX_ROW_BYTES = 4 << 20;
 
     private final SourceFile file;
-    private final Footer footer;
-    private final List<Field> fields = new ArrayList<>();
     private final List<String> names = new ArrayList<>();
     private final List<String> leftOut = new ArrayList<>();
     private long number;
     private long unpacked;
 
-    /** A step of the reading. */
+    /** Works with the open file. */
     @FunctionalInterface
-    private interface Step<T> {
-        T take() throws IOException;
+    private interface Task {
+        void run(ArrowFileReader reader) throws IOException;
     }
 
     ArrowRows(SourceFile file) throws IOException {
         this.file = file;
-        try (FileChannel channel = FileChannel.open(file.unpacked())) {
-            this.footer = checked(() -> readFooter(channel));
+        read(reader -> {
+            for (FieldVector column : reader.getVectorSchemaRoot().getFieldVectors()) {
+                boolean readable = ArrowCells.of(column, reader).isPresent();
+                (readable ? names : leftOut).add(Objects.requireNonNullElse(column.getName(), ""));
+            }
+        });
+        if (names.isEmpty()) {
+            throw new IOException("no column has numbers, times or texts");
         }
     }
 
@@ -62,73 +57,28 @@ final class ArrowRows implements RowSource {
         return names;
     }
 
-    private Footer readFooter(FileChannel channel) throws IOException {
-        long tail = channel.size() - Integer.BYTES - MAGIC.length();
-        if (tail < MAGIC.length()) {
-            throw new IOException("the file is cut off");
-        }
-        LittleEndianInput end = ArrowBatch.region(channel, tail, channel.size() - tail);
-        long length = end.unsigned(Integer.BYTES);
-        if (!MAGIC.equals(new String(end.bytes(MAGIC.length()), StandardCharsets.ISO_8859_1))) {
-            throw new IOException("the file is cut off");
-        }
-        Footer found = Footer.getRootAsFooter(metadata(channel, tail - length, length));
-        Schema schema = found.schema();
-        if (schema.endianness() != Endianness.Little || schema.fieldsLength() > MAX_COLUMNS) {
-            throw new IOException("the file must be little-endian, with at most " + MAX_COLUMNS + " columns");
-        }
-        for (int column = 0; column < schema.fieldsLength(); column++) {
-            Field field = schema.fields(column);
-            fields.add(field);
-            ByteBuffer name = field.nameAsByteBuffer();
-            if (name != null && name.remaining() > 1_000) {
-                throw new IOException("the name of column " + (column + 1) + " has more than 1000 bytes");
-            }
-            (ArrowCells.isReadable(field) ? names : leftOut).add(name == null ? "" : field.name());
-        }
-        if (names.isEmpty()) {
-            throw new IOException("no column has numbers, times or texts");
-        }
-        return found;
-    }
-
     @Override
     public void scan(Predicate<Row> rows, Faults faults) throws IOException {
-        number = 0;
-        unpacked = 0;
-        try (FileChannel channel = FileChannel.open(file.unpacked())) {
-            Map<Long, List<String>> dictionaries = checked(() -> readDictionaries(channel));
-            boolean wanted = true;
-            for (int index = 0; wanted && index < checked(footer::recordBatchesLength); index++) {
-                int place = index;
-                try (ArrowBatch batch = checked(() -> batch(channel, footer.recordBatches(place)))) {
-                    List<ArrowCells> columns = checked(() -> columns(batch, dictionaries));
-                    for (long left = checked(batch::rows); wanted && left > 0; left--) {
-                        wanted = rows.test(checked(() -> nextRow(columns)));
+        read(reader -> {
+            VectorSchemaRoot batch = reader.getVectorSchemaRoot();
+            List<IntFunction<String>> columns = batch.getFieldVectors().stream()
+                    .flatMap(column -> ArrowCells.of(column, reader).stream())
+                    .toList();
+            while (reader.loadNextBatch()) {
+                for (int index = 0; index < batch.getRowCount(); index++) {
+                    if (!pass(row(columns, index), rows)) {
+                        return;
                     }
                 }
             }
-        }
+        });
     }
 
-    private List<ArrowCells> columns(ArrowBatch batch, Map<Long, List<String>> dictionaries) throws IOException {
-        List<ArrowCells> columns = new ArrayList<>();
-        for (Field field : fields) {
-            if (ArrowCells.isReadable(field)) {
-                columns.add(ArrowCells.of(field, batch, dictionaries));
-            } else {
-                ArrowCells.skip(field, batch, 0);
-            }
-        }
-        count(batch);
-        return columns;
-    }
-
-    private Row nextRow(List<ArrowCells> columns) throws IOException {
+    private Row row(List<IntFunction<String>> columns, int index) throws IOException {
         RowCells cells = new RowCells();
         long length = 0;
-        for (ArrowCells column : columns) {
-            String text = column.next();
+        for (IntFunction<String> column : columns) {
+            String text = column.apply(index);
             length += text.length();
             if (length > MAX_ROW_BYTES) {
                 throw new IOException("a row has more than " + MAX_ROW_BYTES + " bytes");
@@ -138,79 +88,74 @@ final class ArrowRows implements RowSource {
         return cells.row(++number, names);
     }
 
-    /** pandas writes its categories this way, such as a column of symbols. */
-    private Map<Long, List<String>> readDictionaries(FileChannel channel) throws IOException {
-        Map<Long, List<String>> dictionaries = new HashMap<>();
-        long bytes = 0;
-        for (int index = 0; index < footer.dictionariesLength(); index++) {
-            Block block = footer.dictionaries(index);
-            DictionaryBatch part = (DictionaryBatch) message(channel, block).header(new DictionaryBatch());
-            Field field = fields.stream()
-                    .filter(coded ->
-                            coded.dictionary() != null && coded.dictionary().id() == part.id())
-                    .filter(ArrowCells::isReadable)
-                    .findFirst()
-                    .orElse(null);
-            if (field == null) {
-                continue;
-            }
-            try (ArrowBatch batch = new ArrowBatch(channel, part.data(), block.offset() + block.metaDataLength())) {
-                ArrowCells cells = ArrowCells.ofValues(field, batch);
-                count(batch);
-                List<String> values = dictionaries.computeIfAbsent(part.id(), id -> new ArrayList<>());
-                for (long left = batch.rows(); left > 0; left--) {
-                    values.add(cells.next());
-                    bytes += TEXT_BYTES + values.getLast().length();
-                    if (bytes > MAX_DICTIONARY_BYTES) {
-                        throw new IOException("the categories have more than " + MAX_DICTIONARY_BYTES + " bytes");
-                    }
-                }
-            }
+    private static boolean pass(Row row, Predicate<Row> rows) {
+        try {
+            return rows.test(row);
+        } catch (RuntimeException failure) {
+            throw new ReceiverException(failure);
         }
-        return dictionaries;
     }
 
-    private void count(ArrowBatch batch) throws IOException {
-        unpacked = Math.addExact(unpacked, batch.unpackedBytes());
+    /** The library shows damage by unchecked exceptions of any kind. */
+    private void read(Task task) throws IOException {
+        number = 0;
+        unpacked = 0;
+        // A batch can be in memory both packed and unpacked, and the library rounds the size of a buffer up.
+        long limit = Math.min(MAX_MEMORY_BYTES / 4, file.maxUnpackedBytes()) * 4;
+        try (FileChannel channel = FileChannel.open(file.unpacked());
+                BufferAllocator memory = new RootAllocator(limit);
+                DeltaReader reader = new DeltaReader(channel, memory, ArrowCodec.factory(this::charge))) {
+            ArrowFooter.check(channel);
+            reader.loadDictionaries();
+            task.run(reader);
+        } catch (ReceiverException other) {
+            throw other.failure;
+        } catch (IOException | DateTimeException unreadable) {
+            throw refusal(Objects.requireNonNullElse(unreadable.getMessage(), "the file is damaged"), unreadable);
+        } catch (UncheckedIOException unreadable) {
+            throw refusal(String.valueOf(Objects.requireNonNull(unreadable.getCause()).getMessage()), unreadable);
+        } catch (OutOfMemoryException tooLarge) {
+            throw refusal("a batch needs more than " + (limit >> 20) + " MB, write it with fewer rows", tooLarge);
+        } catch (RuntimeException damaged) {
+            throw refusal("the file is damaged", damaged);
+        }
+    }
+
+    private void charge(long bytes) throws IOException {
+        unpacked = Math.addExact(unpacked, bytes);
         file.requireAllowed(unpacked);
     }
 
-    private static ArrowBatch batch(FileChannel channel, Block block) throws IOException {
-        RecordBatch header = (RecordBatch) message(channel, block).header(new RecordBatch());
-        return new ArrowBatch(channel, header, block.offset() + block.metaDataLength());
-    }
-
-    /** A message starts with its length. Since 2019, the marker -1 precedes the length. */
-    private static Message message(FileChannel channel, Block block) throws IOException {
-        ByteBuffer bytes = metadata(channel, block.offset(), block.metaDataLength());
-        return Message.getRootAsMessage(bytes.position(bytes.getInt(0) == -1 ? 8 : 4));
-    }
-
-    private static ByteBuffer metadata(FileChannel channel, long from, long length) throws IOException {
-        if (length > MAX_METADATA_BYTES) {
-            throw new IOException("the metadata must have at most " + MAX_METADATA_BYTES + " bytes, but has " + length);
-        }
-        return ByteBuffer.wrap(ArrowBatch.region(channel, from, length).bytes((int) length))
-                .order(ByteOrder.LITTLE_ENDIAN);
-    }
-
-    /** FlatBuffers checks nothing, so damaged metadata shows as a missing part or a wrong index. */
-    private <T> T checked(Step<T> step) throws IOException {
-        try {
-            return step.take();
-        } catch (IOException | DateTimeException unreadable) {
-            throw new IOException(place() + unreadable.getMessage(), unreadable);
-        } catch (RuntimeException damaged) {
-            throw new IOException(place() + "the file is damaged", damaged);
-        }
-    }
-
-    private String place() {
-        return number == 0 ? "" : "after row " + number + ": ";
+    private IOException refusal(String reason, Exception cause) {
+        return new IOException((number == 0 ? "" : "after row " + number + ": ") + reason, cause);
     }
 
     @Override
     public String toString() {
         return "Feather" + (leftOut.isEmpty() ? "" : ", without columns of other types: " + String.join(", ", leftOut));
+    }
+
+    /** Carries a failure of the receiver of the rows, which is no damage of the file. */
+    private static final class ReceiverException extends RuntimeException {
+        private final RuntimeException failure;
+
+        ReceiverException(RuntimeException failure) {
+            super(failure);
+            this.failure = failure;
+        }
+    }
+
+    /** The library's reader loads only the first part of each dictionary. This one also loads the additions. */
+    private static final class DeltaReader extends ArrowFileReader {
+        DeltaReader(FileChannel channel, BufferAllocator memory, CompressionCodec.Factory codecs) {
+            super(channel, memory, codecs);
+        }
+
+        void loadDictionaries() throws IOException {
+            int loaded = getDictionaryVectors().size();
+            for (int part = loaded; part < getDictionaryBlocks().size(); part++) {
+                loadDictionary(readDictionary());
+            }
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.bourse.files;
 
 import com.github.luben.zstd.ZstdInputStream;
+import dev.bourse.files.library.Library;
 import dev.bourse.platform.file.BoundedInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -76,8 +77,14 @@ public enum Compression {
         try {
             return switch (this) {
                 case GZIP -> new GZIPInputStream(raw, BUFFER_BYTES);
-                case ZSTD -> new ZstdInputStream(raw);
-                case XZ -> new XZInputStream(new BufferedInputStream(raw, BUFFER_BYTES), XZ_KILOBYTES);
+                case ZSTD -> {
+                    Library.ZSTD.require("zstd");
+                    yield ZstdDecoder.open(raw);
+                }
+                case XZ -> {
+                    Library.XZ.require("xz");
+                    yield XzDecoder.open(raw);
+                }
                 case NONE -> raw;
             };
         } catch (IOException damaged) {
@@ -89,5 +96,19 @@ public enum Compression {
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** A class of its own, because the JVM loads the library to verify the code that uses it. */
+    private static final class ZstdDecoder {
+        static InputStream open(InputStream raw) throws IOException {
+            return new ZstdInputStream(raw);
+        }
+    }
+
+    /** A class of its own, like {@link ZstdDecoder}. */
+    private static final class XzDecoder {
+        static InputStream open(InputStream raw) throws IOException {
+            return new XZInputStream(new BufferedInputStream(raw, BUFFER_BYTES), XZ_KILOBYTES);
+        }
     }
 }

@@ -11,6 +11,7 @@ import dev.bourse.files.layout.RowReader;
 import dev.bourse.files.layout.Survey;
 import dev.bourse.files.layout.TickerColumns;
 import dev.bourse.files.library.DuckDb;
+import dev.bourse.files.library.Library;
 import dev.bourse.files.record.LocalInstruments;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RecordVerdict;
@@ -22,8 +23,6 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -84,10 +83,11 @@ final class FileLoader implements AutoCloseable {
 
     private RowSource rowsOf(SourceFile file) throws IOException, SQLException {
         if (file.beginsWith("PAR1")) {
-            DuckDbRows parquet = DuckDbRows.parquet(database(), file);
+            DuckDbRows parquet = DuckDbRows.parquet(database("Parquet"), file);
             return byTicker(parquet, parquet.names());
         }
         if (file.beginsWith(ArrowRows.MAGIC)) {
+            Library.ARROW.require("Feather");
             ArrowRows feather = new ArrowRows(file);
             return byTicker(feather, feather.names());
         }
@@ -99,7 +99,7 @@ final class FileLoader implements AutoCloseable {
         }
         String head = file.headText();
         if (hints.columns().isEmpty() && LobsterReader.begins(head)) {
-            return new LobsterRows(file, dateOf(file), hints.zone().orElse(TickFormat.NEW_YORK));
+            return new LobsterRows(file, FileDay.of(file, hints));
         }
         if (JsonRowSource.isJson(head)) {
             return new JsonRowSource(file);
@@ -130,12 +130,12 @@ final class FileLoader implements AutoCloseable {
 
     private RowSource csv(SourceFile file, CsvDialect dialect) throws IOException {
         return dialect.aligned()
-                ? DuckDbRows.csv(database(), file, dialect)
-                : new PlainCsvRows(
-                        file,
-                        dialect,
-                        (rows, faults) ->
-                                DuckDbRows.csv(database(), file, dialect).scan(rows, faults));
+                ? anyCsv(file, dialect)
+                : new PlainCsvRows(file, dialect, (rows, faults) -> anyCsv(file, dialect).scan(rows, faults));
+    }
+
+    private RowSource anyCsv(SourceFile file, CsvDialect dialect) throws IOException {
+        return DuckDbRows.csv(database("CSV with quotes or irregular lines"), file, dialect);
     }
 
     private List<String> loadRows(SourceFile file, RowSource rows) throws IOException {
@@ -169,21 +169,13 @@ final class FileLoader implements AutoCloseable {
         return true;
     }
 
-    private LocalDate dateOf(SourceFile file) {
-        return hints.date()
-                .or(file.fileName()::date)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "the file has times of day only. Set --date, or put the date into its name as yyyymmdd"));
-    }
-
     private List<String> loadRecords(SourceFile file, TickFormat format) throws IOException {
-        LocalDate date = dateOf(file);
-        ZoneId zone = hints.zone().orElse(TickFormat.NEW_YORK);
+        FileDay day = FileDay.of(file, hints);
         ledger.begin(file.name(), false);
         overlaps.begin(file.name(), new FileContent(FileContent.TRADES, false));
         RecordCounters counters = new RecordCounters(rejected ->
                 ledger.reject(ledger.origin(rejected.number()), rejected.verdict(), rejected.excerpt(), ""));
-        RecordFormat records = format.reader(new SymbolCache(symbols), date, zone);
+        RecordFormat records = format.reader(new SymbolCache(symbols), day.midnight());
         FileTick tick = new FileTick();
         tick.priceDecimals = TickFormat.PRICE_DECIMALS;
         parse(file, records, counters, (symbol, time, price, size, flags) -> {
@@ -198,7 +190,7 @@ final class FileLoader implements AutoCloseable {
         });
         ledger.counters().adjust(RecordVerdict.ACCEPTED, counters.count(RecordVerdict.ACCEPTED));
         counters.report().notTicks().forEach(ledger.counters()::adjust);
-        return List.of(format.toString(), "times of day of " + date + " (--date) in " + zone + " (--zone)");
+        return List.of(format.toString(), day.toString());
     }
 
     private void parse(SourceFile file, RecordFormat records, RecordCounters counters, TickSink parsed)
@@ -221,7 +213,9 @@ final class FileLoader implements AutoCloseable {
         }
     }
 
-    private Connection database() throws IOException {
+    /** @param format the format that needs the database */
+    private Connection database(String format) throws IOException {
+        Library.DUCKDB.require(format);
         try {
             if (database == null) {
                 database = DuckDb.open(DATABASE_MEGABYTES, DATABASE_THREADS);

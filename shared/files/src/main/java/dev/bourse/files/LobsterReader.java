@@ -1,12 +1,9 @@
 package dev.bourse.files;
 
 import dev.bourse.files.format.Digits;
-import dev.bourse.platform.file.BoundedInput;
-import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
@@ -67,15 +64,21 @@ public final class LobsterReader implements Closeable {
         HALT
     }
 
-    /**
-     * Starts before the first event.
-     *
-     * @param messages the message file without compression
-     * @param book the orderbook file, or null if there is none
-     */
-    public LobsterReader(InputStream messages, @Nullable InputStream book) {
+    private LobsterReader(InputStream messages, @Nullable InputStream book) {
         this.messages = new Lines(messages, "line ");
         this.book = book == null ? null : new Lines(book, "the orderbook file, line ");
+    }
+
+    /** Opens a message file, and its orderbook file if there is one. The reader starts before the first event. */
+    public static LobsterReader open(SourceFile file) throws IOException {
+        Optional<String> book = bookOf(file);
+        InputStream messages = file.open();
+        try {
+            return new LobsterReader(messages, book.isPresent() ? file.openNeighbour(book.get()) : null);
+        } catch (IOException unreadable) {
+            messages.close();
+            throw unreadable;
+        }
     }
 
     /** Whether a text is the beginning of a message file. */
@@ -87,12 +90,12 @@ public final class LobsterReader implements Closeable {
         return 2 * lines.stream().filter(MESSAGE.asMatchPredicate()).count() > lines.size();
     }
 
-    /** The name or path of the orderbook file that belongs to a message file, if that is named as LOBSTER does. */
-    public static Optional<String> bookOf(String messageFile) {
-        return renamed(messageFile, "message", "orderbook");
+    /** The name of the orderbook file beside a message file, if there is one and both are named as LOBSTER does. */
+    public static Optional<String> bookOf(SourceFile messages) {
+        return renamed(messages.ownName(), "message", "orderbook").filter(messages::hasNeighbour);
     }
 
-    /** The reverse of {@link #bookOf}. */
+    /** The name of the message file that belongs to an orderbook file. */
     public static Optional<String> messagesOf(String bookFile) {
         return renamed(bookFile, "orderbook", "message");
     }
@@ -157,7 +160,7 @@ public final class LobsterReader implements Closeable {
 
     /** The line of the event in the message file, from 1. */
     public long line() {
-        return messages.number;
+        return messages.text.number();
     }
 
     /** Nanoseconds after midnight in New York. The name of the file has the date. */
@@ -222,24 +225,19 @@ public final class LobsterReader implements Closeable {
 
     /** Lines of numbers between commas or semicolons. Empty lines and a header are passed over. */
     private static final class Lines {
-        private final BufferedReader text;
-        private final String place;
+        private final NumberedLines text;
         private byte[] bytes = {};
         private int[] ends = new int[8];
         private int cells;
-        private long number;
 
         Lines(InputStream content, String place) {
-            this.text = new BufferedReader(
-                    new InputStreamReader(BoundedInput.ofLines(content, MAX_LINE_BYTES), StandardCharsets.UTF_8));
-            this.place = place;
+            this.text = new NumberedLines(content, MAX_LINE_BYTES, place);
         }
 
         boolean next() throws IOException {
-            String line = readLine();
-            while (line != null
-                    && (line.isBlank() || (number == 1 && HEADER.matcher(line).matches()))) {
-                line = readLine();
+            String line = text.next();
+            if (line != null && text.number() == 1 && HEADER.matcher(line).matches()) {
+                line = text.next();
             }
             if (line == null) {
                 return false;
@@ -253,17 +251,6 @@ public final class LobsterReader implements Closeable {
                 }
             }
             return true;
-        }
-
-        private @Nullable String readLine() throws IOException {
-            number++;
-            try {
-                return text.readLine();
-            } catch (BoundedInput.TooLargeException tooLarge) {
-                throw new IOException(place + number + ": " + tooLarge.getMessage(), tooLarge);
-            } catch (IOException broken) {
-                throw new IOException(place + number + ": the file is damaged or cut off", broken);
-            }
         }
 
         long whole(int cell, String field, long min, long max) throws IOException {
@@ -298,7 +285,7 @@ public final class LobsterReader implements Closeable {
         }
 
         IOException damage(String reason) {
-            return new IOException(place + number + ": " + reason);
+            return new IOException(text.place() + reason);
         }
     }
 }

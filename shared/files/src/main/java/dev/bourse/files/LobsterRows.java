@@ -2,15 +2,10 @@ package dev.bourse.files;
 
 import dev.bourse.files.layout.Row;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
-import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -22,25 +17,19 @@ final class LobsterRows implements RowSource {
     private static final List<String> QUOTE = List.of("time", "bid", "bid_size", "ask", "ask_size");
 
     private final SourceFile file;
-    private final Optional<String> book;
     private final long midnight;
-    private final String day;
+    private final FileDay day;
     private final RowCells cells = new RowCells();
 
-    LobsterRows(SourceFile file, LocalDate date, ZoneId zone) throws IOException {
+    LobsterRows(SourceFile file, FileDay day) {
         this.file = file;
-        Optional<String> name = LobsterReader.bookOf(file.ownName());
-        this.book = name.isPresent() && file.hasNeighbour(name.get()) ? name : Optional.empty();
-        // Clocks change in the night, and the times are those on the clocks of the day.
-        Instant noon = date.atTime(LocalTime.NOON).atZone(zone).toInstant();
-        this.midnight = Duration.between(Instant.EPOCH, noon).minusHours(12).toNanos();
-        this.day = "times of day of " + date + " (--date) in " + zone + " (--zone)";
+        this.day = day;
+        this.midnight = Duration.between(Instant.EPOCH, day.midnight()).toNanos();
     }
 
     @Override
     public void scan(Predicate<Row> rows, Faults faults) throws IOException {
-        try (InputStream levels = book.isPresent() ? file.openNeighbour(book.get()) : null;
-                LobsterReader events = new LobsterReader(file.open(), levels)) {
+        try (LobsterReader events = LobsterReader.open(file)) {
             long[] best = new long[4];
             for (boolean wanted = true; wanted && events.next(); ) {
                 wanted = rows.test(message(events)) && (events.levels() == 0 || rows.test(quote(events, best)));
@@ -79,7 +68,8 @@ final class LobsterRows implements RowSource {
     @Override
     public String toString() {
         return "LOBSTER, " + day + ", "
-                + book.map(name -> "with the quotes of " + name)
+                + LobsterReader.bookOf(file)
+                        .map(name -> "with the quotes of " + name)
                         .orElse("without quotes, since it has no orderbook file");
     }
 }

@@ -199,6 +199,11 @@ public final class SourceFile {
         return name.substring(zip.getName().length() + 1, name.lastIndexOf('/') + 1) + other;
     }
 
+    /** How many bytes the content may have, once all compression is undone. */
+    long maxUnpackedBytes() {
+        return allowance.bytes;
+    }
+
     /** Applies the size limit to a part of the file that is compressed separately. */
     void requireAllowed(long unpacked) throws IOException {
         if (unpacked > allowance.bytes) {

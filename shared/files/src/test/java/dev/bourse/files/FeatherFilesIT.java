@@ -20,7 +20,7 @@ final class FeatherFilesIT {
     @TempDir
     static Path folder;
 
-    /** The trades are enough for several blocks of LZ4, and for buffers that are not unpacked at once. */
+    /** The trades are enough for several blocks of LZ4. */
     @BeforeAll
     static void write() throws IOException, InterruptedException {
         DocumentExamples.runWithPandas("""
@@ -49,6 +49,16 @@ final class FeatherFilesIT {
                 "symbol": pyarrow.array(list(few.symbol), pyarrow.string_view()),
                 "price": [decimal.Decimal(str(price)) for price in few.price], "is_buyer_maker": few.is_buyer_maker})
             pyarrow.feather.write_feather(views, "views.arrow")
+            narrow = views.set_column(4, "price", views["price"].cast(pyarrow.decimal64(9, 2)))
+            pyarrow.feather.write_feather(narrow, "narrow.arrow")
+            symbols = list(few.symbol.unique())
+            parts = [views.slice(start, length).set_column(3, "symbol", pyarrow.DictionaryArray.from_arrays(
+                         [symbols.index(symbol) for symbol in few.symbol[start:start + length]], known))
+                     for start, length, known in [(0, 1, symbols[:1]), (1, 99, symbols)]]
+            options = pyarrow.ipc.IpcWriteOptions(emit_dictionary_deltas=True)
+            with pyarrow.ipc.new_file("deltas.arrow", parts[0].schema, options=options) as deltas:
+                for part in parts:
+                    deltas.write_table(part)
             pyarrow.feather.write_feather(pyarrow.table({"price": numpy.zeros(3_000_000)}), "zeros.feather",
                                           compression="zstd", chunksize=10**7)
             tickers = pandas.DataFrame([[11, 51, 10, 50], [None, 52, None, 51]],
@@ -67,6 +77,7 @@ final class FeatherFilesIT {
         "batches.feather, few.csv",
         "categories.feather, few.csv",
         "views.arrow, few.csv",
+        "deltas.arrow, few.csv",
         "tickers.feather, tickers.csv",
         "tickers.parquet, tickers.csv"
     })
@@ -81,6 +92,12 @@ final class FeatherFilesIT {
     void columnsOfOtherTypesAreNamed() throws IOException {
         assertThat(Reading.of("", folder.resolve("small.feather")).notes)
                 .contains("Feather, without columns of other types: structs, nothing, lists");
+    }
+
+    @Test
+    void decimalsThatTheLibraryCannotReadAreNamed() {
+        assertThatThrownBy(() -> Reading.of("", folder.resolve("narrow.arrow")))
+                .hasMessageContaining("the decimals of the column price must have 128 or 256 bits");
     }
 
     @Test

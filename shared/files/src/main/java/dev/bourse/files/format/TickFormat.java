@@ -2,9 +2,7 @@ package dev.bourse.files.format;
 
 import dev.bourse.files.record.SymbolCache;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
-import java.time.LocalTime;
-import java.time.ZoneId;
+import java.time.Instant;
 import java.util.Optional;
 
 /** The formats that have a parser of their own, because they are binary or need its speed. Both have times of day. */
@@ -14,9 +12,6 @@ public enum TickFormat {
 
     /** The decimals of prices in both formats. Sizes have none. */
     public static final int PRICE_DECIMALS = 4;
-
-    /** The usual zone of the times. */
-    public static final ZoneId NEW_YORK = ZoneId.of("America/New_York");
 
     private static final int LONGEST_LINE = 1 << 16;
 
@@ -28,7 +23,7 @@ public enum TickFormat {
 
     /** The format of a stream that begins with these bytes. Empty for any other. */
     public static Optional<TickFormat> detect(byte[] head) {
-        if (ItchRecords.isItch(head, head.length)) {
+        if (ItchMessage.begins(head)) {
             return Optional.of(ITCH);
         }
         return new String(head, StandardCharsets.ISO_8859_1).startsWith(UsTradesCsv.HEADER)
@@ -36,17 +31,11 @@ public enum TickFormat {
                 : Optional.empty();
     }
 
-    /** Creates a parser for the ticks of one day. */
-    public RecordFormat reader(SymbolCache symbols, LocalDate day, ZoneId zone) {
-        // Counted back from noon, so that the trading hours are right on days on which the clocks change.
-        long midnight = day.atTime(LocalTime.NOON)
-                .atZone(zone)
-                .minusHours(12)
-                .toInstant()
-                .toEpochMilli();
+    /** Creates a parser for the ticks of the day that begins at this time. */
+    public RecordFormat reader(SymbolCache symbols, Instant midnight) {
         return switch (this) {
-            case US_TRADES -> new LineRecords(new UsTradesCsv(symbols, midnight), LONGEST_LINE);
-            case ITCH -> new ItchRecords(new ItchMessages(symbols, midnight));
+            case US_TRADES -> new LineRecords(new UsTradesCsv(symbols, midnight.toEpochMilli()), LONGEST_LINE);
+            case ITCH -> new ItchTicks(symbols, midnight.toEpochMilli());
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.bourse.files.replay;
 
+import dev.bourse.files.NumberedLines;
 import dev.bourse.files.format.JsonValue;
 import dev.bourse.files.replay.ShadowBook.Quote;
 import dev.bourse.platform.http.ExactJson;

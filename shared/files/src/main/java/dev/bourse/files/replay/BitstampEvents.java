@@ -1,5 +1,6 @@
 package dev.bourse.files.replay;
 
+import dev.bourse.files.NumberedLines;
 import dev.bourse.files.replay.ShadowBook.Execution;
 import dev.bourse.files.replay.ShadowBook.Order;
 import java.io.IOException;

@@ -1,27 +1,24 @@
 package dev.bourse.files.replay;
 
-import dev.bourse.files.format.ItchMessages;
+import dev.bourse.files.format.ItchMessage;
 import dev.bourse.files.replay.ShadowBook.Order;
 import dev.bourse.platform.file.BoundedInput;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads one day of NASDAQ TotalView-ITCH 5.0, in which each message follows its length in two bytes. */
+/** Applies one day of NASDAQ TotalView-ITCH 5.0 to the books. */
 final class ItchEvents {
-    private static final long DAY_NANOS = 86_400_000_000_000L;
-
     private final ShadowMarket market;
     private final long midnight;
-    private final ByteBuffer message = ByteBuffer.allocate(1 << 16);
+    private final byte[] bytes = new byte[ItchMessage.MAX_BYTES];
+    private final ItchMessage message = new ItchMessage().wrap(bytes, 0);
 
     /** Most messages name only the reference of an order, and the locate code of its stock. */
     private final Map<Long, ShadowBook> books = new HashMap<>();
@@ -49,46 +46,44 @@ final class ItchEvents {
     }
 
     private boolean next(InputStream input) throws IOException {
-        byte[] bytes = message.array();
-        int begin = input.readNBytes(bytes, 0, 3);
+        int head = input.readNBytes(bytes, 0, ItchMessage.HEAD_BYTES);
         // A length of 0 without a message ends a session.
-        if (begin == 0 || (begin == 2 && message.getShort(0) == 0)) {
+        if (head == 0 || (head == ItchMessage.PREFIX_BYTES && bytes[0] == 0 && bytes[1] == 0)) {
             return false;
         }
-        if (begin < 3) {
+        if (head < ItchMessage.HEAD_BYTES) {
             throw new EOFException();
         }
-        int framed = Short.toUnsignedInt(message.getShort(0));
-        bytes[0] = bytes[2];
-        int length = ItchMessages.length(bytes[0]);
+        char type = message.type();
+        int length = ItchMessage.lengthOf(type);
         if (length == 0) {
-            throw new IllegalArgumentException("its type has the code " + (bytes[0] & 0xff) + ", which ITCH 5.0 lacks");
+            throw new IllegalArgumentException("its type has the code " + (int) type + ", which ITCH 5.0 lacks");
         }
-        if (framed != 0 && framed != length) {
+        if (!message.isValid()) {
             throw new IllegalArgumentException(
-                    "it has " + framed + " bytes, but its type " + (char) bytes[0] + " has " + length);
+                    "it has " + message.length() + " bytes, but its type " + type + " has " + length);
         }
-        if (input.readNBytes(bytes, 1, length - 1) < length - 1) {
+        if (input.readNBytes(bytes, head, length - 1) < length - 1) {
             throw new EOFException();
         }
         return true;
     }
 
     private void apply() {
-        switch (message.get(0)) {
+        switch (message.type()) {
             case 'A', 'F' -> add();
             case 'E', 'C', 'X', 'D', 'U' -> {
-                if (chosenLocates.get(locate())) {
+                if (chosenLocates.get(message.locate())) {
                     change();
                 }
             }
             case 'P' -> {
-                if (market.wants(stock(24))) {
+                if (market.wants(message.stock())) {
                     market.omit(Omission.HIDDEN_TRADE);
                 }
             }
             case 'Q' -> {
-                if (message.getLong(11) != 0 && market.wants(stock(19))) {
+                if (message.shares() != 0 && market.wants(message.stock())) {
                     market.omit(Omission.AUCTION_TRADE);
                 }
             }
@@ -99,26 +94,26 @@ final class ItchEvents {
     }
 
     private void add() {
-        String symbol = stock(24);
+        String symbol = message.stock();
         if (!market.wants(symbol)) {
             return;
         }
-        byte side = message.get(19);
+        char side = message.side();
         if (side != 'B' && side != 'S') {
-            throw new IllegalArgumentException("the side must be B or S, but has the code " + (side & 0xff));
+            throw new IllegalArgumentException("the side must be B or S, but has the code " + (int) side);
         }
         setTime();
-        chosenLocates.set(locate());
+        chosenLocates.set(message.locate());
         ShadowBook book = market.book(symbol, ShadowMarket.Notation.US_STOCK);
         if (begun.add(book)) {
             book.clear();
         }
-        book.add(message.getLong(11), side == 'B', unsigned(32), unsigned(20));
-        books.put(message.getLong(11), book);
+        book.add(message.reference(), side == 'B', message.price(), message.shares());
+        books.put(message.reference(), book);
     }
 
     private void change() {
-        long reference = message.getLong(11);
+        long reference = message.reference();
         ShadowBook book = books.get(reference);
         Order order = book == null ? null : book.find(reference);
         if (book == null || order == null) {
@@ -126,14 +121,14 @@ final class ItchEvents {
             return;
         }
         setTime();
-        switch (message.get(0)) {
-            case 'E' -> book.execute(order, unsigned(19));
+        switch (message.type()) {
+            case 'E' -> book.execute(order, message.shares());
             case 'C' -> executeAtPrice(book, order);
-            case 'X' -> book.reduce(order, unsigned(19));
+            case 'X' -> book.reduce(order, message.shares());
             case 'D' -> book.reduce(order, order.size);
             default -> {
-                book.replace(order, message.getLong(19), unsigned(31), unsigned(27));
-                books.put(message.getLong(19), book);
+                book.replace(order, message.newReference(), message.price(), message.shares());
+                books.put(message.newReference(), book);
             }
         }
         if (book.find(reference) == null) {
@@ -142,31 +137,19 @@ final class ItchEvents {
     }
 
     private void executeAtPrice(ShadowBook book, Order order) {
-        if (message.get(31) == 'Y' && unsigned(32) == order.price) {
-            book.execute(order, unsigned(19));
+        if (message.isPrintable() && message.price() == order.price) {
+            book.execute(order, message.shares());
         } else {
             market.omit(Omission.AUCTION_TRADE);
-            book.reduce(order, unsigned(19));
+            book.reduce(order, message.shares());
         }
     }
 
     private void setTime() {
-        long nanos = message.getLong(3) & 0xffff_ffff_ffffL;
-        if (nanos >= DAY_NANOS) {
-            throw new IllegalArgumentException("the time must be within one day, but is " + nanos + " ns");
+        if (!message.hasValidTime()) {
+            throw new IllegalArgumentException(
+                    "the time must be within one day, but is " + message.nanoOfDay() + " ns");
         }
-        market.at(midnight + nanos / 1_000, 0);
-    }
-
-    private int locate() {
-        return Short.toUnsignedInt(message.getShort(1));
-    }
-
-    private long unsigned(int at) {
-        return Integer.toUnsignedLong(message.getInt(at));
-    }
-
-    private String stock(int at) {
-        return new String(message.array(), at, 8, StandardCharsets.ISO_8859_1).stripTrailing();
+        market.at(midnight + message.nanoOfDay() / 1_000, 0);
     }
 }

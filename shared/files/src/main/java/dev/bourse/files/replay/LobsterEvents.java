@@ -1,6 +1,7 @@
 package dev.bourse.files.replay;
 
 import dev.bourse.files.LobsterReader;
+import dev.bourse.files.NumberedLines;
 import dev.bourse.files.replay.ShadowBook.Order;
 import dev.bourse.files.replay.ShadowBook.Quote;
 import java.io.IOException;

@@ -1,10 +1,12 @@
 package dev.bourse.files.replay;
 
 import dev.bourse.files.DbnReader;
+import dev.bourse.files.FileDay;
 import dev.bourse.files.FileOptions;
 import dev.bourse.files.LobsterReader;
 import dev.bourse.files.ReadListener;
 import dev.bourse.files.SourceFile;
+import dev.bourse.files.format.ItchMessage;
 import dev.bourse.files.format.TickFormat;
 import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.platform.config.Settings;
@@ -13,9 +15,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.YearMonth;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,8 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Makes a recorded market of files. The format and the compression of each are found from its content. All files are
@@ -34,10 +31,6 @@ import java.util.regex.Pattern;
 public final class ReplayFiles {
     private static final String FORMATS =
             "ITCH 5.0, LOBSTER, DBN, the order events of Bitstamp, or the messages of Binance";
-
-    /** NASDAQ names its files as 01302019.NASDAQ_ITCH50. */
-    private static final Pattern MONTH_FIRST =
-            Pattern.compile("(?<!\\d)(0[1-9]|1[0-2])([0-3]\\d)(20\\d\\d)\\.\\w+ITCH");
 
     private final FileOptions options;
     private final SpooledRecording recording;
@@ -129,7 +122,7 @@ public final class ReplayFiles {
             new DbnEvents(market, dbn).read();
             return dbn.toString();
         }
-        if (TickFormat.detect(file.head()).equals(Optional.of(TickFormat.ITCH))) {
+        if (ItchMessage.begins(file.head())) {
             new ItchEvents(market, midnight(file)).read(content);
             return TickFormat.ITCH.toString();
         }
@@ -147,7 +140,7 @@ public final class ReplayFiles {
             return "messages of Binance, by level";
         }
         if (LobsterReader.begins(head)) {
-            return readLobster(file, content);
+            return readLobster(file);
         }
         Optional<String> messages = LobsterReader.messagesOf(file.ownName());
         if (messages.isPresent() && file.hasNeighbour(messages.get())) {
@@ -170,17 +163,16 @@ public final class ReplayFiles {
         return String.format(Locale.ROOT, "order events of Bitstamp, as %s, with %,d trades", symbol, trades);
     }
 
-    private String readLobster(SourceFile file, InputStream messages) throws IOException {
-        String name = file.ownName();
-        String symbol = symbolOr(name.split("[_.]", -1)[0].toUpperCase(Locale.ROOT));
-        Optional<String> bookName = LobsterReader.bookOf(name).filter(file::hasNeighbour);
+    private String readLobster(SourceFile file) throws IOException {
+        String symbol = symbolOr(file.ownName().split("[_.]", -1)[0].toUpperCase(Locale.ROOT));
         if (!market.wants(symbol)) {
             return "left out, since it has " + symbol;
         }
-        try (InputStream book = bookName.isPresent() ? file.openNeighbour(bookName.get()) : null) {
-            new LobsterEvents(market, symbol, new LobsterReader(messages, book)).read(midnight(file));
-            return "messages of LOBSTER"
-                    + (book == null ? " without their orderbook file, so the book lacks what they do not show" : "");
+        try (LobsterReader lobster = LobsterReader.open(file)) {
+            new LobsterEvents(market, symbol, lobster).read(midnight(file));
+            return LobsterReader.bookOf(file).isPresent()
+                    ? "messages of LOBSTER"
+                    : "messages of LOBSTER without their orderbook file, so the book lacks what they do not show";
         }
     }
 
@@ -189,26 +181,9 @@ public final class ReplayFiles {
         return options.hints().symbol().orElse(fromName);
     }
 
+    /** In microseconds since 1970. */
     private long midnight(SourceFile file) throws IOException {
         needsDate = true;
-        LocalDate date = options.hints()
-                .date()
-                .or(() -> monthFirst(file.name()))
-                .or(file.fileName()::date)
-                .orElseThrow(() -> new IOException(
-                        "the file has times of day only. Set --date, or put the date into its name as yyyymmdd"));
-        ZoneId zone = options.hints().zone().orElse(TickFormat.NEW_YORK);
-        return date.atStartOfDay(zone).toEpochSecond() * 1_000_000;
-    }
-
-    private static Optional<LocalDate> monthFirst(String name) {
-        Matcher date = MONTH_FIRST.matcher(name);
-        if (!date.find()) {
-            return Optional.empty();
-        }
-        YearMonth month = YearMonth.of(Integer.parseInt(date.group(3)), Integer.parseInt(date.group(1)));
-        return Optional.of(Integer.parseInt(date.group(2)))
-                .filter(month::isValidDay)
-                .map(month::atDay);
+        return FileDay.of(file, options.hints()).midnight().toEpochMilli() * 1_000;
     }
 }

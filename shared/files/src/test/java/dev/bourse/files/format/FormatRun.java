@@ -1,5 +1,6 @@
 package dev.bourse.files.format;
 
+import dev.bourse.files.FileDay;
 import dev.bourse.files.record.LocalInstruments;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RecordVerdict;
@@ -37,8 +38,8 @@ final class FormatRun {
     }
 
     private static FormatRun of(TickFormat format, LocalInstruments instruments) {
-        return new FormatRun(
-                format.reader(new SymbolCache(instruments), LocalDate.of(2013, 10, 7), TickFormat.NEW_YORK));
+        FileDay day = new FileDay(LocalDate.of(2013, 10, 7), FileDay.NEW_YORK);
+        return new FormatRun(format.reader(new SymbolCache(instruments), day.midnight()));
     }
 
     FormatRun read(String text) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.bourse.files.library.DuckDb;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -14,9 +15,15 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.memory.RootAllocator;
+import org.apache.arrow.vector.VectorSchemaRoot;
+import org.apache.arrow.vector.ipc.ArrowFileReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +125,33 @@ final class TableWriterTest {
 
         assertThatThrownBy(table::close).hasMessageContaining("the column value needs 39 digits");
         assertThat(folder.toFile().list()).containsExactly("fits." + format);
+    }
+
+    @Test
+    void arrowKeepsEachTypeAndItsEmptyValuesOverSeveralBatches() throws IOException {
+        List<Column> columns =
+                List.of(Column.text("name"), Column.integer("count"), Column.time("time"), Column.decimal("value"));
+        List<String> expected = new ArrayList<>();
+        try (TableWriter table = TableFormat.ARROW.create(folder, "t", columns)) {
+            for (int row = 0; row < 5_000; row++) {
+                long count = row % 3 == 0 ? TableWriter.ABSENT : row;
+                table.text("Zürich " + row).integer(count).integer(row).decimal(-row, 2).endRow();
+                expected.add(Arrays.asList("Zürich " + row, row % 3 == 0 ? null : row, row, BigDecimal.valueOf(-row, 2))
+                        .toString());
+            }
+        }
+
+        List<String> rows = new ArrayList<>();
+        try (BufferAllocator memory = new RootAllocator();
+                ArrowFileReader reader = new ArrowFileReader(FileChannel.open(folder.resolve("t.arrow")), memory)) {
+            VectorSchemaRoot batch = reader.getVectorSchemaRoot();
+            while (reader.loadNextBatch()) {
+                IntStream.range(0, batch.getRowCount())
+                        .mapToObj(row -> batch.getFieldVectors().stream().map(column -> column.getObject(row)))
+                        .forEach(cells -> rows.add(cells.toList().toString()));
+            }
+        }
+        assertThat(rows).isEqualTo(expected);
     }
 
     @Test

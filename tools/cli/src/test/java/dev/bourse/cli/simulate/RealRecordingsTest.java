@@ -7,7 +7,7 @@ import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
-import dev.bourse.files.format.ItchMessages;
+import dev.bourse.files.format.ItchMessage;
 import dev.bourse.files.replay.ReplayFiles;
 import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.simulator.OutputObserver;
@@ -251,7 +251,7 @@ class RealRecordingsTest {
         Map<Long, Long> book = new HashMap<>();
         int compared = 0;
         long time = 0;
-        for (int at = 2; at < bytes.limit(); at += 2 + ItchMessages.length(bytes.get(at))) {
+        for (int at = 2; at < bytes.limit(); at += 2 + ItchMessage.lengthOf((char) bytes.get(at))) {
             long next = midnight + (bytes.getLong(at + 3) & 0xffff_ffff_ffffL) / 1_000;
             if (next > time && time >= recording.firstTime()) {
                 exchange.runUntil(time);

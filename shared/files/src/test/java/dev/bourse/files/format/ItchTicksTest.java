@@ -10,10 +10,10 @@ import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-final class ItchRecordsTest {
+final class ItchTicksTest {
     private final ByteArrayOutputStream stream = new ByteArrayOutputStream();
 
-    private ItchRecordsTest message(char type, int length, Object... fields) {
+    private ItchTicksTest message(char type, int length, Object... fields) {
         ByteBuffer message = ByteBuffer.allocate(length + 2);
         message.putShort((short) length)
                 .put((byte) type)
@@ -33,7 +33,7 @@ final class ItchRecordsTest {
         return this;
     }
 
-    private ItchRecordsTest added(long reference, int shares, int price) {
+    private ItchTicksTest added(long reference, int shares, int price) {
         return message('A', 36, reference, 'B', shares, "ABC     ", price);
     }
 

@@ -1,8 +1,9 @@
-package dev.bourse.files.replay;
+package dev.bourse.files;
 
 import dev.bourse.files.format.Digits;
 import dev.bourse.platform.file.BoundedInput;
 import java.io.BufferedReader;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -10,21 +11,27 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** The lines of a text that are not empty, with their numbers. */
-final class NumberedLines {
+public final class NumberedLines implements Closeable {
     /** A snapshot of Binance with 5,000 levels has 330 KB. */
     private static final int MAX_LINE_BYTES = 4 << 20;
 
     private final BufferedReader text;
+    private final String label;
     private long number;
 
-    NumberedLines(InputStream content) {
-        text = new BufferedReader(
-                new InputStreamReader(BoundedInput.ofLines(content, MAX_LINE_BYTES), StandardCharsets.UTF_8));
+    public NumberedLines(InputStream content) {
+        this(content, MAX_LINE_BYTES, "line ");
+    }
+
+    /** @param label what stands before the number of a line in a message */
+    NumberedLines(InputStream content, int maxLineBytes, String label) {
+        this.text = new BufferedReader(
+                new InputStreamReader(BoundedInput.ofLines(content, maxLineBytes), StandardCharsets.UTF_8));
+        this.label = label;
     }
 
     /** The next line, or null at the end. */
-    @Nullable
-    String next() throws IOException {
+    public @Nullable String next() throws IOException {
         try {
             String line;
             do {
@@ -33,22 +40,34 @@ final class NumberedLines {
             } while (line != null && line.isBlank());
             return line;
         } catch (BoundedInput.TooLargeException tooLarge) {
-            throw damage(number, tooLarge);
+            throw new IOException(place() + tooLarge.getMessage(), tooLarge);
         } catch (IOException broken) {
-            throw new IOException("line " + number + ": the file is damaged or cut off", broken);
+            throw new IOException(place() + "the file is damaged or cut off", broken);
         }
     }
 
-    long number() {
+    /** The number of the last line, from 1. */
+    public long number() {
         return number;
     }
 
-    static IOException damage(long line, Exception reason) {
+    /** The beginning of a message about the last line. */
+    String place() {
+        return label + number + ": ";
+    }
+
+    @Override
+    public void close() throws IOException {
+        text.close();
+    }
+
+    /** A failure that names its line. */
+    public static IOException damage(long line, Exception reason) {
         return new IOException("line " + line + ": " + reason.getMessage(), reason);
     }
 
     /** A number of 0 or more in units of its last decimal. */
-    static long scaled(String field, String text, int decimals) {
+    public static long scaled(String field, String text, int decimals) {
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         long value = Digits.decimal(bytes, 0, bytes.length, decimals);
         if (value < 0) {
