@@ -18,6 +18,7 @@
         <type name="FreeText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Up to 36 printable characters, padded with zero bytes. Only zero bytes mean no value"/>
         <type name="OptionalInt" primitiveType="int32" presence="optional" description="The smallest int32 means no value. 0 is a value"/>
         <type name="OptionalLong" primitiveType="int64" presence="optional" description="The smallest int64 means no value. 0 is a value"/>
+        <type name="FieldName" primitiveType="char" length="24" characterEncoding="US-ASCII" description="Name of a field of an order in the APIs, padded with zero bytes"/>
         <type name="CalendarName" primitiveType="char" length="32" characterEncoding="US-ASCII" description="Padded with zero bytes"/>
         <type name="Reason" primitiveType="char" length="80" characterEncoding="US-ASCII" description="Text of an operator, padded with zero bytes"/>
         <type name="TickColumn" primitiveType="int32" length="20" description="A number for each price range of a tick table, followed by zeros"/>
@@ -844,6 +845,10 @@
         <field name="allowed" id="9" type="int64" description="Allowed value in the units of the command for PRICE_COLLAR, ORDER_RATE and the reasons MAX_... and MIN_..., otherwise 0"/>
         <field name="commandTemplateId" id="10" type="uint16" description="Template id of the command, or 0 without a complete header"/>
         <field name="reason" id="11" type="RejectReason" description="Reason for the rejection"/>
+        <field name="rule" id="12" type="uint8" sinceVersion="3" description="Code of the OrderRule that an order has broken. 0 if the reason stands for one rule only"/>
+        <field name="field" id="13" type="FieldName" sinceVersion="3" description="The field that breaks the rule, or no value"/>
+        <field name="value" id="14" type="int64" sinceVersion="3" description="The value of that field if the rule depends on it, otherwise 0"/>
+        <field name="bound" id="15" type="int64" sinceVersion="3" description="What the rule compares the value with, or 0"/>
     </sbe:message>
     <sbe:message name="AccountOpened" id="102" bourse:topics="Account" description="An account was opened">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>

@@ -4,7 +4,6 @@ import dev.bourse.checks.Repository;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,22 +14,6 @@ import org.w3c.dom.NodeList;
 /** The tables in the documents of the protocols are generated from the schemas. */
 class ProtocolDocumentTest {
     private static final int LINE = 99;
-    /** The length of each type in bytes. An enumeration has 1 byte. */
-    private static final Map<String, Integer> LENGTHS = Map.ofEntries(
-            Map.entry("int64", 8),
-            Map.entry("int32", 4),
-            Map.entry("uint16", 2),
-            Map.entry("Symbol", 16),
-            Map.entry("FreeText", 36),
-            Map.entry("Text64", 64),
-            Map.entry("Text256", 256),
-            Map.entry("OrderEvent", 88),
-            Map.entry("OptionalInt", 4),
-            Map.entry("OptionalLong", 8),
-            Map.entry("Padding4", 4),
-            Map.entry("Padding7", 7),
-            Map.entry("Refusal", 4),
-            Map.entry("Repeat", 4));
 
     @ParameterizedTest
     @CsvSource({
@@ -91,9 +74,31 @@ class ProtocolDocumentTest {
                 String type = field.getAttribute("type");
                 out.append("| %d | %s | %s | %s |%n"
                         .formatted(offset, field.getAttribute("name"), type, field.getAttribute("description")));
-                offset += LENGTHS.getOrDefault(type, 1);
+                offset += length(message.getOwnerDocument().getDocumentElement(), type);
             }
         }
+    }
+
+    /** The length of a type of the schema in bytes. */
+    private static int length(Element schema, String type) {
+        if (type.matches("char|u?int(8|16|32|64)")) {
+            return type.equals("char") ? 1 : Integer.parseInt(type.replaceAll("\\D", "")) / Byte.SIZE;
+        }
+        Element defined = children(children(schema, "types").getFirst(), "*").stream()
+                .filter(each -> each.getAttribute("name").equals(type) && !each.getTagName().equals("validValue"))
+                .findFirst()
+                .orElseThrow();
+        return length(schema, defined);
+    }
+
+    private static int length(Element schema, Element type) {
+        return switch (type.getTagName()) {
+            case "type" -> length(schema, type.getAttribute("primitiveType"))
+                    * (type.hasAttribute("length") ? Integer.parseInt(type.getAttribute("length")) : 1);
+            case "ref" -> length(schema, type.getAttribute("type"));
+            case "composite" -> children(type, "*").stream().mapToInt(part -> length(schema, part)).sum();
+            default -> length(schema, type.getAttribute("encodingType"));
+        };
     }
 
     private static String wrapped(String text) {

@@ -8,7 +8,6 @@ import dev.bourse.gateway.model.OrderSteps;
 import dev.bourse.gateway.model.Step;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
-import dev.bourse.gateway.order.RefusedOrder;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -147,13 +146,8 @@ final class StrategyOrders {
         if (reason == null || status.event() == OrderStatus.Event.CANCELLED) {
             return status.reason();
         }
-        RefusedOrder order =
-                RefusedOrder.of(status.order(), steps(status.order().instrumentId()), 0);
-        return text(status.refused()
-                .map(asked -> order.changed(
-                        asked.triggered(), asked.price(), asked.quantity(), asked.stopPrice(), asked.further()))
-                .orElse(order)
-                .problem(reason)
+        return text(status.brokenRule()
+                .map(broken -> Rejections.problem(broken, steps(status.order().instrumentId())))
                 .orElseGet(() -> Rejections.problem(reason)));
     }
 

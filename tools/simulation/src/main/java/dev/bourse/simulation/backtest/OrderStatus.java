@@ -1,7 +1,7 @@
 package dev.bourse.simulation.backtest;
 
 import dev.bourse.exchange.order.NewOrder;
-import dev.bourse.exchange.order.OrderChange;
+import dev.bourse.exchange.risk.BrokenRule;
 import java.util.Optional;
 
 /**
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param reason why it was rejected or cancelled, such as {@code insufficient-funds}, otherwise empty
  * @param order its present terms
  * @param remaining 0 if the order has ended
- * @param refused the replace that was rejected, if that is the event
+ * @param brokenRule the rule that a rejected order or change has broken, if its reason stands for several
  */
 public record OrderStatus(
         long time,
@@ -24,14 +24,7 @@ public record OrderStatus(
         NewOrder order,
         long filled,
         long remaining,
-        Optional<Replace> refused) {
-    /**
-     * The new terms of a replace. A value of 0 leaves that term unchanged.
-     *
-     * @param triggered whether the order's stop had triggered before
-     */
-    public record Replace(boolean triggered, long price, long quantity, long stopPrice, OrderChange further) {}
-
+        Optional<BrokenRule> brokenRule) {
     /** What has happened. */
     public enum Event {
         /** The order is on its way. Only {@link Broker#openOrders} shows this. */

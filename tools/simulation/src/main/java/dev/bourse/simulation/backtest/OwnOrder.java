@@ -8,6 +8,9 @@ import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.risk.BrokenRule;
+import dev.bourse.exchange.risk.FieldChecks;
+import dev.bourse.exchange.risk.OrderRule;
 import dev.bourse.market.message.Signal;
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -102,24 +105,31 @@ final class OwnOrder {
     }
 
     /**
-     * Why it cannot be changed while it is outside the core, or NULL_VAL. As in the core, a change adds no kind of
-     * term. An order for an amount has no quantity before the core has seen it.
+     * The rule that a change breaks while the order is outside the core. As in the core, a change adds no kind of term.
+     * An order for an amount has no quantity before the core has seen it.
      */
-    RejectReason refusal(long price, long quantity, long stopPrice, OrderChange change) {
+    Optional<BrokenRule> refusal(long price, long quantity, long stopPrice, OrderChange change) {
         if (quantity < 0 || remaining == 0) {
-            return RejectReason.INVALID_QUANTITY;
+            OrderRule rule = remaining == 0 ? OrderRule.AMOUNT_NOT_CONVERTED : OrderRule.NO_QUANTITY;
+            return broken(RejectReason.INVALID_QUANTITY, rule, OrderField.QUANTITY);
         } else if (price != 0 && terms.price() == 0) {
-            return RejectReason.INVALID_PRICE;
+            return broken(RejectReason.INVALID_PRICE, OrderRule.NEW_LIMIT, OrderField.PRICE);
         } else if (stopPrice != 0 && stopPrice() == 0) {
-            return RejectReason.INVALID_STOP_PRICE;
+            return broken(RejectReason.INVALID_STOP_PRICE, OrderRule.NEW_STOP_PRICE, OrderField.STOP_PRICE);
         } else if (change.get(OrderField.DISPLAY_QUANTITY) != 0 && terms.get(OrderField.DISPLAY_QUANTITY) == 0) {
-            return RejectReason.INVALID_DISPLAY_QUANTITY;
+            return broken(RejectReason.INVALID_DISPLAY_QUANTITY, OrderRule.NEW_ICEBERG, OrderField.DISPLAY_QUANTITY);
         } else if (change.get(OrderField.EXPIRE_TIME) != 0 && terms.timeInForce() != TimeInForce.GTD) {
-            return RejectReason.INVALID_EXPIRE_TIME;
+            return broken(RejectReason.INVALID_EXPIRE_TIME, OrderRule.NEW_EXPIRY, OrderField.EXPIRE_TIME);
         } else if (change.isTrailing() && (triggered || !terms.isTrailing())) {
-            return RejectReason.INVALID_TRAIL;
+            return broken(RejectReason.INVALID_TRAIL, OrderRule.NEW_TRAIL, FieldChecks.trailField(change));
         }
-        return change.isBracket() && !terms.isBracket() ? RejectReason.INVALID_BRACKET : RejectReason.NULL_VAL;
+        return change.isBracket() && !terms.isBracket()
+                ? broken(RejectReason.INVALID_BRACKET, OrderRule.NEW_BRACKET, FieldChecks.bracketField(change))
+                : Optional.empty();
+    }
+
+    private static Optional<BrokenRule> broken(RejectReason reason, OrderRule rule, OrderField field) {
+        return Optional.of(new BrokenRule(reason, rule, field, 0, 0));
     }
 
     void set(OrderField field, long value) {

@@ -17,6 +17,7 @@ import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.protocol.ReplaceOrderEncoder;
+import dev.bourse.exchange.risk.BrokenRule;
 import dev.bourse.simulation.backtest.OrderStatus.Event;
 import dev.bourse.simulator.OutputObserver;
 import dev.bourse.simulator.SimulatedExchange;
@@ -68,8 +69,8 @@ final class OwnOrders extends OutputObserver {
     private final CommandWriter writer = new CommandWriter(buffer);
     private @Nullable OwnOrder placing;
     private @Nullable OwnOrder replacing;
-    /** The newest replace. It is accepted or refused before the next one. */
-    private OrderStatus.Replace asked = new OrderStatus.Replace(/* triggered= */ false, 0, 0, 0, OrderChange.NONE);
+    /** The further terms of the newest replace. It is accepted or refused before the next one. */
+    private OrderChange asked = OrderChange.NONE;
 
     private @Nullable NewOrder exit;
     private long bracketsOf;
@@ -314,23 +315,24 @@ final class OwnOrders extends OutputObserver {
 
     /** A value of 0 stays as it is. */
     void replace(OwnOrder order, long price, long quantity, long stopPrice, OrderChange further) {
-        asked = new OrderStatus.Replace(order.triggered, price, quantity, stopPrice, further);
+        asked = further;
         Holding holding = account.holding(order.instrumentId());
         long limit = price != 0 ? price : order.terms.price();
         long open = quantity != 0 ? quantity - order.filled : order.remaining;
         BigDecimal at = limit == 0 ? holding.price() : holding.instrument().price(limit);
         boolean grows = open > order.remaining || Math.abs(limit) > Math.abs(order.terms.price());
         if (grows && open > credit.affordable(order, at, byCoreId.values())) {
-            refuseChange(order, RejectReason.INSUFFICIENT_FUNDS);
+            refuseChange(order, RejectReason.INSUFFICIENT_FUNDS, Optional.empty());
         } else if (order.isExit() && open > closable(order)) {
-            refuseChange(order, RejectReason.EXCEEDS_POSITION);
+            refuseChange(order, RejectReason.EXCEEDS_POSITION, Optional.empty());
         } else if (quantity > 0 && open <= 0) {
             withdraw(order);
             end(order, Event.CANCELLED, word(CancelReason.REPLACED_BELOW_FILLED));
         } else if (order.isInCore()) {
             replaceInCore(order, price, quantity, stopPrice, further);
-        } else if (order.refusal(price, quantity, stopPrice, further) != RejectReason.NULL_VAL) {
-            refuseChange(order, order.refusal(price, quantity, stopPrice, further));
+        } else if (order.refusal(price, quantity, stopPrice, further).isPresent()) {
+            BrokenRule broken = order.refusal(price, quantity, stopPrice, further).orElseThrow();
+            refuseChange(order, broken.reason(), Optional.of(broken));
         } else {
             order.terms = order.terms.with(further);
             changed(order, limit, open, stopPrice);
@@ -384,16 +386,22 @@ final class OwnOrders extends OutputObserver {
 
     /** Ends an order that is not in the core. */
     void refuse(OwnOrder order, RejectReason reason) {
+        refuse(order, reason, Optional.empty());
+    }
+
+    private void refuse(OwnOrder order, RejectReason reason, Optional<BrokenRule> rule) {
         if (order.accepted && reason == RejectReason.INVALID_EXPIRE_TIME) {
             end(order, Event.CANCELLED, word(CancelReason.EXPIRED));
         } else {
             refusals.merge(word(reason), 1L, Long::sum);
-            end(order, order.accepted ? Event.CANCELLED : Event.REJECTED, word(reason));
+            forget(order);
+            order.remaining = 0;
+            listener.ordered(status(order, order.accepted ? Event.CANCELLED : Event.REJECTED, word(reason), rule));
         }
     }
 
-    private void refuseChange(OwnOrder order, RejectReason reason) {
-        tell(order, Event.CHANGE_REJECTED, word(reason));
+    private void refuseChange(OwnOrder order, RejectReason reason, Optional<BrokenRule> rule) {
+        listener.ordered(status(order, Event.CHANGE_REJECTED, word(reason), rule));
     }
 
     void end(OwnOrder order, Event event, String reason) {
@@ -418,6 +426,10 @@ final class OwnOrders extends OutputObserver {
     }
 
     OrderStatus status(OwnOrder order, Event event, String reason) {
+        return status(order, event, reason, Optional.empty());
+    }
+
+    private OrderStatus status(OwnOrder order, Event event, String reason, Optional<BrokenRule> rule) {
         return new OrderStatus(
                 exchange.now(),
                 order.number,
@@ -427,7 +439,7 @@ final class OwnOrders extends OutputObserver {
                 order.terms,
                 order.filled,
                 order.remaining,
-                event == Event.CHANGE_REJECTED ? Optional.of(asked) : Optional.empty());
+                rule);
     }
 
     static String word(Enum<?> reason) {
@@ -497,10 +509,16 @@ final class OwnOrders extends OutputObserver {
     @Override
     public void onRejected(RejectedDecoder event) {
         if (placing != null) {
-            refuse(placing, event.reason());
+            refuse(placing, event.reason(), brokenRule(placing, event));
         } else if (replacing != null) {
-            refuseChange(replacing, event.reason());
+            refuseChange(replacing, event.reason(), brokenRule(replacing, event));
         }
+    }
+
+    /** The prices in the core can be higher than those of the strategy, so that they stay above 0. */
+    private Optional<BrokenRule> brokenRule(OwnOrder order, RejectedDecoder event) {
+        long offset = routes.apply(order.instrumentId()).offset();
+        return BrokenRule.of(event).map(broken -> broken.shifted(-offset));
     }
 
     @Override
@@ -589,7 +607,7 @@ final class OwnOrders extends OutputObserver {
         find(event.accountId(), event.orderId()).ifPresent(order -> {
             long offset = routes.apply(order.instrumentId()).offset();
             if (order.equals(replacing)) {
-                order.terms = order.terms.with(asked.further());
+                order.terms = order.terms.with(asked);
             }
             changed(order, shifted(event.price(), -offset), event.remaining(), shifted(event.stopPrice(), -offset));
         });

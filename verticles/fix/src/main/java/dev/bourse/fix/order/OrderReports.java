@@ -7,11 +7,11 @@ import dev.bourse.exchange.protocol.OrderPreviewedDecoder;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.protocol.TradeAmendedDecoder;
+import dev.bourse.exchange.risk.BrokenRule;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.RequestTags;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Step;
-import dev.bourse.gateway.order.RefusedOrder;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -290,19 +290,9 @@ public final class OrderReports {
             return Rejections.problem(event.reason());
         }
         ListedInstrument instrument = instrument(order);
-        return refused(request, event.orderId(), instrument)
-                .map(refused -> Rejections.problem(event.reason(), event.allowed(), instrument, refused))
+        return BrokenRule.of(event)
+                .map(broken -> Rejections.problem(broken, instrument))
                 .orElseGet(() -> Rejections.problem(event.reason(), event.allowed(), instrument, order.buy()));
-    }
-
-    private Optional<RefusedOrder> refused(PendingRequest request, long orderId, ListedInstrument instrument) {
-        if (request.isOrder()) {
-            return Optional.of(RefusedOrder.of(request.placed(), instrument, instrument.lastPrice()));
-        }
-        return client.model()
-                .order(orderId)
-                .filter(open -> request.kind() == PendingRequest.Kind.REPLACE && client.mayRead(open.account()))
-                .map(open -> RefusedOrder.ofChange(open, request.command()));
     }
 
     /** Empty for a request that the client did not make. */

@@ -19,8 +19,6 @@ import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
-import dev.bourse.gateway.order.RefusedOrder;
-import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.Responses;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -95,13 +93,8 @@ public final class OrderDocuments {
 
     /** The result of a dry run. A rejection of the order is a result, and not an error of the call. */
     public static JsonObject preview(ListedInstrument instrument, NewOrder order, CommittedAnswer answer) {
-        CommandOutcome outcome = CommandOutcome.of(answer, 0);
-        return outcome.rejection()
-                .map(reason -> Rejections.problem(
-                        reason,
-                        outcome.allowed(),
-                        instrument,
-                        RefusedOrder.of(order, instrument, instrument.lastPrice())))
+        return CommandOutcome.of(answer, 0)
+                .problem(instrument, order.isBuy())
                 .map(problem -> new JsonObject().put("accepted", false).put("problem", Responses.document(problem)))
                 .orElseGet(() -> wouldAccept(instrument, order.isBuy(), answer));
     }

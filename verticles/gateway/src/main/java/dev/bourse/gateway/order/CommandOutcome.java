@@ -8,7 +8,10 @@ import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.RejectedDecoder;
+import dev.bourse.exchange.risk.BrokenRule;
+import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order.Status;
+import dev.bourse.platform.http.problem.Problem;
 import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,7 @@ public final class CommandOutcome {
     private long fee;
     private @Nullable RejectReason rejection;
     private long allowed;
+    private @Nullable BrokenRule brokenRule;
     private @Nullable CancelReason cancelReason;
 
     private CommandOutcome(long orderId) {
@@ -59,6 +63,13 @@ public final class CommandOutcome {
     /** If a limit is the reason for the rejection, what it allows in ticks, lots or units. Otherwise 0. */
     public long allowed() {
         return allowed;
+    }
+
+    /** The error for a rejected order or change, which names the broken rule or what the limit allows. */
+    public Optional<Problem> problem(ListedInstrument instrument, boolean buy) {
+        return brokenRule != null
+                ? Optional.of(Rejections.problem(brokenRule, instrument))
+                : rejection().map(reason -> Rejections.problem(reason, allowed, instrument, buy));
     }
 
     public long orderId() {
@@ -131,6 +142,7 @@ public final class CommandOutcome {
                 RejectedDecoder rejected = new RejectedDecoder().wrapAndApplyHeader(buffer, at, header);
                 rejection = rejected.reason();
                 allowed = rejected.allowed();
+                brokenRule = BrokenRule.of(rejected).orElse(null);
             }
             case OrderAcceptedDecoder.TEMPLATE_ID ->
                 accepted(new OrderAcceptedDecoder().wrapAndApplyHeader(buffer, at, header));

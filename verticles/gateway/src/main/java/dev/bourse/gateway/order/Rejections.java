@@ -2,8 +2,10 @@ package dev.bourse.gateway.order;
 
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.risk.BrokenRule;
 import dev.bourse.exchange.state.IndexState;
 import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.OrderSteps;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.time.Instant;
@@ -18,9 +20,10 @@ public final class Rejections {
         return problem(reason, "");
     }
 
-    /** The error for a rejected order. It names the rule that the order has broken, or what the limit allows. */
-    public static Problem problem(RejectReason reason, long allowed, ListedInstrument instrument, RefusedOrder order) {
-        return order.problem(reason).orElseGet(() -> problem(reason, allowed, instrument, order.isBuy()));
+    /** The error for an order that has broken a rule. */
+    public static Problem problem(BrokenRule broken, OrderSteps steps) {
+        String text = broken.text((field, number) -> steps.step(field).text(number));
+        return Problem.of(code(broken.reason()), text).field(broken.field().word());
     }
 
     /** Says which of the rules of an error was broken. Other failures stay as they are. */

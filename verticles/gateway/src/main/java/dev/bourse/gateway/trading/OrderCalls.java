@@ -24,7 +24,6 @@ import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
 import dev.bourse.gateway.order.OrderReference;
-import dev.bourse.gateway.order.RefusedOrder;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -33,7 +32,6 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Places, changes and cancels orders of the caller's accounts. What an answer contains is committed. */
 final class OrderCalls {
@@ -144,7 +142,7 @@ final class OrderCalls {
 
     private Future<Reply> created(ListedInstrument instrument, NewOrder order, CommittedAnswer answer) {
         CommandOutcome outcome = CommandOutcome.of(answer, 0);
-        throwIfRejected(outcome, instrument, () -> RefusedOrder.of(order, instrument, instrument.lastPrice()));
+        throwIfRejected(outcome, instrument, order.isBuy());
         return answer.complete()
                 ? Future.succeededFuture(Reply.created(OrderDocuments.order(outcome, instrument, answer.lastOutput())))
                 : fromModel(outcome.orderId(), answer).map(Reply::created);
@@ -176,7 +174,7 @@ final class OrderCalls {
             throwIfRejected(
                     CommandOutcome.of(answer, order.id()),
                     order.instrument(),
-                    () -> RefusedOrder.ofChange(order, whole));
+                    order.terms().isBuy());
             return fromModel(order.id(), answer).map(Reply::ok);
         });
     }
@@ -231,10 +229,10 @@ final class OrderCalls {
     }
 
     private static void throwIfRejected(
-            CommandOutcome outcome, ListedInstrument instrument, Supplier<RefusedOrder> order) {
-        if (outcome.rejection().isPresent()) {
-            throw Rejections.problem(outcome.rejection().get(), outcome.allowed(), instrument, order.get());
-        }
+            CommandOutcome outcome, ListedInstrument instrument, boolean buy) {
+        outcome.problem(instrument, buy).ifPresent(problem -> {
+            throw problem;
+        });
     }
 
     private static void throwIfRejected(CommandOutcome outcome) {

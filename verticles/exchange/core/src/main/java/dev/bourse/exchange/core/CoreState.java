@@ -63,7 +63,7 @@ final class CoreState extends CoreTables {
     final AllocationCommands allocationCommands = new AllocationCommands(numbering, accounts, balances, exposures, blockTrades, holdings, instruments, identity, allocations, exitPositions, firmRisk, balanceAdjustments);
 
     // Orders
-    final TermChanges termChanges = new TermChanges(numbering, orders, expiries, contingent);
+    final TermChanges termChanges = new TermChanges(numbering, orders, expiries, contingent, violation);
     final Settlement settlement = new Settlement(version, numbering, accounts, balances, accountLimits, exposures, holdings, index, markets, phaseTimers, store, orders, expiries, exitPositions, contingent, fees, money, keyRisk, shortPositions, firmRisk, termChanges);
     final Listings listings = new Listings(accounts, balances, instruments, phaseTimers, store, orders, settlement);
     final ContingentStops stops = new ContingentStops(store, orders, contingent, settlement);
@@ -77,10 +77,10 @@ final class CoreState extends CoreTables {
     // Admission
     final ShortAdmission shortAdmission = new ShortAdmission(accounts, balances, store, orders, shortPositions, firmRisk, exits);
     final BoundChecks bounds = new BoundChecks(balances, orders, termChanges, shortAdmission);
-    final OptionAdmission options = new OptionAdmission(accounts, fees, cancelTimers);
-    final OrderAdmission admission = new OrderAdmission(version, numbering, accounts, balances, accountLimits, exposures, capacities, rules, holdings, clientOrderIds, orders, contingent, fees, firmRisk, exits, shortAdmission, bounds, options);
-    final ReplaceAdmission change = new ReplaceAdmission(version, numbering, accounts, balances, exposures, rules, orders, contingent, fees, money, shortPositions, firmRisk, termChanges, exits, shortAdmission, bounds);
-    final KeyAdmission key = new KeyAdmission(version, orders, keyRisk, termChanges);
+    final OptionAdmission options = new OptionAdmission(accounts, fees, cancelTimers, violation);
+    final OrderAdmission admission = new OrderAdmission(version, numbering, accounts, balances, accountLimits, exposures, capacities, rules, holdings, clientOrderIds, orders, contingent, fees, firmRisk, exits, shortAdmission, bounds, options, violation);
+    final ReplaceAdmission change = new ReplaceAdmission(version, numbering, accounts, balances, exposures, rules, orders, contingent, fees, money, shortPositions, firmRisk, termChanges, exits, shortAdmission, bounds, violation);
+    final KeyAdmission key = new KeyAdmission(version, orders, keyRisk, termChanges, violation);
     final DryRun dryRun = new DryRun(numbering, accounts, fees);
     final OrderCommands orderCommands = new OrderCommands(version, numbering, accounts, accountLimits, instruments, orders, contingent, keyRisk, termChanges, settlement, exits, shortAdmission, admission, change, key, dryRun);
 
@@ -104,7 +104,7 @@ final class CoreState extends CoreTables {
     final FixSessions fixSessions = new FixSessions(numbering);
     final TradeAmendments amendments = new TradeAmendments(numbering, accounts, balances, exposures, blockTrades, instruments, identity, shortPositions, balanceAdjustments, settlement, breaker);
     final VersionOffers offers = new VersionOffers(numbering, version, this::switched);
-    final CommandOutputs commandOutputs = new CommandOutputs(numbering);
+    final CommandOutputs commandOutputs = new CommandOutputs(numbering, violation);
     final CommandReader commands = new CommandReader(version, numbering, randomEnds, identity, fees, transferCommands, allocationCommands, margins, massCancels, cancelTimers, orderCommands, actions, breaker, days, accountCommands, marketCommands, calendars, timelineCommands, firms, fixSessions, amendments, offers, commandOutputs, this::hash);
     final ReadAhead readAhead = new ReadAhead(accounts, exposures, instruments, clientOrderIds, store, orders);
 

@@ -30,12 +30,14 @@ import dev.bourse.exchange.risk.AccountLimits;
 import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.risk.Exposures;
 import dev.bourse.exchange.risk.RiskRules;
+import dev.bourse.exchange.risk.Violation;
 import dev.bourse.exchange.schema.CoreSchema;
 
 /** The lowest layers of a core: the sequence of commands and outputs, and the tables. Not thread-safe. */
 class CoreTables {
     final VersionInForce version = new VersionInForce(CoreSchema.CORE);
     final OutputNumbering numbering = new OutputNumbering(version);
+    final Violation violation = new Violation();
     final Assets assets = new Assets();
     final Accounts accounts = new Accounts();
     final Balances balances = new Balances(accounts);

@@ -2,6 +2,7 @@ package dev.bourse.exchange.message;
 
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.MessageTable;
+import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 
@@ -10,6 +11,9 @@ import org.agrona.sbe.MessageDecoderFlyweight;
  * each field. It allocates, so it is for tools and tests. Not thread-safe.
  */
 public final class MessageText {
+    /** The end of most rejections, which says nothing. Version 2 has the null value there. */
+    private static final Pattern NO_RULE = Pattern.compile(" rule=(0|255) field= .*");
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
     /**
@@ -25,6 +29,7 @@ public final class MessageText {
         String sbe = decoder.toString();
         int name = sbe.indexOf(']');
         int fields = sbe.indexOf("):") + 2;
-        return (sbe.substring(1, name) + ' ' + sbe.substring(fields).replace('|', ' ')).replace("\0", "");
+        String text = sbe.substring(1, name) + ' ' + sbe.substring(fields).replace('|', ' ');
+        return NO_RULE.matcher(text.replace("\0", "")).replaceFirst("");
     }
 }

@@ -1,5 +1,32 @@
 package dev.bourse.exchange.risk;
 
+import static dev.bourse.exchange.order.OrderField.AMOUNT;
+import static dev.bourse.exchange.order.OrderField.DISPLAY_QUANTITY;
+import static dev.bourse.exchange.order.OrderField.EXPIRE_TIME;
+import static dev.bourse.exchange.order.OrderField.FUNDS;
+import static dev.bourse.exchange.order.OrderField.MINIMUM_QUANTITY;
+import static dev.bourse.exchange.order.OrderField.ORDER_TYPE;
+import static dev.bourse.exchange.order.OrderField.POST_ONLY;
+import static dev.bourse.exchange.order.OrderField.QUANTITY;
+import static dev.bourse.exchange.order.OrderField.REDUCE_ONLY;
+import static dev.bourse.exchange.order.OrderField.STOP_LOSS_PRICE;
+import static dev.bourse.exchange.order.OrderField.TAKE_PROFIT_PRICE;
+import static dev.bourse.exchange.order.OrderField.TIME_IN_FORCE;
+import static dev.bourse.exchange.order.OrderField.TRAILING_BPS;
+import static dev.bourse.exchange.order.OrderField.TRAILING_DISTANCE;
+import static dev.bourse.exchange.protocol.RejectReason.INVALID_BRACKET;
+import static dev.bourse.exchange.protocol.RejectReason.INVALID_DISPLAY_QUANTITY;
+import static dev.bourse.exchange.protocol.RejectReason.INVALID_EXPIRE_TIME;
+import static dev.bourse.exchange.protocol.RejectReason.INVALID_FUNDS;
+import static dev.bourse.exchange.protocol.RejectReason.INVALID_MINIMUM_QUANTITY;
+import static dev.bourse.exchange.protocol.RejectReason.INVALID_OCO;
+import static dev.bourse.exchange.protocol.RejectReason.INVALID_ORDER_AMOUNT;
+import static dev.bourse.exchange.protocol.RejectReason.INVALID_POST_ONLY;
+import static dev.bourse.exchange.protocol.RejectReason.INVALID_QUANTITY;
+import static dev.bourse.exchange.protocol.RejectReason.INVALID_REDUCE_ONLY;
+import static dev.bourse.exchange.protocol.RejectReason.INVALID_TIME_IN_FORCE;
+import static dev.bourse.exchange.protocol.RejectReason.INVALID_TRAIL;
+
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.OrderType;
@@ -9,123 +36,234 @@ import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.RejectReason;
 
-/** Checks whether the fields of a new order are valid together, independent of the state of the exchange. */
+/**
+ * Checks whether the fields of a new order are valid together, independent of the state of the exchange. Each check
+ * returns the reason for a rejection, or NULL_VAL, and notes the broken rule in a {@link Violation}.
+ */
 public final class FieldChecks {
+    private static final RejectReason VALID = RejectReason.NULL_VAL;
+
     private FieldChecks() {}
 
-    /** Returns the reason for the first invalid field under a version of the rules, or NULL_VAL. */
-    public static RejectReason check(OrderIntent order, long timestampMicros, int version) {
-        if (order.quantity < 1 || order.quantity > OrderRequest.MAX_QUANTITY) {
-            return RejectReason.INVALID_QUANTITY;
-        }
-        if (!PriceChecks.isLimitValid(order)) {
-            return RejectReason.INVALID_PRICE;
-        }
+    /** Checks the fields of a plain order under a version of the rules. */
+    public static RejectReason check(OrderIntent order, long timestampMicros, int version, Violation violation) {
+        RejectReason reason = checkQuantity(order.quantity, violation);
+        reason = reason == VALID ? PriceChecks.checkLimit(order, violation) : reason;
         boolean plain = order.type == OrderType.LIMIT
                 && order.timeInForce == TimeInForce.GTC
                 && (order.stopPrice | order.displayQuantity | order.minimumQuantity | order.expireTime | order.funds)
                         == 0;
-        return plain ? RejectReason.NULL_VAL : checkRare(order, timestampMicros, version);
+        return plain || reason != VALID ? reason : checkRare(order, timestampMicros, version, violation);
     }
 
-    /** Returns why an order of this kind cannot have its options, or NULL_VAL. */
-    public static RejectReason checkOptions(OrderIntent order) {
+    /** Checks the total quantity of a new or a changed order. */
+    public static RejectReason checkQuantity(long lots, Violation violation) {
+        if (lots >= 1 && lots <= OrderRequest.MAX_QUANTITY) {
+            return VALID;
+        }
+        OrderRule rule = lots < 1 ? OrderRule.NO_QUANTITY : OrderRule.TOO_LARGE;
+        return violation.of(INVALID_QUANTITY, rule, QUANTITY, lots, OrderRequest.MAX_QUANTITY);
+    }
+
+    /** Checks whether an order of this kind can have its options. */
+    public static RejectReason checkOptions(OrderIntent order, Violation violation) {
         OrderOptions options = order.options;
         if (options.sellsShort() && (order.buy || options.get(OrderField.SELL_SHORT) != 1)) {
             return RejectReason.INVALID_SELL_SHORT;
         }
-        if (options.amount() != 0 && !isAmountValid(order)) {
-            return RejectReason.INVALID_ORDER_AMOUNT;
+        RejectReason reason = options.amount() != 0 ? checkAmount(order, violation) : VALID;
+        if (reason == VALID && options.isOco()) {
+            reason = checkOco(order, violation);
         }
-        // The quantity comes from the book, so a comparison with it would reveal iceberg orders.
-        if (options.amount() != 0 && order.isMarket() && order.minimumQuantity != 0) {
-            return RejectReason.INVALID_MINIMUM_QUANTITY;
+        if (reason == VALID && options.isTrailing()) {
+            reason = order.isStop()
+                    ? checkTrail(options, violation)
+                    : violation.of(INVALID_TRAIL, OrderRule.TRAIL_OF_TYPE, trailField(options), 0, order.type.code());
         }
-        if (options.isOco()
-                && (order.type != OrderType.LIMIT || !order.timeInForce.rests() || order.displayQuantity != 0)) {
-            return RejectReason.INVALID_OCO;
+        if (reason == VALID && options.reducesOnly()) {
+            reason = checkReduceOnly(order, violation);
         }
-        if (options.isTrailing() && !(order.isStop() && isTrailValid(options))) {
-            return RejectReason.INVALID_TRAIL;
+        if (reason == VALID && options.triggersAtOnce() && !order.isStop()) {
+            reason = RejectReason.INVALID_TRIGGER_AT_ONCE;
         }
-        if (options.reducesOnly() && !canReduceOnly(order)) {
-            return RejectReason.INVALID_REDUCE_ONLY;
-        }
-        if (options.triggersAtOnce() && !order.isStop()) {
-            return RejectReason.INVALID_TRIGGER_AT_ONCE;
-        }
-        return options.isBracket() && !canHaveBracket(order) ? RejectReason.INVALID_BRACKET : RejectReason.NULL_VAL;
+        return reason == VALID && options.isBracket() ? checkBracket(order, violation) : reason;
     }
 
-    /** The proceeds of a short sale pay for its exit, so they must be known: it has a limit, or trades at once. */
-    private static boolean canHaveBracket(OrderIntent order) {
-        boolean hasLowestPrice = order.hasPrice() || !(order.isStop() || order.timeInForce.isForAuction());
-        return !order.options.isOco() && (order.buy || (order.options.sellsShort() && hasLowestPrice));
+    /** Checks that exactly one kind of trail is set, and in its range. */
+    public static RejectReason checkTrail(OrderOptions options, Violation violation) {
+        if (options.trailingBps() != 0 && options.trailingDistance() != 0) {
+            return violation.of(INVALID_TRAIL, OrderRule.TWO_TRAILS, TRAILING_BPS);
+        }
+        OrderField field = trailField(options);
+        long max = field == TRAILING_BPS ? OrderOptions.MAX_TRAILING_BPS : Money.MAX - 1;
+        return checkRange(INVALID_TRAIL, field, options.get(field), max, violation);
+    }
+
+    /** Returns the field that has the trail of a trailing stop. */
+    public static OrderField trailField(OrderOptions options) {
+        return options.trailingBps() != 0 ? TRAILING_BPS : TRAILING_DISTANCE;
+    }
+
+    /** Returns the field that stands for the bracket of an order. */
+    public static OrderField bracketField(OrderOptions options) {
+        return options.stopLossPrice() != 0 ? STOP_LOSS_PRICE : TAKE_PROFIT_PRICE;
+    }
+
+    private static RejectReason checkAmount(OrderIntent order, Violation violation) {
+        if (order.quantity != 0) {
+            return violation.of(INVALID_ORDER_AMOUNT, OrderRule.AMOUNT_WITH_QUANTITY, AMOUNT);
+        }
+        if (order.isBudget() || (order.isMarket() && order.timeInForce == TimeInForce.FOK)) {
+            OrderRule rule = order.isBudget() ? OrderRule.AMOUNT_OF_BUDGET : OrderRule.AMOUNT_OF_FILL_OR_KILL;
+            return violation.of(INVALID_ORDER_AMOUNT, rule, AMOUNT);
+        }
+        RejectReason reason = checkRange(INVALID_ORDER_AMOUNT, AMOUNT, order.options.amount(), Money.MAX, violation);
+        // The quantity comes from the book, so a comparison with it would reveal iceberg orders.
+        return reason == VALID && order.isMarket() && order.minimumQuantity != 0
+                ? violation.of(INVALID_MINIMUM_QUANTITY, OrderRule.AMOUNT_WITH_MINIMUM, MINIMUM_QUANTITY)
+                : reason;
+    }
+
+    private static RejectReason checkOco(OrderIntent order, Violation violation) {
+        if (order.type != OrderType.LIMIT) {
+            return violation.of(INVALID_OCO, OrderRule.OCO_OF_TYPE, ORDER_TYPE, 0, order.type.code());
+        }
+        if (!order.timeInForce.rests()) {
+            return violation.of(INVALID_OCO, OrderRule.TIME_OF_OCO, TIME_IN_FORCE, order.timeInForce.code(), 0);
+        }
+        return order.displayQuantity == 0 ? VALID : violation.of(INVALID_OCO, OrderRule.ICEBERG_OF_OCO, DISPLAY_QUANTITY);
     }
 
     /** An exit must be able to leave the book and to return at any time. */
-    private static boolean canReduceOnly(OrderIntent order) {
-        return !order.postOnly
-                && order.displayQuantity == 0
-                && order.minimumQuantity == 0
-                && !order.timeInForce.isForAuction()
-                && !order.options.sellsShort()
-                && !order.options.isBracket();
+    private static RejectReason checkReduceOnly(OrderIntent order, Violation violation) {
+        OrderRule rule;
+        if (order.options.sellsShort()) {
+            rule = OrderRule.REDUCING_SHORT_SALE;
+        } else if (order.options.isBracket()) {
+            rule = OrderRule.REDUCING_BRACKET;
+        } else if (order.timeInForce.isForAuction()) {
+            rule = OrderRule.REDUCING_IN_AUCTION;
+        } else if (order.postOnly) {
+            rule = OrderRule.REDUCING_POST_ONLY;
+        } else if (order.displayQuantity != 0) {
+            rule = OrderRule.REDUCING_ICEBERG;
+        } else if (order.minimumQuantity != 0) {
+            rule = OrderRule.REDUCING_MINIMUM;
+        } else {
+            return VALID;
+        }
+        return violation.of(INVALID_REDUCE_ONLY, rule, REDUCE_ONLY, 0, order.timeInForce.code());
     }
 
-    private static boolean isAmountValid(OrderIntent order) {
-        boolean needsQuantity = order.isBudget() || (order.isMarket() && order.timeInForce == TimeInForce.FOK);
-        return order.options.amount() > 0
-                && order.options.amount() <= Money.MAX
-                && order.quantity == 0
-                && !needsQuantity;
+    /** The proceeds of a short sale pay for its exit, so they must be known: it has a limit, or trades at once. */
+    private static RejectReason checkBracket(OrderIntent order, Violation violation) {
+        OrderField field = bracketField(order.options);
+        if (order.options.isOco()) {
+            return violation.of(INVALID_BRACKET, OrderRule.BRACKET_OF_OCO, field);
+        }
+        if (!order.buy && !order.options.sellsShort()) {
+            return violation.of(INVALID_BRACKET, OrderRule.BRACKET_OF_SELL, field);
+        }
+        boolean waits = order.isStop() || order.timeInForce.isForAuction();
+        return order.buy || order.hasPrice() || !waits
+                ? VALID
+                : violation.of(INVALID_BRACKET, OrderRule.BRACKET_OF_WAITING_SALE, field);
     }
 
-    /** Returns whether exactly one kind of trail is set, and in its range. */
-    public static boolean isTrailValid(OrderOptions options) {
-        return options.trailingBps() == 0
-                ? options.trailingDistance() > 0 && options.trailingDistance() < Money.MAX
-                : options.trailingDistance() == 0
-                        && options.trailingBps() > 0
-                        && options.trailingBps() <= OrderOptions.MAX_TRAILING_BPS;
+    private static RejectReason checkRare(OrderIntent order, long timestampMicros, int version, Violation violation) {
+        RejectReason reason = checkTimeInForce(order, version, violation);
+        reason = reason == VALID ? PriceChecks.checkStopPrice(order, violation) : reason;
+        reason = reason == VALID && order.displayQuantity != 0 ? checkIceberg(order, violation) : reason;
+        reason = reason == VALID && order.minimumQuantity != 0 ? checkMinimum(order, violation) : reason;
+        reason = reason == VALID ? checkExpiry(order, timestampMicros, violation) : reason;
+        reason = reason == VALID && order.postOnly ? checkPostOnly(order, violation) : reason;
+        return reason == VALID ? checkFunds(order, violation) : reason;
     }
 
-    private static RejectReason checkRare(OrderIntent order, long timestampMicros, int version) {
-        TimeInForce timeInForce = order.timeInForce;
+    private static RejectReason checkTimeInForce(OrderIntent order, int version, Violation violation) {
+        TimeInForce time = order.timeInForce;
         boolean allowed = switch (order.type) {
             case LIMIT -> true;
-            case MARKET ->
-                timeInForce == TimeInForce.IOC || timeInForce == TimeInForce.FOK || timeInForce.isForAuction();
-            case STOP -> timeInForce == TimeInForce.IOC || (version >= 3 && timeInForce.rests());
-            case STOP_LIMIT -> timeInForce.rests() || timeInForce == TimeInForce.IOC;
+            case MARKET -> time == TimeInForce.IOC || time == TimeInForce.FOK || time.isForAuction();
+            case STOP -> time == TimeInForce.IOC || (version >= 3 && time.rests());
+            case STOP_LIMIT -> time.rests() || time == TimeInForce.IOC;
         };
-        if (!allowed) {
-            return RejectReason.INVALID_TIME_IN_FORCE;
+        OrderRule rule = order.isMarket() ? OrderRule.TIME_OF_MARKET : OrderRule.TIME_OF_STOP;
+        return allowed ? VALID : violation.of(INVALID_TIME_IN_FORCE, rule, TIME_IN_FORCE, time.code(), order.type.code());
+    }
+
+    private static RejectReason checkIceberg(OrderIntent order, Violation violation) {
+        if (!order.timeInForce.rests()) {
+            return violation.of(INVALID_DISPLAY_QUANTITY, OrderRule.ICEBERG_OF_TIME, DISPLAY_QUANTITY, 0, order.timeInForce.code());
         }
-        if (!PriceChecks.isStopValid(order)) {
-            return RejectReason.INVALID_STOP_PRICE;
+        return order.type == OrderType.STOP
+                ? violation.of(INVALID_DISPLAY_QUANTITY, OrderRule.ICEBERG_OF_TYPE, DISPLAY_QUANTITY, 0, order.type.code())
+                : checkPart(INVALID_DISPLAY_QUANTITY, DISPLAY_QUANTITY, order.displayQuantity, order.quantity, violation);
+    }
+
+    private static RejectReason checkMinimum(OrderIntent order, Violation violation) {
+        if (order.isStop()) {
+            return violation.of(INVALID_MINIMUM_QUANTITY, OrderRule.MINIMUM_OF_TYPE, MINIMUM_QUANTITY, 0, order.type.code());
         }
-        boolean rests = timeInForce.rests();
-        if (order.displayQuantity < 0
-                || order.displayQuantity > order.quantity
-                || (order.displayQuantity != 0 && (!rests || order.type == OrderType.STOP))) {
-            return RejectReason.INVALID_DISPLAY_QUANTITY;
+        return order.isBudget() || order.timeInForce.isForAuction()
+                ? violation.of(INVALID_MINIMUM_QUANTITY, OrderRule.MINIMUM_OF_TIME, MINIMUM_QUANTITY, 0, order.timeInForce.code())
+                : checkPart(INVALID_MINIMUM_QUANTITY, MINIMUM_QUANTITY, order.minimumQuantity, order.quantity, violation);
+    }
+
+    /** For an immediate-or-cancel order, the expire time is a deadline for its arrival. */
+    private static RejectReason checkExpiry(OrderIntent order, long timestampMicros, Violation violation) {
+        TimeInForce time = order.timeInForce;
+        boolean hasDeadline = time == TimeInForce.IOC && !order.isStop() && order.expireTime != 0;
+        OrderRule rule;
+        if (time == TimeInForce.GTD || hasDeadline) {
+            if (order.expireTime > timestampMicros) {
+                return VALID;
+            }
+            rule = order.expireTime == 0 ? OrderRule.NO_EXPIRY : OrderRule.EXPIRY_PASSED;
+        } else if (order.expireTime == 0) {
+            return VALID;
+        } else {
+            rule = time == TimeInForce.IOC ? OrderRule.EXPIRY_OF_STOP : OrderRule.EXPIRY_OF_TIME;
         }
-        if (order.minimumQuantity < 0
-                || order.minimumQuantity > order.quantity
-                || (order.minimumQuantity != 0 && (order.isStop() || order.isBudget() || timeInForce.isForAuction()))) {
-            return RejectReason.INVALID_MINIMUM_QUANTITY;
+        return violation.of(INVALID_EXPIRE_TIME, rule, EXPIRE_TIME, order.expireTime, time.code());
+    }
+
+    private static RejectReason checkPostOnly(OrderIntent order, Violation violation) {
+        if (order.type != OrderType.LIMIT) {
+            return violation.of(INVALID_POST_ONLY, OrderRule.POST_ONLY_OF_TYPE, POST_ONLY, 0, order.type.code());
         }
-        boolean hasDeadline = timeInForce == TimeInForce.IOC && !order.isStop() && order.expireTime != 0;
-        boolean expires = timeInForce == TimeInForce.GTD || hasDeadline;
-        if (expires ? order.expireTime <= timestampMicros : order.expireTime != 0) {
-            return RejectReason.INVALID_EXPIRE_TIME;
+        if (!order.timeInForce.rests()) {
+            return violation.of(INVALID_POST_ONLY, OrderRule.POST_ONLY_OF_TIME, POST_ONLY, 0, order.timeInForce.code());
         }
-        if (order.postOnly && (order.type != OrderType.LIMIT || !rests || order.minimumQuantity != 0)) {
-            return RejectReason.INVALID_POST_ONLY;
+        return order.minimumQuantity == 0
+                ? VALID
+                : violation.of(INVALID_POST_ONLY, OrderRule.POST_ONLY_WITH_MINIMUM, POST_ONLY);
+    }
+
+    private static RejectReason checkFunds(OrderIntent order, Violation violation) {
+        if (order.isBudget()) {
+            return order.funds > 0 ? VALID : violation.of(INVALID_FUNDS, OrderRule.BUDGET_WITHOUT_FUNDS, FUNDS);
         }
-        boolean mayHaveFunds = order.isBudget() || (order.isMarket() && order.buy);
-        boolean fundsFit = mayHaveFunds ? order.funds >= (order.isBudget() ? 1 : 0) : order.funds == 0;
-        return fundsFit ? RejectReason.NULL_VAL : RejectReason.INVALID_FUNDS;
+        if (order.funds == 0) {
+            return VALID;
+        }
+        if (order.isMarket() && order.buy) {
+            return checkRange(INVALID_FUNDS, FUNDS, order.funds, Long.MAX_VALUE, violation);
+        }
+        OrderRule rule = order.isMarket() ? OrderRule.FUNDS_OF_MARKET_SELL : OrderRule.FUNDS_OF_TYPE;
+        return violation.of(INVALID_FUNDS, rule, FUNDS, 0, order.type.code());
+    }
+
+    /** Checks a field that is a part of the order's quantity. */
+    private static RejectReason checkPart(RejectReason reason, OrderField field, long lots, long quantity, Violation violation) {
+        return lots > 0 && lots <= quantity
+                ? VALID
+                : violation.of(reason, lots > 0 ? OrderRule.ABOVE_QUANTITY : OrderRule.NOT_POSITIVE, field, lots, quantity);
+    }
+
+    private static RejectReason checkRange(RejectReason reason, OrderField field, long value, long max, Violation violation) {
+        return value > 0 && value <= max
+                ? VALID
+                : violation.of(reason, value > 0 ? OrderRule.TOO_LARGE : OrderRule.NOT_POSITIVE, field, value, max);
     }
 }

@@ -223,7 +223,7 @@ final class TestExchange {
         if (outputs.size() != 1 || !outputs.get(0).startsWith("Rejected ")) {
             throw new AssertionError("one rejection expected, got " + outputs);
         }
-        return outputs.get(0).replaceFirst(".* reason=", "");
+        return outputs.get(0).replaceFirst(".* reason=(\\S+).*", "$1");
     }
 
     /** Also leaves out the cost of a transfer that has none. */

@@ -12,9 +12,12 @@ import dev.bourse.exchange.matching.OrderTerms;
 import dev.bourse.exchange.matching.OrderType;
 import dev.bourse.exchange.matching.SweepEstimate;
 import dev.bourse.exchange.order.MutableOptions;
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.risk.OrderRule;
+import dev.bourse.exchange.risk.Violation;
 
 /**
  * Checks an order or a change against the limits of the API key that sent it. The limits bound what a thief of the key
@@ -29,6 +32,7 @@ public final class KeyAdmission {
     private final OrderRecords orders;
     private final KeyRisk keyRisk;
     private final TermChanges termChanges;
+    private final Violation violation;
 
     private final SweepEstimate estimate = new SweepEstimate();
     private final OrderOptions noOptions = new MutableOptions();
@@ -38,7 +42,8 @@ public final class KeyAdmission {
     private long collarBps;
     private long allowed;
 
-    public KeyAdmission(VersionInForce version, OrderRecords orders, KeyRisk keyRisk, TermChanges termChanges) {
+    public KeyAdmission(VersionInForce version, OrderRecords orders, KeyRisk keyRisk, TermChanges termChanges, Violation violation) {
+        this.violation = violation;
         this.version = version;
         this.orders = orders;
         this.keyRisk = keyRisk;
@@ -119,8 +124,14 @@ public final class KeyAdmission {
     }
 
     private RejectReason checkLegs(CoreInstrument instrument, boolean buy, OrderOptions options, long ocoStopPrice) {
+        if (collarBps != 0 && options.isOco() && options.ocoLimitAt(ocoStopPrice) == 0) {
+            return violation.of(RejectReason.KEY_NEEDS_PRICE, OrderRule.KEY_STOP_LEG_WITHOUT_LIMIT, OrderField.OCO_LIMIT_PRICE);
+        }
         if (options.isOco()) {
             return checkPrice(instrument, buy, options.ocoLimitAt(ocoStopPrice), ocoStopPrice);
+        }
+        if (collarBps != 0 && options.stopLossPrice() != 0 && options.stopLossLimitPrice() == 0) {
+            return violation.of(RejectReason.KEY_NEEDS_PRICE, OrderRule.KEY_STOP_LOSS_WITHOUT_LIMIT, OrderField.STOP_LOSS_LIMIT_PRICE);
         }
         return options.stopLossPrice() == 0
                 ? RejectReason.NULL_VAL
@@ -133,8 +144,12 @@ public final class KeyAdmission {
             return RejectReason.NULL_VAL;
         }
         long around = stopPrice != 0 ? stopPrice : instrument.book.guard().market();
-        if (limit == 0 || around == OrderBook.NO_PRICE) {
-            return RejectReason.KEY_NEEDS_PRICE;
+        if (limit == 0) {
+            OrderRule rule = stopPrice != 0 ? OrderRule.KEY_STOP_WITHOUT_LIMIT : OrderRule.KEY_WAITING_WITHOUT_LIMIT;
+            return violation.of(RejectReason.KEY_NEEDS_PRICE, rule, OrderField.PRICE);
+        }
+        if (around == OrderBook.NO_PRICE) {
+            return violation.of(RejectReason.KEY_NEEDS_PRICE, OrderRule.KEY_WITHOUT_MARKET_PRICE, OrderField.PRICE);
         }
         long distance = Money.fee(around, (int) collarBps);
         if ((buy ? limit - around : around - limit) <= distance) {

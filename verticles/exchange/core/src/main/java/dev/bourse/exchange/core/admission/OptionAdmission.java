@@ -9,11 +9,14 @@ import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.SelfTradePrevention;
 import dev.bourse.exchange.matching.SweepEstimate;
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.risk.FieldChecks;
+import dev.bourse.exchange.risk.OrderRule;
 import dev.bourse.exchange.risk.PriceChecks;
+import dev.bourse.exchange.risk.Violation;
 
 /**
  * Admits the options of a new order, and calculates what they leave open: the quantity for an amount of money, and the
@@ -23,10 +26,12 @@ public final class OptionAdmission {
     private final Accounts accounts;
     private final Fees fees;
     private final CancelTimers cancelTimers;
+    private final Violation violation;
 
     private final SweepEstimate estimate = new SweepEstimate();
 
-    public OptionAdmission(Accounts accounts, Fees fees, CancelTimers cancelTimers) {
+    public OptionAdmission(Accounts accounts, Fees fees, CancelTimers cancelTimers, Violation violation) {
+        this.violation = violation;
         this.accounts = accounts;
         this.fees = fees;
         this.cancelTimers = cancelTimers;
@@ -38,7 +43,7 @@ public final class OptionAdmission {
         if (options.connectionId() != 0 && !cancelTimers.isRunning(order.accountId, options.connectionId())) {
             return RejectReason.CONNECTION_EXPIRED;
         }
-        RejectReason reason = FieldChecks.checkOptions(order);
+        RejectReason reason = FieldChecks.checkOptions(order, violation);
         if (reason != RejectReason.NULL_VAL) {
             return reason;
         }
@@ -53,11 +58,14 @@ public final class OptionAdmission {
             order.stopPrice = options.trailingStop(order.buy, last, instrument.book.grid());
             request.stopPrice = order.stopPrice;
         }
-        reason = PriceChecks.checkWithOptions(instrument.book, order);
+        reason = PriceChecks.checkWithOptions(instrument.book, order, violation);
         if (reason == RejectReason.NULL_VAL && options.amount() != 0) {
             order.quantity = lotsForAmount(order, instrument, request);
             request.quantity = order.quantity;
-            reason = order.quantity == 0 ? RejectReason.INVALID_ORDER_AMOUNT : reason;
+            if (order.quantity == 0) {
+                OrderRule rule = order.isMarket() ? OrderRule.AMOUNT_BELOW_LOT_IN_BOOK : OrderRule.AMOUNT_BELOW_LOT_AT_PRICE;
+                return violation.of(RejectReason.INVALID_ORDER_AMOUNT, rule, OrderField.AMOUNT, options.amount(), 0);
+            }
         }
         return reason;
     }
@@ -69,8 +77,11 @@ public final class OptionAdmission {
     RejectReason checkExit(OrderIntent order, CoreInstrument instrument, OrderRequest request) {
         if (!order.buy && !order.hasPrice() && order.options.isBracket()) {
             instrument.book.preview().estimate(request, estimate);
-            if (estimate.quantity != 0 && !PriceChecks.paysForExit(estimate.worstPrice, order.options)) {
-                return RejectReason.INVALID_BRACKET;
+            RejectReason reason = estimate.quantity == 0
+                    ? RejectReason.NULL_VAL
+                    : PriceChecks.checkExitOfMarketSale(estimate.worstPrice, order.options, violation);
+            if (reason != RejectReason.NULL_VAL) {
+                return reason;
             }
         }
         return checkExit(order.options, order.quantity, instrument);

@@ -21,15 +21,18 @@ import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.matching.SweepEstimate;
 import dev.bourse.exchange.matching.TimeInForce;
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.risk.AccountLimits;
 import dev.bourse.exchange.risk.Capacities;
 import dev.bourse.exchange.risk.Exposures;
 import dev.bourse.exchange.risk.FieldChecks;
+import dev.bourse.exchange.risk.OrderRule;
 import dev.bourse.exchange.risk.PriceChecks;
 import dev.bourse.exchange.risk.RiskRules;
 import dev.bourse.exchange.risk.Shares;
+import dev.bourse.exchange.risk.Violation;
 
 /**
  * Admits a new order to its book. It looks up the client order id, the account, the phase and the capacities, applies
@@ -59,6 +62,7 @@ public final class OrderAdmission {
     private final ShortAdmission shortAdmission;
     private final BoundChecks bounds;
     private final OptionAdmission options;
+    private final Violation violation;
 
     private final TickChecks ticks = new TickChecks();
     private final SweepEstimate estimate = new SweepEstimate();
@@ -88,7 +92,8 @@ public final class OrderAdmission {
             Exits exits,
             ShortAdmission shortAdmission,
             BoundChecks bounds,
-            OptionAdmission options) {
+            OptionAdmission options, Violation violation) {
+        this.violation = violation;
         this.version = version;
         this.numbering = numbering;
         this.accounts = accounts;
@@ -157,7 +162,7 @@ public final class OrderAdmission {
             reason = completeOptions(order, instrument, request);
         }
         if (reason == RejectReason.NULL_VAL) {
-            reason = FieldChecks.check(order, numbering.timestamp, version.number());
+            reason = FieldChecks.check(order, numbering.timestamp, version.number(), violation);
         }
         if (reason == RejectReason.NULL_VAL) {
             reason = checkPhase(instrument, order);
@@ -220,7 +225,17 @@ public final class OrderAdmission {
                 order.isMarket() && version.since(3) && !(order.sellsShort() && order.options.isBracket());
         boolean stays = order.timeInForce.rests() || (market && order.timeInForce == TimeInForce.IOC);
         boolean canWait = order.isStop() || order.timeInForce.isForAuction() || (stays && order.minimumQuantity == 0);
-        return canWait ? RejectReason.NULL_VAL : RejectReason.PHASE_REFUSES_ORDER_TYPE;
+        return canWait ? RejectReason.NULL_VAL : cannotWait(order);
+    }
+
+    private RejectReason cannotWait(OrderIntent order) {
+        RejectReason reason = RejectReason.PHASE_REFUSES_ORDER_TYPE;
+        if (order.isMarket() && order.sellsShort() && order.options.isBracket()) {
+            return violation.of(reason, OrderRule.AUCTION_BRACKET_WITHOUT_LIMIT, OrderField.ORDER_TYPE);
+        }
+        return order.minimumQuantity != 0
+                ? violation.of(reason, OrderRule.AUCTION_MINIMUM, OrderField.MINIMUM_QUANTITY)
+                : violation.of(reason, OrderRule.AUCTION_TIME, OrderField.TIME_IN_FORCE, order.timeInForce.code(), 0);
     }
 
     /**

@@ -15,16 +15,19 @@ import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderBook;
-import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.OrderTerms;
 import dev.bourse.exchange.matching.OrderType;
 import dev.bourse.exchange.matching.TickTable;
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
 import dev.bourse.exchange.risk.Exposures;
+import dev.bourse.exchange.risk.FieldChecks;
+import dev.bourse.exchange.risk.OrderRule;
 import dev.bourse.exchange.risk.PriceChecks;
 import dev.bourse.exchange.risk.RiskRules;
+import dev.bourse.exchange.risk.Violation;
 
 /**
  * Admits a change of an open order. It applies the checks of the package {@code risk}, and calculates the additional
@@ -49,6 +52,7 @@ public final class ReplaceAdmission {
     private final Exits exits;
     private final ShortAdmission shortAdmission;
     private final BoundChecks bounds;
+    private final Violation violation;
 
     private final TickChecks ticks = new TickChecks();
     
@@ -79,7 +83,8 @@ public final class ReplaceAdmission {
             TermChanges changes,
             Exits exits,
             ShortAdmission shortAdmission,
-            BoundChecks bounds) {
+            BoundChecks bounds, Violation violation) {
+        this.violation = violation;
         this.version = version;
         this.numbering = numbering;
         this.accounts = accounts;
@@ -161,10 +166,13 @@ public final class ReplaceAdmission {
         }
         parked = terms.parked;
         if (orders.hasOptions(order) && exceedsAmount(instrument, order, terms)) {
-            return RejectReason.EXCEEDS_ORDER_AMOUNT;
+            long amount = contingent.get(order).options.amount();
+            return lots > terms.remaining
+                    ? violation.of(RejectReason.EXCEEDS_ORDER_AMOUNT, OrderRule.QUANTITY_ABOVE_AMOUNT, OrderField.QUANTITY, quantity, amount)
+                    : violation.of(RejectReason.EXCEEDS_ORDER_AMOUNT, OrderRule.PRICE_ABOVE_AMOUNT, OrderField.PRICE, price, amount);
         }
         if (changes.peak() > quantity) {
-            return RejectReason.INVALID_DISPLAY_QUANTITY;
+            return violation.of(RejectReason.INVALID_DISPLAY_QUANTITY, OrderRule.ABOVE_QUANTITY, OrderField.DISPLAY_QUANTITY, changes.peak(), quantity);
         }
         if (stopPrice != terms.stopPrice
                 && terms.type != OrderType.LIMIT
@@ -215,7 +223,7 @@ public final class ReplaceAdmission {
         }
         highestPrice = Math.max(price, options.ocoLimitAt(stopPrice));
         if (price != terms.price || stopPrice != terms.stopPrice || changes.changesBracket()) {
-            reason = PriceChecks.checkOptions(instrument.book, buy, price, stopPrice, options);
+            reason = PriceChecks.checkOptions(instrument.book, buy, price, stopPrice, options, violation);
         }
         if (reason != RejectReason.NULL_VAL || !version.since(3)) {
             return reason;
@@ -237,7 +245,7 @@ public final class ReplaceAdmission {
         TickTable grid = instrument.book.grid();
         long trailing = options.trailingStop(buy, last, grid);
         if (trailing < 1) {
-            return RejectReason.INVALID_STOP_PRICE;
+            return violation.of(RejectReason.INVALID_STOP_PRICE, OrderRule.TRAIL_TOO_WIDE, FieldChecks.trailField(options));
         }
         if (command.price() == NONE && price != 0) {
             long shifted = Math.max(grid.lowest(), price + (trailing - stopPrice));
@@ -269,12 +277,12 @@ public final class ReplaceAdmission {
         if (price == NONE && quantity == NONE && stopPrice == NONE && !changes.isNamed()) {
             return RejectReason.NOTHING_TO_REPLACE;
         }
-        RejectReason reason = PriceChecks.checkChange(terms, price, stopPrice);
+        RejectReason reason = PriceChecks.checkChange(terms, price, stopPrice, violation);
+        if (reason == RejectReason.NULL_VAL && quantity != NONE) {
+            reason = FieldChecks.checkQuantity(quantity, violation);
+        }
         if (reason != RejectReason.NULL_VAL) {
             return reason;
-        }
-        if (quantity != NONE && (quantity < 1 || quantity > OrderRequest.MAX_QUANTITY)) {
-            return RejectReason.INVALID_QUANTITY;
         }
         price = price == NONE ? terms.price : price;
         quantity = quantity == NONE ? terms.filled + terms.remaining : quantity;

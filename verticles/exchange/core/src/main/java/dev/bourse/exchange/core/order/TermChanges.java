@@ -14,6 +14,8 @@ import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.ReplaceOrderWithKeyDecoder;
 import dev.bourse.exchange.risk.FieldChecks;
+import dev.bourse.exchange.risk.OrderRule;
+import dev.bourse.exchange.risk.Violation;
 
 /**
  * The new peak, expiry, trail and bracket of the current replace command. It can change those that an order has, and
@@ -25,6 +27,7 @@ public final class TermChanges {
     private final OrderRecords orders;
     private final Expiries expiries;
     private final ContingentOrders contingent;
+    private final Violation violation;
 
     /** The trail and the bracket of the command. The check removes what the order has already. */
     private final MutableOptions changed = new MutableOptions();
@@ -41,7 +44,8 @@ public final class TermChanges {
 
     private boolean restartsTrail;
 
-    public TermChanges(OutputNumbering numbering, OrderRecords orders, Expiries expiries, ContingentOrders contingent) {
+    public TermChanges(OutputNumbering numbering, OrderRecords orders, Expiries expiries, ContingentOrders contingent, Violation violation) {
+        this.violation = violation;
         this.numbering = numbering;
         this.orders = orders;
         this.expiries = expiries;
@@ -121,12 +125,15 @@ public final class TermChanges {
 
     private RejectReason checkNamed(int order, OrderTerms terms) {
         if (peak < 0 || (peak != 0 && terms.displayQuantity == 0)) {
-            return RejectReason.INVALID_DISPLAY_QUANTITY;
+            OrderRule rule = peak < 0 ? OrderRule.NOT_POSITIVE : OrderRule.NEW_ICEBERG;
+            return violation.of(RejectReason.INVALID_DISPLAY_QUANTITY, rule, OrderField.DISPLAY_QUANTITY, peak, 0);
         }
         peak = peak == terms.displayQuantity ? 0 : peak;
         if (expireTime != 0) {
-            if (!orders.hasFlag(order, OrderRecords.EXPIRES) || expireTime <= numbering.timestamp) {
-                return RejectReason.INVALID_EXPIRE_TIME;
+            boolean expires = orders.hasFlag(order, OrderRecords.EXPIRES);
+            if (!expires || expireTime <= numbering.timestamp) {
+                OrderRule rule = expires ? OrderRule.EXPIRY_PASSED : OrderRule.NEW_EXPIRY;
+                return violation.of(RejectReason.INVALID_EXPIRE_TIME, rule, OrderField.EXPIRE_TIME, expireTime, 0);
             }
             expireTime = expireTime == expiries.timeOf(order) ? 0 : expireTime;
         }
@@ -135,11 +142,16 @@ public final class TermChanges {
         } else {
             after.clear();
         }
-        if (changed.isTrailing() && !(after.isTrailing() && FieldChecks.isTrailValid(changed))) {
-            return RejectReason.INVALID_TRAIL;
+        if (changed.isTrailing()) {
+            RejectReason reason = after.isTrailing()
+                    ? FieldChecks.checkTrail(changed, violation)
+                    : violation.of(RejectReason.INVALID_TRAIL, OrderRule.NEW_TRAIL, FieldChecks.trailField(changed));
+            if (reason != RejectReason.NULL_VAL) {
+                return reason;
+            }
         }
         if (changed.isBracket() && !after.isBracket()) {
-            return RejectReason.INVALID_BRACKET;
+            return violation.of(RejectReason.INVALID_BRACKET, OrderRule.NEW_BRACKET, FieldChecks.bracketField(changed));
         }
         merge();
         pending = order;

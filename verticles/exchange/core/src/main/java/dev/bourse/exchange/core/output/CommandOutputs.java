@@ -4,12 +4,15 @@ import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.RejectedEncoder;
+import dev.bourse.exchange.risk.Violation;
 
 /** Writes the outputs about rejected commands and snapshots as numbered SBE messages. */
 public final class CommandOutputs {
     private final OutputNumbering numbering;
+    private final Violation violation;
 
-    public CommandOutputs(OutputNumbering numbering) {
+    public CommandOutputs(OutputNumbering numbering, Violation violation) {
+        this.violation = violation;
         this.numbering = numbering;
     }
 
@@ -23,7 +26,7 @@ public final class CommandOutputs {
                 .commandTemplateId(subject.templateId)
                 .reason(reason);
         subject.clientId.write(numbering.buffer, rejected.offset() + RejectedEncoder.clientOrderIdEncodingOffset());
-        rejected.accountId(subject.accountId);
+        violation.moveTo(rejected.accountId(subject.accountId));
         numbering.send(rejected);
     }
 
